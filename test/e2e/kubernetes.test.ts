@@ -15,7 +15,7 @@ import { status } from "../../dev/lab/kubernetes/status.js";
 import { up } from "../../dev/lab/kubernetes/up.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
-import type { StatsReport } from "../../src/cli/commands/stats.js";
+import type { StatsReport } from "../../src/cli/target-operations.js";
 import { tryRun } from "../../src/runtime/process.js";
 import type { PreflightReport } from "../../src/steps/preflight/report.js";
 import type { StatusReport } from "../../src/topology/status/report.js";

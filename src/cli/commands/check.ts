@@ -1,6 +1,4 @@
 import { lastLines } from "../../runtime/process.js";
-import { checkCluster } from "../../steps/kubernetes/preflight/run.js";
-import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
 import {
   columns,
   countReports,
@@ -9,8 +7,6 @@ import {
   type Verdict,
   worst,
 } from "../../steps/preflight/report.js";
-import { configuredPodImages } from "../../topology/kubernetes/images.js";
-import { hasCluster } from "../../topology/model/plan.js";
 import { type ExitStatus, UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import { attemptPulumi } from "../operations/pulumi.js";
@@ -18,6 +14,7 @@ import { selectionHelp, selectServices, servicesArgument } from "../operations/s
 import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
 import { type Paint, plain, type Style, table } from "../output/table.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Runs the preflight checks of pulumi up on the servers of the selected services (default: all): login, operating
@@ -43,18 +40,9 @@ export const check: CliCommand = {
   json: "print the report as JSON {stack, network, result, servers}",
   async run({ place, paint }, patterns: readonly string[]) {
     const { plan, settings } = await loadPlanAndSettings(place);
-    const chosen = new Set(selectServices(plan, patterns).map(({ server }) => server));
+    const services = selectServices(plan, patterns);
     const network = await readNetworkId(place);
-    // Loaded on demand, so that other commands do not load SSH.
-    const { runPreflight } = await import("../../steps/preflight/run.js");
-    const { preflightSpec } = await import("../../steps/preflight/specs.js");
-    const reports = hasCluster(plan)
-      ? [await checkCluster(clusterCheckSpec(plan, configuredPodImages(settings.images), network))]
-      : await Promise.all(
-          plan.servers
-            .filter(({ name }) => chosen.has(name))
-            .map((server) => runPreflight(preflightSpec(plan, server, network))),
-        );
+    const reports = await operationsOf(plan).preflight(services, settings, network);
     return {
       report: preflightDocument(place.label, network, reports),
       text: preflightText(place.label, reports, paint),

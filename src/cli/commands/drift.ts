@@ -1,25 +1,22 @@
 import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { certificateDrift } from "../../topology/drift/certificates.js";
-import { serverDrift, sortDrift } from "../../topology/drift/compare.js";
-import { desiredByPlan } from "../../topology/drift/from-plan.js";
-import type { ActualServers, Desired, Drift } from "../../topology/drift/types.js";
-import { hasCluster, type Plan } from "../../topology/model/plan.js";
+import { sortDrift } from "../../topology/drift/compare.js";
+import type { Drift } from "../../topology/drift/types.js";
 import { byName } from "../../topology/names.js";
 import { leafLifetime } from "../../topology/networks.js";
-import { type ExitStatus, UsageError } from "../cli-command.js";
+import type { ExitStatus } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import type { NetworkDrift, TargetDrift } from "../command-hooks.js";
-import { clusterDrift } from "../kubernetes/drift.js";
+import type { NetworkDrift } from "../command-hooks.js";
 import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
-import { desiredFromState } from "../operations/drift-desired.js";
-import { type FailedQuery, observeServers } from "../operations/drift-read.js";
+import type { FailedQuery } from "../operations/drift-read.js";
 import { attemptPulumi } from "../operations/pulumi.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
 import { revealSecrets } from "../operations/state-secrets.js";
 import { type Paint, plain, table } from "../output/table.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Compares the deployed resources with the state of the last pulumi up. Changes nothing.
@@ -69,12 +66,8 @@ export const drift: CliCommand = {
 async function detectDrift(place: StackRef): Promise<DriftReport> {
   const plan = await loadPlan(place);
   const { state, missing } = await exportDecryptedState(place);
-  if (plan.cluster && !state)
-    throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
   if (state) await refuseStaleComparison(plan, state);
-  const target = await (hasCluster(plan) && state
-    ? clusterDrift(plan, state)
-    : detectServerDrift(plan, state));
+  const target = await operationsOf(plan).detectDrift({ state, missing });
   const outputs = state ? outputsOf(state) : {};
   const networks = state
     ? await Promise.all(
@@ -103,50 +96,6 @@ async function detectDrift(place: StackRef): Promise<DriftReport> {
     ),
     notShown,
   };
-}
-
-async function detectServerDrift(plan: Plan, state: StateExport | undefined): Promise<TargetDrift> {
-  const desired = state ? desiredFromState(plan.stack, state) : desiredByPlan(plan);
-  const known = new Map(plan.servers.map((server) => [server.name, server]));
-  const expected = serversOf(desired);
-  const { seen, notAsked } = await observeServers(
-    desired,
-    expected.flatMap((name) => known.get(name) ?? []),
-  );
-  const forgotten = expected
-    .filter((name) => !known.has(name))
-    .map((name) => ({
-      what: `server ${name}`,
-      reason: `no longer in the stack file; run pulumi up to remove it, or ./consortium forget ${name} if it is permanently lost`,
-    }));
-  return {
-    drift: serverDrift(desired, seen),
-    notAsked: [...notAsked, ...forgotten],
-    notShown: intentionalStops(seen),
-    running: Object.values(seen)
-      .flatMap(({ containers }) => Object.entries(containers))
-      .flatMap(([name, { status }]) => (status === "running" ? name.slice(plan.stack.length + 1) : [])),
-  };
-}
-
-/** Returns the reasons why stopped containers are not reported as drift. */
-function intentionalStops(observed: ActualServers): string[] {
-  const reasons = {
-    hibernated: "the network is hibernated; ./consortium wake",
-    migrating: "a migration is in progress; ./consortium status shows the command that resumes it",
-  };
-  return (["hibernated", "migrating"] as const).flatMap((power) => {
-    const servers = Object.keys(observed).filter((name) => observed[name]?.power === power);
-    return servers.length === 0
-      ? []
-      : [`stopped containers on ${servers.sort(byName).join(", ")}: ${reasons[power]}`];
-  });
-}
-
-/** Returns the servers that have desired resources. */
-function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
-  const names = [...containers, ...images, ...volumes, ...hosts].map(({ server }) => server);
-  return [...new Set(names)].sort(byName);
 }
 
 /** Exports the state with secrets in plain text, in memory only. Returns the reason if it cannot be read. */

@@ -7,9 +7,9 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { requireOwnNamespace } from "../kubernetes/own-namespace.js";
 import { selectionHelp, selectService } from "../operations/selection.js";
 import { loadPlan } from "../operations/stack-ref.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Standard input, output and error are passed through unchanged; no TTY is allocated. Ctrl-C or a closed output pipe
@@ -42,7 +42,7 @@ export const exec: CliCommand = {
   async run({ place, options }, pattern: string, words: readonly string[]) {
     const plan = await loadPlan(place);
     const service = selectService(plan, pattern);
-    await requireOwnNamespace(plan);
+    await operationsOf(plan).requireOwnership();
     const audit = { service: service.name, program: words[0] ?? "" };
     const report = { stack: place.stack, ...audit };
     const apply = async () => {

@@ -2,7 +2,6 @@ import { caller } from "../../runtime/caller.js";
 import { compareHeights, type HeightsByService, higherOf } from "../../topology/heights.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand } from "../command.js";
-import { requireClaims } from "../kubernetes/claims.js";
 import type { CommandContext } from "../operations/command-context.js";
 import {
   ledgersOf,
@@ -13,6 +12,7 @@ import {
 import { listRunningServices, type ServiceResult, stopWaves } from "../operations/power.js";
 import { logProgress } from "../output/output.js";
 import { table } from "../output/table.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Records the block heights of all ledger nodes on every server, then stops all containers in reverse start order. Data is
@@ -58,7 +58,7 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
   async run({ place: { stack }, context, options, show }) {
     const { network, record } = await readHibernationState(context);
     const running = await listRunningServices(context.plan.services, context);
-    await requireClaims(context.plan, running);
+    await operationsOf(context.plan).requireDurableVolumes(running);
     const sleeps = record !== undefined && running.length === 0;
     // After an interrupted run, the heights of already stopped services come from the first record.
     const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await queryHeights(context));

@@ -1,18 +1,13 @@
-import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
-import { limits } from "../../runtime/limits.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { CliCommand } from "../command.js";
-import { inspectPods } from "../kubernetes/inspect.js";
-import { imagesScript, parseImages, type ServerImage, type ServerImages } from "../operations/images-read.js";
-import { serversOf } from "../operations/inspect.js";
+import type { ServerImage, ServerImages } from "../operations/images-read.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { sizeText } from "../output/size.js";
 import { type Cell, type Paint, plain, table } from "../output/table.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Shows each container's planned image name, pull digest, image ID, architecture and size. Services share images and
@@ -48,44 +43,11 @@ export const images: CliCommand = {
   async run({ place, paint }, patterns: readonly string[]) {
     const plan = await loadPlan(place);
     const services = selectServices(plan, patterns);
-    const { held, away } = await readServers(plan, services);
+    const { held, away } = await operationsOf(plan).listImages(services);
     const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");
-    return { report: rows, text: imagesText(rows, paint), ...reportUnanswered(Object.fromEntries(away)) };
+    return { report: rows, text: imagesText(rows, paint), ...reportUnanswered(away) };
   },
 };
-
-async function readServers(plan: Plan, services: readonly PlannedService[]) {
-  const held = new Map<string, ServerImages>();
-  const unreachable = new Map<string, string>();
-  if (plan.cluster) {
-    const observed = await inspectPods(plan.cluster, services, []);
-    for (const [pod, { containers }] of Object.entries(observed.servers))
-      held.set(pod, {
-        containers: new Map(containers.filter(({ image }) => image).map(({ name, image }) => [name, image])),
-        images: new Map(),
-      });
-    return { held, away: new Map(Object.entries(observed.away)) };
-  }
-  await ConnectionPool.during(
-    (connections) =>
-      Promise.all(
-        serversOf(plan, services).map(async (server) => {
-          try {
-            const connection = await connections.to(server);
-            const result = await connection.exec(rootShell(server.ssh.user), {
-              stdin: imagesScript(plan.stack),
-              timeoutSeconds: limits.lookSeconds,
-            });
-            held.set(server.name, parseImages(outputOf(server.name, "listing images", result)));
-          } catch (error) {
-            unreachable.set(server.name, messageOf(error));
-          }
-        }),
-      ),
-    failFast,
-  );
-  return { held, away: unreachable };
-}
 
 /** Returns the services' images in plan order. `all` adds the images of unplanned containers. */
 export function imageRows(

@@ -3,12 +3,12 @@ import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Observation, ObservedContainer } from "../../topology/status/observed.js";
 import type { CliCommand } from "../command.js";
-import { inspectServers } from "../operations/inspect.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { formatDuration } from "../output/duration.js";
 import { type Cell, type Paint, plain, table } from "../output/table.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Lists the planned services and any unplanned containers that have the stack's label. For health checks, use
@@ -49,7 +49,7 @@ export const ps: CliCommand = {
     const plan = await loadPlan(place);
     const services = selectServices(plan, patterns);
     const observed = await ConnectionPool.during(
-      (connections) => inspectServers(connections, plan, services, []),
+      (connections) => operationsOf(plan).inspect(connections, services, []),
       failFast,
     );
     const rows = psRows(plan, services, observed, patterns.length === 0 ? "all" : "selected");

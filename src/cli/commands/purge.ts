@@ -1,20 +1,9 @@
-import type { SshHost } from "../../runtime/host.js";
-import { leaveNamespace } from "../../steps/kubernetes/namespace.js";
-import { type ClusterPlan, hasCluster } from "../../topology/model/plan.js";
 import type { Change, CliCommand } from "../command.js";
-import { listStackObjects } from "../kubernetes/labelled.js";
 import { readCurrentState } from "../operations/current-state.js";
-import {
-  listStackBridges,
-  listStackContainers,
-  listStackVolumes,
-  removeLabelled,
-} from "../operations/labelled.js";
-import { orphans } from "../operations/orphans.js";
 import { runPulumi } from "../operations/pulumi.js";
-import { decidePurge, type PurgeDecision } from "../operations/purge-decision.js";
-import { loadPlan, loadStackServers, type StackRef } from "../operations/stack-ref.js";
-import { nameIn, networkOf, type StateExport } from "../operations/state.js";
+import type { PurgeDecision } from "../operations/purge-decision.js";
+import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 With consortium:data: keep, the volumes, keys and genesis block are protected. To delete such a stack completely:
@@ -45,9 +34,7 @@ export const purge: CliCommand = {
   async run({ place }) {
     const plan = await loadPlan(place);
     const state = await readCurrentState(place, plan);
-    const { decision, remove } = await (hasCluster(plan)
-      ? findRetainedInCluster(plan, state)
-      : findRetainedOnServers(place, state));
+    const { decision, remove } = await operationsOf(plan).findRetained(place, state);
     process.stderr.write(intentText(place, decision));
     const report = { stack: place.stack, removed: [], refused: [], done: false };
     if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
@@ -64,72 +51,6 @@ export const purge: CliCommand = {
     return { report: { ...report, removed }, change };
   },
 };
-
-/** The retained data of a destroyed stack, and the function that removes it. */
-interface RetainedData {
-  readonly decision: PurgeDecision;
-  remove(decided: Extract<PurgeDecision, { kind: "purge" }>): Promise<unknown>;
-}
-
-async function findRetainedOnServers(place: StackRef, state: StateExport): Promise<RetainedData> {
-  const { used, spare } = await loadStackServers(place);
-  const servers = [...used, ...(await serversWithVolumes(place.label, spare))];
-  const [containers, volumes, bridges] = await Promise.all([
-    listStackContainers(place.label, servers),
-    listStackVolumes(place.label, servers),
-    listStackBridges(place.label, servers),
-  ]);
-  return {
-    // Docker networks in the state are removed by `pulumi destroy`.
-    decision: decidePurge(
-      networkOf(state),
-      containers,
-      volumes,
-      orphans(state, "network", bridges).remove,
-      workloadsIn(state),
-    ),
-    async remove(decided) {
-      await removeLabelled("volume", decided.volumes, servers);
-      await removeLabelled("network", decided.bridges, servers);
-    },
-  };
-}
-
-async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Promise<RetainedData> {
-  const { target: cluster, createNamespace } = plan.cluster;
-  const network = networkOf(state);
-  const [workloads, claims] = await Promise.all([
-    listStackObjects(plan, "StatefulSet", "Deployment"),
-    listStackObjects(plan, "PersistentVolumeClaim"),
-  ]);
-  if (createNamespace)
-    process.stderr.write(`namespace ${cluster.namespace} and everything in it will also be deleted\n`);
-  return {
-    decision: decidePurge(network, workloads, claims, [], workloadsIn(state)),
-    remove: async () =>
-      network &&
-      leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }, {}),
-  };
-}
-
-function workloadsIn({ deployment }: StateExport): string[] {
-  return (deployment?.resources ?? [])
-    .filter(({ type }) => /^(docker:.*:Container|kubernetes:.*:(StatefulSet|Deployment))$/.test(type))
-    .map(({ urn }) => nameIn(urn));
-}
-
-/** Returns the unused servers that still have volumes of the stack. Unreachable ones are skipped with a warning. */
-async function serversWithVolumes(stack: string, spare: readonly SshHost[]): Promise<SshHost[]> {
-  const found = spare.map(async (server) => {
-    const volumes = await listStackVolumes(stack, [server]).catch(() => undefined);
-    if (!volumes)
-      process.stderr.write(
-        `warning: unused server ${server.name} could not be queried; its volumes are not removed\n`,
-      );
-    return volumes?.length ? [server] : [];
-  });
-  return (await Promise.all(found)).flat();
-}
 
 /** Formats the planned changes, or the reasons for a refusal. */
 export function intentText(

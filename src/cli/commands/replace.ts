@@ -10,7 +10,6 @@ import { heightsOf } from "../../topology/quorum/heights.js";
 import { wavesOf } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
-import { requireClaims } from "../kubernetes/claims.js";
 import { commandHooks } from "../networks.js";
 import { type CommandContext, quorumWithClient } from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
@@ -20,6 +19,7 @@ import { planReplacement, type Replacement } from "../operations/replacement.js"
 import { selectService } from "../operations/selection.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { networkOf } from "../operations/state.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Rebuilds a quorum member whose disk or volume is lost. The member restarts under the same name with an empty volume and
@@ -71,7 +71,7 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
   async run({ place, context, options }, pattern: string) {
     const service = selectService(context.plan, pattern);
     const quorum = quorumOf(service, context);
-    await requireClaims(context.plan, [service]);
+    await operationsOf(context.plan).requireDurableVolumes([service]);
     const found = await assessMember(service, quorum, context, place, options);
     const report: ReplaceReport = { stack: place.stack, ...found, done: false };
     process.stderr.write(intentText(place.stack, found));

@@ -1,12 +1,8 @@
-import { isPod } from "../../runtime/pod.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
-import { serverOf } from "../../steps/gates/member.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { withMembers } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
-import { runOneOffPod } from "../kubernetes/one-off-pod.js";
 import { commandHooks } from "../networks.js";
 import { type CommandContext, queryContainerStates } from "../operations/command-context.js";
 import type { ServiceResult } from "../operations/power.js";
@@ -14,6 +10,7 @@ import { planRestart, type RestartPlan, rollingRestart } from "../operations/rol
 import { selectionHelp, selectServices } from "../operations/selection.js";
 import { logProgress } from "../output/output.js";
 import { paintFor, table } from "../output/table.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Restarts one container at a time and waits until it is in sync, with the same checks and quorum order as pulumi up.
@@ -85,9 +82,6 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
   },
 };
 
-/** Timeout for dropping a state database. */
-const dropSeconds = 600;
-
 /**
  * Returns, for each service, the function that drops its state database while it is stopped.
  * @throws UsageError when one of them has none
@@ -96,32 +90,19 @@ function stateRebuildTasks(
   services: readonly PlannedService[],
   { plan, connections }: CommandContext,
 ): ReadonlyMap<string, () => Promise<void>> {
-  const scripts = services.map((service) => {
-    const dropping = commandHooks
+  const tasks = new Map<string, () => Promise<void>>();
+  for (const service of services) {
+    const drop = commandHooks
       .map((kind) => kind.dropDerived?.(plan.stack, service))
       .find((one) => one !== undefined);
-    return { service, dropping };
-  });
-  const without = scripts.filter(({ dropping }) => dropping === undefined).map(({ service }) => service.name);
+    if (drop) tasks.set(service.name, () => operationsOf(plan).dropState(service, drop, connections));
+  }
+  const without = services.map(({ name }) => name).filter((name) => !tasks.has(name));
   if (without.length > 0)
     throw new UsageError(
       `--rebuild-state applies only to peers; remove ${without.join(", ")} from the selection`,
     );
-  return new Map(
-    scripts.map(({ service, dropping }) => [
-      service.name,
-      async () => {
-        const server = serverOf(plan, service);
-        if (isPod(server)) return runOneOffPod(server, dropping?.command ?? [], dropSeconds);
-        const connection = await connections.to(server);
-        const result = await connection.exec(rootShell(server.ssh.user), {
-          stdin: dropping?.script ?? "",
-          timeoutSeconds: dropSeconds,
-        });
-        outputOf(server.name, `dropping the state database of ${service.name}`, result);
-      },
-    ]),
-  );
+  return tasks;
 }
 
 /** Formats the restart order and its reasons. */

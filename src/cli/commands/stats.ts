@@ -1,18 +1,11 @@
-import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
-import { limits } from "../../runtime/limits.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
-import { hasCluster, type Plan } from "../../topology/model/plan.js";
-import type { PlannedService } from "../../topology/model/service.js";
 import type { CliCommand } from "../command.js";
-import { measurePods } from "../kubernetes/stats.js";
-import { serversOf } from "../operations/inspect.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan } from "../operations/stack-ref.js";
-import { parseStats, type ServerStats, type ServiceStats, statsScript } from "../operations/stats-read.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { sizeText } from "../output/size.js";
 import { type Cell, type Paint, plain, table } from "../output/table.js";
+import { operationsOf } from "../target.js";
+import type { StatsReport } from "../target-operations.js";
 
 const details = `
 Shows CPU, memory and disk I/O per service with its limits, and load, memory and network traffic per server. Network
@@ -26,15 +19,6 @@ Examples:
 
 Exit status: 0 success, 2 a server could not be queried.`;
 
-/** Resource usage, with sizes in bytes. */
-export interface StatsReport {
-  readonly stack: string;
-  readonly services: readonly (ServiceStats & { readonly service: string })[];
-  readonly servers: readonly ServerStats[];
-  /** Errors of the servers that could not be queried. */
-  readonly away: Readonly<Record<string, string>>;
-}
-
 export const stats: CliCommand = {
   name: "stats",
   summary: "Show resource usage",
@@ -45,46 +29,10 @@ export const stats: CliCommand = {
   json: "print the statistics as JSON, with sizes in bytes",
   async run({ place, paint }, patterns: readonly string[]) {
     const plan = await loadPlan(place);
-    const report = await measure(plan, selectServices(plan, patterns));
+    const report = await operationsOf(plan).measure(selectServices(plan, patterns));
     return { report, text: statsText(report, paint), ...reportUnanswered(report.away) };
   },
 };
-
-async function measure(plan: Plan, services: readonly PlannedService[]): Promise<StatsReport> {
-  if (hasCluster(plan)) return { stack: plan.stack, servers: [], ...(await measurePods(plan, services)) };
-  const unreachable: Record<string, string> = {};
-  const measured = await ConnectionPool.during(
-    (connections) =>
-      Promise.all(
-        serversOf(plan, services).map(async (server) => {
-          try {
-            const connection = await connections.to(server);
-            const result = await connection.exec(rootShell(server.ssh.user), {
-              stdin: statsScript(plan.stack),
-              timeoutSeconds: limits.lookSeconds,
-            });
-            return [parseStats(server.name, outputOf(server.name, "measuring", result))];
-          } catch (error) {
-            unreachable[server.name] = messageOf(error);
-            return [];
-          }
-        }),
-      ),
-    failFast,
-  );
-  const all = measured.flat();
-  const known = all.flatMap((one) => one.services);
-  return {
-    stack: plan.stack,
-    services: services.flatMap(({ name, server, container }) =>
-      known
-        .filter((one) => one.server === server && one.container === container)
-        .map((one) => ({ service: name, ...one })),
-    ),
-    servers: all.map(({ server }) => server),
-    away: unreachable,
-  };
-}
 
 /** Fraction of the memory or CPU limit from which usage is highlighted. */
 const near = 0.9;

@@ -7,15 +7,14 @@ import { statusOf } from "../../topology/status/evaluate.js";
 import type { Observation } from "../../topology/status/observed.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
-import { claimFindings } from "../kubernetes/claims.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
-import { namespaceFindings } from "../kubernetes/own-namespace.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
-import { inspectServers, observeQuorums, probeStandaloneServices } from "../operations/inspect.js";
+import { observeQuorums, probeStandaloneServices } from "../operations/inspect.js";
 import { attemptPulumi } from "../operations/pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { statusText } from "../output/status-text.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Queries all servers in parallel for container health, quorum leaders and replication, block heights and hashes, disks
@@ -73,7 +72,7 @@ export function collectStatus(
 ): Promise<StatusReport> {
   return ConnectionPool.during(async (connections) => {
     const runtime = createRuntime(connections);
-    const inspected = inspectServers(connections, plan, services, ["disks", "certificates"]);
+    const inspected = operationsOf(plan).inspect(connections, services, ["disks", "certificates"]);
     const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
     const published = publicOutputs(place);
     const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
@@ -93,8 +92,7 @@ export function collectStatus(
             async (open) => kind.examine?.(plan, services, runtime, open) ?? [],
           ),
         ),
-        claimFindings(plan, services),
-        namespaceFindings(plan),
+        operationsOf(plan).findings(services),
         published.then(async (known) => externalAccessFindings(await running, known?.outside)),
       ]),
     ]);

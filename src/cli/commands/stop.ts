@@ -3,7 +3,6 @@ import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import { withMembers } from "../../topology/sidecars.js";
 import { type Wave, wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand } from "../command.js";
-import { requireClaims } from "../kubernetes/claims.js";
 import {
   type CommandContext,
   isActive,
@@ -13,6 +12,7 @@ import {
 import { type ServiceResult, stopWaves } from "../operations/power.js";
 import { selectionHelp, selectServices } from "../operations/selection.js";
 import { logProgress } from "../output/output.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Stops containers in reverse start order, each with its own stop timeout. Sidecars stop with their member. Containers and
@@ -57,7 +57,7 @@ export const stop: CliCommand<{ readonly force?: true }> = {
       const state = states.get(name);
       return state !== undefined && isActive(state);
     });
-    await requireClaims(context.plan, running);
+    await operationsOf(context.plan).requireDurableVolumes(running);
     const waves = wavesOf(context.plan, running);
     const losses = await evaluateStopImpact(waves, context);
     const names = running.map(({ name }) => name);

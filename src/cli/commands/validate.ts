@@ -11,7 +11,7 @@ import { sanitize } from "../../runtime/sanitize.js";
 import type { CheckedStack } from "../../topology/check.js";
 import type { ExitStatus } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { summaryOf } from "../output/summary.js";
+import { operationsOf } from "../target.js";
 
 const details = `
 Contacts no server, reads no secrets and does not run Pulumi. A vendor package that the stack file references must be on
@@ -59,7 +59,7 @@ async function check(file: string): Promise<{ readonly checked: CheckedStack; re
 function validationText(file: string, { findings, good }: CheckedStack): string {
   const blocks: string[] = [];
   if (findings.length > 0) blocks.push(renderFindings(findings));
-  if (good) blocks.push(`${summaryOf(good.plan)}\n`);
+  if (good) blocks.push(`${operationsOf(good.plan).summary()}\n`);
   blocks.push(`${sanitize(file)}: ${verdictOf(findings)}\n`);
   return blocks.join("\n");
 }

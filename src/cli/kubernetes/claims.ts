@@ -4,23 +4,25 @@ import {
   terminatingClaims,
 } from "../../runtime/kubernetes/claims.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 
 const podsOf = (services: readonly PlannedService[]) => [...new Set(services.map(({ server }) => server))];
 
 /** Checks claims before a command terminates pods. @throws ClusterError when a service's claim is being deleted */
-export async function requireClaims({ cluster }: Plan, services: readonly PlannedService[]): Promise<void> {
-  if (cluster) await refuseTerminatingClaims(cluster.target, podsOf(services));
+export async function requireClaims(
+  { cluster }: ClusterPlan,
+  services: readonly PlannedService[],
+): Promise<void> {
+  await refuseTerminatingClaims(cluster.target, podsOf(services));
 }
 
 /** Returns a `status` finding for each claim that is being deleted. */
 export async function claimFindings(
-  { cluster }: Plan,
+  { cluster }: ClusterPlan,
   services: readonly PlannedService[],
 ): Promise<StatusFinding[]> {
-  if (!cluster) return [];
   try {
     const found = await terminatingClaims(cluster.target, podsOf(services));
     return found.map((claim) => ({

@@ -1,5 +1,5 @@
 import { noRecords, readRecords } from "../../runtime/kubernetes/records.js";
-import type { Plan } from "../../topology/model/plan.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import { UsageError } from "../cli-command.js";
 
@@ -8,8 +8,7 @@ import { UsageError } from "../cli-command.js";
  * stack name, so a copied stack file would otherwise target the original stack's pods.
  * @throws ClusterError
  */
-async function checkNamespaceOwner({ stack, cluster }: Plan): Promise<string | undefined> {
-  if (!cluster) return undefined;
+async function checkNamespaceOwner({ stack, cluster }: ClusterPlan): Promise<string | undefined> {
   const holder = (await readRecords(cluster.target))?.stack;
   if (holder === undefined) return noRecords(cluster.target);
   return holder === stack
@@ -18,13 +17,13 @@ async function checkNamespaceOwner({ stack, cluster }: Plan): Promise<string | u
 }
 
 /** Guards mutating commands. @throws UsageError if the namespace does not belong to this stack */
-export async function requireOwnNamespace(plan: Plan): Promise<void> {
+export async function requireOwnNamespace(plan: ClusterPlan): Promise<void> {
   const reason = await checkNamespaceOwner(plan);
   if (reason !== undefined) throw new UsageError(reason);
 }
 
 /** Returns the same check as a `status` finding. An unreachable cluster already has a finding. */
-export async function namespaceFindings(plan: Plan): Promise<StatusFinding[]> {
+export async function namespaceFindings(plan: ClusterPlan): Promise<StatusFinding[]> {
   const says = await checkNamespaceOwner(plan).catch(() => undefined);
   return says === undefined ? [] : [{ level: "bad", subject: "records", says }];
 }

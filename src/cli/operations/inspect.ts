@@ -1,53 +1,20 @@
-import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { poll, sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
 import { observe } from "../../steps/gates/observe.js";
 import { probeService } from "../../steps/gates/probe-service.js";
 import { readyChecksOf } from "../../steps/networks.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { highestOf } from "../../topology/status/heights.js";
-import type { Observation, ObservedQuorum, ObservedServer } from "../../topology/status/observed.js";
+import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
 import { networkStatusRules } from "../../topology/status/statuses.js";
 import type { QuorumClients } from "../command-hooks.js";
-import { inspectPods } from "../kubernetes/inspect.js";
 import { quorumWithClient } from "./command-context.js";
-import { type InspectionSubject, inspectServer } from "./server-inspection.js";
 
 /** Delay before a lagging ledger is observed again. */
 const catchUpMs = 3000;
-
-/** Inspects the servers of the selected services. An unreachable server does not affect the others. */
-export async function inspectServers(
-  connections: ConnectionPool,
-  plan: Plan,
-  services: readonly PlannedService[],
-  subjects: readonly InspectionSubject[],
-): Promise<Pick<Observation, "servers" | "away" | "notAsked">> {
-  if (plan.cluster) return inspectPods(plan.cluster, services, subjects);
-  const unreachable: Record<string, string> = {};
-  const probes = await Promise.all(
-    serversOf(plan, services).map(async (server): Promise<[string, ObservedServer][]> => {
-      try {
-        return [[server.name, await inspectServer(connections, plan.stack, server, services, subjects)]];
-      } catch (error) {
-        unreachable[server.name] = messageOf(error).replaceAll(/\s*\n\s*/g, ": ");
-        return [];
-      }
-    }),
-  );
-  return { servers: Object.fromEntries(probes.flat()), away: unreachable };
-}
-
-/** Returns the servers of these services in plan order. */
-export function serversOf(plan: Plan, services: readonly PlannedService[]): PlannedServer[] {
-  const used = new Set(services.map(({ server }) => server));
-  return plan.servers.filter(({ name }) => used.has(name));
-}
 
 /**
  * Observes the quorums of the selected services as their gates do, and determines each ledger's target height. Members

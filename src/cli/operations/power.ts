@@ -6,7 +6,7 @@ import { checkStart, prepareStart } from "../../steps/networks.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import type { Wave } from "../../topology/waves.js";
-import { requireClaims } from "../kubernetes/claims.js";
+import { operationsOf } from "../target.js";
 import {
   type CommandContext,
   isActive,
@@ -42,10 +42,7 @@ export async function stopWaves(
   logProgress: ProgressLogger,
   reported: (done: ServiceResult) => void,
 ): Promise<void> {
-  await requireClaims(
-    context.plan,
-    waves.flatMap(({ services }) => services),
-  );
+  await operationsOf(context.plan).requireDurableVolumes(waves.flatMap(({ services }) => services));
   for (const wave of [...waves].reverse()) {
     const running = await listRunningServices(wave.services, context);
     await awaitAll(

@@ -1,4 +1,5 @@
 import type { Labelled } from "./labelled.js";
+import { nameIn, type StateExport } from "./state.js";
 
 /** The decision about a stack's data. */
 export type PurgeDecision =
@@ -37,4 +38,11 @@ export function decidePurge(
     bridges: bridges.filter(own),
     others: volumes.filter((volume) => !own(volume)),
   };
+}
+
+/** Returns the names of the containers and workloads in a state. */
+export function workloadsIn({ deployment }: StateExport): string[] {
+  return (deployment?.resources ?? [])
+    .filter(({ type }) => /^(docker:.*:Container|kubernetes:.*:(StatefulSet|Deployment))$/.test(type))
+    .map(({ urn }) => nameIn(urn));
 }

@@ -1,17 +1,11 @@
-import { asHost } from "../../runtime/pod.js";
-import { outputOf, rootShell } from "../../runtime/shell.js";
-import { quote } from "../../runtime/ssh/index.js";
-import { acceptScript } from "../../steps/gates/bootstrap-marker.js";
-import { serverOf } from "../../steps/gates/member.js";
 import { observe } from "../../steps/gates/observe.js";
 import { waitForQuorum } from "../../steps/gates/wait-for-quorum.js";
-import { hasCluster } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { heightsOfOthers } from "../../topology/quorum/heights.js";
 import { notInSync } from "../../topology/quorum/in-sync.js";
-import { resetPodMember } from "../kubernetes/reset-member.js";
 import { commandHooks } from "../networks.js";
+import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
 import { withNewKeys } from "./new-keys.js";
 import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
@@ -26,13 +20,6 @@ export async function prepareRebuild(
 ): Promise<void> {
   const quorum = quorumWithClient(planned, context);
   const health = await observe(quorum, context.runtime);
-  const emptying = [
-    `docker stop --time ${service.stopSeconds} ${quote(service.container)} >/dev/null 2>&1 || true`,
-    `docker rm -f -v ${quote(service.container)} >/dev/null 2>&1 || true`,
-    ...volumes.map((volume) => `docker volume rm -f ${quote(volume)} >/dev/null`),
-    "",
-  ].join("\n");
-  const accepting = acceptScript({ stack: context.plan.stack, name: quorum.name }, service.name);
   if (health.rules.afterLoss === "let in by the others") {
     // Expired members accept no channel update. `pulumi up` then removes the old member after renewing them.
     const ledgers = awaitsRenewal(health, service.name)
@@ -51,13 +38,10 @@ export async function prepareRebuild(
     await importState(place, withNewKeys(await exportState(place), service.name));
   }
   logProgress(`recording the accepted data loss on ${service.server}\n`);
-  if (hasCluster(context.plan)) return resetPodMember(context.plan, service.server, way);
-  const server = asHost(serverOf(context.plan, service));
-  const connection = await context.connections.to(server);
-  const result = await connection.exec(rootShell(server.ssh.user), {
-    stdin: `set -eu\n${way === "delete and begin" ? emptying : ""}${accepting}`,
-  });
-  outputOf(server.name, `accepting the loss of ${service.name}'s data`, result);
+  await operationsOf(context.plan).resetMember(
+    { service, quorum: quorum.name, way, volumes },
+    context.connections,
+  );
 }
 
 /** Waits until the member is in sync and has rejoined all its ledgers. @throws Error with the unmet conditions */

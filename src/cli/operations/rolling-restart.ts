@@ -13,7 +13,7 @@ import { restartOrder } from "../../topology/quorum/restart-order.js";
 import type { Health } from "../../topology/quorum/rules.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
 import type { ChosenMembers, Wave } from "../../topology/waves.js";
-import { requireClaims } from "../kubernetes/claims.js";
+import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient, runServiceAction, secondsSince } from "./command-context.js";
 import type { ProgressLogger, ServiceResult } from "./power.js";
 
@@ -86,7 +86,7 @@ export async function planRestart(waves: readonly Wave[], context: CommandContex
     }),
   );
   const checks = await Promise.allSettled([
-    requireClaims(context.plan, chosen),
+    operationsOf(context.plan).requireDurableVolumes(chosen),
     checkStart(context.plan, chosen),
   ]);
   const refused = checks.flatMap((check) => (check.status === "rejected" ? messageOf(check.reason) : []));
@@ -134,8 +134,7 @@ export async function rollingRestart(
   const restart = async (service: PlannedService, back: () => Promise<void>) => {
     logProgress(`${service.name} on ${service.server}: restarting`);
     const begun = Date.now();
-    // In a pod, sidecars stop and start with their member.
-    const sidecars = context.plan.cluster ? [] : sidecarsOf(service, chosen);
+    const sidecars = operationsOf(context.plan).separateSidecars(service, chosen);
     const work = whileStopped.get(service.name);
     if (sidecars.length === 0 && !work) await runServiceAction("restart", service, context);
     else {

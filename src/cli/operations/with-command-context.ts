@@ -1,7 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import { requireOwnNamespace } from "../kubernetes/own-namespace.js";
 import { readQuorumClients } from "../networks.js";
+import { operationsOf } from "../target.js";
 import type { CommandContext } from "./command-context.js";
 import { loadPlan, type StackRef } from "./stack-ref.js";
 
@@ -15,7 +15,7 @@ export async function withCommandContext<T>(
   work: (context: CommandContext) => Promise<T>,
 ): Promise<T> {
   const plan = await loadPlan(place);
-  await requireOwnNamespace(plan);
+  await operationsOf(plan).requireOwnership();
   const clients = await readQuorumClients(plan, place);
   return ConnectionPool.during((connections) =>
     work({ plan, connections, runtime: createRuntime(connections), clients }),

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
-import { summaryOf } from "./summary.js";
+import { serverSummary } from "./summary.js";
 
 /** Returns the memory cell of a server's row. */
 function memoryOf(summary: string, server: string): string | undefined {
@@ -10,8 +10,8 @@ function memoryOf(summary: string, server: string): string | undefined {
 }
 
 test("the system reserve is added to a server's memory unless its tier rows include it", async () => {
-  const fabric = summaryOf(planNetwork(settingsOf(referenceStack()), { stack: "test" }));
+  const fabric = serverSummary(planNetwork(settingsOf(referenceStack()), { stack: "test" }));
   expect(memoryOf(fabric, "k1")).toBe("1.3 GiB of 32 GiB");
   const { plan } = await planOf(wefeStack());
-  expect(memoryOf(summaryOf(plan), "u1")).toBe("16 GiB of 256 GiB");
+  expect(memoryOf(serverSummary(plan), "u1")).toBe("16 GiB of 256 GiB");
 });

@@ -1,8 +1,6 @@
 import { reserveFor } from "../../config/tiers.js";
-import { podsOf, volumeMiB } from "../../topology/kubernetes/pods.js";
-import { type ClusterPlan, hasCluster, type Plan } from "../../topology/model/plan.js";
+import type { Plan } from "../../topology/model/plan.js";
 import { needsOf } from "../../topology/needs.js";
-import { describeDeploymentTarget } from "../../topology/placement/addresses.js";
 import { sizeText } from "./size.js";
 import { table } from "./table.js";
 
@@ -14,8 +12,7 @@ function reserveOf(plan: Plan, server: string): number {
 }
 
 /** Formats the planned services and resource needs, one line per server. */
-export function summaryOf(plan: Plan): string {
-  if (hasCluster(plan)) return podSummary(plan);
+export function serverSummary(plan: Plan): string {
   const rows = plan.servers
     .map((server) => ({
       server,
@@ -33,20 +30,4 @@ export function summaryOf(plan: Plan): string {
   const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services on ${rows.length} servers`;
   const head = ["server", "address", "cpus", "memory", "disk", "services"];
   return [title, ...table([head, ...rows], { indent: "  " })].join("\n");
-}
-
-function podSummary(plan: ClusterPlan): string {
-  const rows = podsOf(plan).flatMap(({ name, main, sidecars }) =>
-    [main, ...sidecars].map((service) => [
-      name,
-      String(service.limits.cpus),
-      sizeText(service.limits.memoryMiB * MiB),
-      service.volumes.map(() => sizeText(volumeMiB(plan, service) * MiB)).join(" + ") || "-",
-      service.name,
-    ]),
-  );
-  const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services in ${describeDeploymentTarget(plan)}`;
-  return [title, ...table([["pod", "cpus", "memory", "disk", "service"], ...rows], { indent: "  " })].join(
-    "\n",
-  );
 }

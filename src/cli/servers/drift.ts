@@ -1,0 +1,54 @@
+import { serverDrift } from "../../topology/drift/compare.js";
+import { desiredByPlan } from "../../topology/drift/from-plan.js";
+import type { ActualServers, Desired } from "../../topology/drift/types.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { byName } from "../../topology/names.js";
+import type { TargetDrift } from "../command-hooks.js";
+import { desiredFromState } from "../operations/drift-desired.js";
+import { observeServers } from "../operations/drift-read.js";
+import type { StateExport } from "../operations/state.js";
+
+/** Compares the servers with the state, or with the plan if the state cannot be read. */
+export async function detectServerDrift(plan: Plan, state: StateExport | undefined): Promise<TargetDrift> {
+  const desired = state ? desiredFromState(plan.stack, state) : desiredByPlan(plan);
+  const known = new Map(plan.servers.map((server) => [server.name, server]));
+  const expected = serversOf(desired);
+  const { seen, notAsked } = await observeServers(
+    desired,
+    expected.flatMap((name) => known.get(name) ?? []),
+  );
+  const forgotten = expected
+    .filter((name) => !known.has(name))
+    .map((name) => ({
+      what: `server ${name}`,
+      reason: `no longer in the stack file; run pulumi up to remove it, or ./consortium forget ${name} if it is permanently lost`,
+    }));
+  return {
+    drift: serverDrift(desired, seen),
+    notAsked: [...notAsked, ...forgotten],
+    notShown: intentionalStops(seen),
+    running: Object.values(seen)
+      .flatMap(({ containers }) => Object.entries(containers))
+      .flatMap(([name, { status }]) => (status === "running" ? name.slice(plan.stack.length + 1) : [])),
+  };
+}
+
+/** Returns the reasons why stopped containers are not reported as drift. */
+function intentionalStops(observed: ActualServers): string[] {
+  const reasons = {
+    hibernated: "the network is hibernated; ./consortium wake",
+    migrating: "a migration is in progress; ./consortium status shows the command that resumes it",
+  };
+  return (["hibernated", "migrating"] as const).flatMap((power) => {
+    const servers = Object.keys(observed).filter((name) => observed[name]?.power === power);
+    return servers.length === 0
+      ? []
+      : [`stopped containers on ${servers.sort(byName).join(", ")}: ${reasons[power]}`];
+  });
+}
+
+/** Returns the servers that have desired resources. */
+function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
+  const names = [...containers, ...images, ...volumes, ...hosts].map(({ server }) => server);
+  return [...new Set(names)].sort(byName);
+}

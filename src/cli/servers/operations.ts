@@ -1,0 +1,125 @@
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { limits } from "../../runtime/limits.js";
+import { asHost } from "../../runtime/pod.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { quote } from "../../runtime/ssh/index.js";
+import { acceptScript } from "../../steps/gates/bootstrap-marker.js";
+import { serverOf } from "../../steps/gates/member.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedServer } from "../../topology/model/server.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { sidecarsOf } from "../../topology/sidecars.js";
+import { imagesScript, parseImages } from "../operations/images-read.js";
+import { inspectServer } from "../operations/server-inspection.js";
+import { parseStats, statsScript } from "../operations/stats-read.js";
+import { serverSummary } from "../output/summary.js";
+import { dropSeconds, type TargetOperations } from "../target-operations.js";
+import { detectServerDrift } from "./drift.js";
+import { findRetainedOnServers } from "./retained.js";
+
+/** Returns the operations for a stack on servers. */
+export function serverOperations(plan: Plan): TargetOperations {
+  const hostOf = (service: PlannedService) => asHost(serverOf(plan, service));
+  /** Runs a script on the servers of these services, and parses the output of each. */
+  const query = <T>(
+    services: readonly PlannedService[],
+    what: string,
+    script: string,
+    parse: (printed: string, server: string) => T,
+  ) =>
+    ConnectionPool.during(
+      (connections) =>
+        queryEach(serversOf(plan, services), async (server) =>
+          parse(await connections.runAsRoot(server, what, script, limits.lookSeconds), server.name),
+        ),
+      failFast,
+    );
+  return {
+    summary: () => serverSummary(plan),
+    async preflight(services, _settings, network) {
+      // Loaded on demand, because only one command needs them.
+      const { runPreflight } = await import("../../steps/preflight/run.js");
+      const { preflightSpec } = await import("../../steps/preflight/specs.js");
+      return Promise.all(
+        serversOf(plan, services).map((server) => runPreflight(preflightSpec(plan, server, network))),
+      );
+    },
+    // Container names include the stack name, and a named volume outlives its container.
+    requireOwnership: async () => {},
+    requireDurableVolumes: async () => {},
+    findings: async () => [],
+    async inspect(connections, services, subjects) {
+      const { found, away } = await queryEach(serversOf(plan, services), (server) =>
+        inspectServer(connections, plan.stack, server, services, subjects),
+      );
+      const oneLine = Object.entries(away).map(([server, error]) => [
+        server,
+        error.replaceAll(/\s*\n\s*/g, ": "),
+      ]);
+      return { servers: Object.fromEntries(found), away: Object.fromEntries(oneLine) };
+    },
+    async measure(services) {
+      const { found, away } = await query(services, "measuring", statsScript(plan.stack), (printed, server) =>
+        parseStats(server, printed),
+      );
+      const all = [...found.values()];
+      const known = all.flatMap((one) => one.services);
+      return {
+        stack: plan.stack,
+        services: services.flatMap(({ name, server, container }) =>
+          known
+            .filter((one) => one.server === server && one.container === container)
+            .map((one) => ({ service: name, ...one })),
+        ),
+        servers: all.map(({ server }) => server),
+        away,
+      };
+    },
+    async listImages(services) {
+      const { found, away } = await query(services, "listing images", imagesScript(plan.stack), parseImages);
+      return { held: found, away };
+    },
+    detectDrift: ({ state }) => detectServerDrift(plan, state),
+    findRetained: findRetainedOnServers,
+    separateSidecars: sidecarsOf,
+    async dropState(service, { script }, connections) {
+      await connections.runAsRoot(
+        hostOf(service),
+        `dropping the state database of ${service.name}`,
+        script,
+        dropSeconds,
+      );
+    },
+    async resetMember({ service, quorum, way, volumes }, connections) {
+      const emptying = [
+        `docker stop --time ${service.stopSeconds} ${quote(service.container)} >/dev/null 2>&1 || true`,
+        `docker rm -f -v ${quote(service.container)} >/dev/null 2>&1 || true`,
+        ...volumes.map((volume) => `docker volume rm -f ${quote(volume)} >/dev/null`),
+        "",
+      ].join("\n");
+      const accepting = acceptScript({ stack: plan.stack, name: quorum }, service.name);
+      const script = `set -eu\n${way === "delete and begin" ? emptying : ""}${accepting}`;
+      await connections.runAsRoot(hostOf(service), `accepting the loss of ${service.name}'s data`, script);
+    },
+  };
+}
+
+/** Returns the servers of these services in plan order. */
+function serversOf(plan: Plan, services: readonly PlannedService[]): PlannedServer[] {
+  const used = new Set(services.map(({ server }) => server));
+  return plan.servers.filter(({ name }) => used.has(name));
+}
+
+/** Queries servers in parallel. Returns the results in the order of `servers`, and the errors, by server name. */
+async function queryEach<T>(servers: readonly PlannedServer[], query: (server: PlannedServer) => Promise<T>) {
+  const away: Record<string, string> = {};
+  const results = servers.map(async (server): Promise<[string, T][]> => {
+    try {
+      return [[server.name, await query(server)]];
+    } catch (error) {
+      away[server.name] = messageOf(error);
+      return [];
+    }
+  });
+  return { found: new Map((await Promise.all(results)).flat()), away };
+}

@@ -1,0 +1,93 @@
+import type { StackSettings } from "../config/schema.js";
+import type { ConnectionPool } from "../runtime/connection-pool.js";
+import type { PreflightReport } from "../steps/preflight/report.js";
+import type { PlannedService } from "../topology/model/service.js";
+import type { Observation } from "../topology/status/observed.js";
+import type { StatusFinding } from "../topology/status/report.js";
+import type { DropOperation, TargetDrift } from "./command-hooks.js";
+import type { ServerImages } from "./operations/images-read.js";
+import type { PurgeDecision } from "./operations/purge-decision.js";
+import type { Replacement } from "./operations/replacement.js";
+import type { InspectionSubject } from "./operations/server-inspection.js";
+import type { StackRef } from "./operations/stack-ref.js";
+import type { StateExport } from "./operations/state.js";
+import type { ServerStats, ServiceStats } from "./operations/stats-read.js";
+
+/** The operations of the CLI that differ between servers and a cluster. An instance applies to one plan. */
+export interface TargetOperations {
+  /** Formats the planned services and their resource needs. Needs no connection. */
+  summary(): string;
+  /** Runs the preflight checks that concern these services. @param network undefined before the first update */
+  preflight(
+    services: Services,
+    settings: Pick<StackSettings, "images">,
+    network: string | undefined,
+  ): Promise<PreflightReport[]>;
+  /** Guards mutating commands. @throws UsageError if they would affect the services of another stack */
+  requireOwnership(): Promise<void>;
+  /** @throws ClusterError with the remedy if stopping one of these services would delete its data */
+  requireDurableVolumes(services: Services): Promise<void>;
+  /** Returns the problems that the two guards above would report, for `status`. */
+  findings(services: Services): Promise<StatusFinding[]>;
+  /** Lists and inspects the containers. An unreachable server does not affect the others. */
+  inspect(
+    connections: ConnectionPool,
+    services: Services,
+    subjects: readonly InspectionSubject[],
+  ): Promise<Pick<Observation, "servers" | "away" | "notAsked">>;
+  /** Measures the current resource usage. */
+  measure(services: Services): Promise<StatsReport>;
+  /** Lists the images that the containers run. */
+  listImages(services: Services): Promise<ImageInventory>;
+  /** Compares the deployed objects with the desired ones. @throws UsageError if that requires a missing state */
+  detectDrift(source: DecryptedState): Promise<TargetDrift>;
+  /** Finds the data of a destroyed stack. */
+  findRetained(place: StackRef, state: StateExport): Promise<RetainedData>;
+  /** Returns the sidecars among `chosen` that do not stop and start with this service by themselves. */
+  separateSidecars(service: PlannedService, chosen: Services): Services;
+  /** Deletes the derived state of a stopped service. @throws Error with the last output lines */
+  dropState(service: PlannedService, drop: DropOperation, connections: ConnectionPool): Promise<void>;
+  /** Records that a member may start with empty volumes, and deletes what a rebuild replaces. Safe to repeat. */
+  resetMember(reset: MemberReset, connections: ConnectionPool): Promise<void>;
+}
+
+type Services = readonly PlannedService[];
+
+/** Timeout for dropping a state database. */
+export const dropSeconds = 600;
+
+/** Resource usage, with sizes in bytes. */
+export interface StatsReport {
+  readonly stack: string;
+  readonly services: readonly (ServiceStats & { readonly service: string })[];
+  readonly servers: readonly ServerStats[];
+  /** Errors of the servers that could not be queried. */
+  readonly away: Readonly<Record<string, string>>;
+}
+
+/** The images by server or pod, and the errors of those that could not be queried. */
+export interface ImageInventory {
+  readonly held: ReadonlyMap<string, ServerImages>;
+  readonly away: Readonly<Record<string, string>>;
+}
+
+/** A stack's state with its secrets, or the reason why it is missing. */
+export interface DecryptedState {
+  readonly state: StateExport | undefined;
+  readonly missing: string | undefined;
+}
+
+/** The retained data of a destroyed stack, and the function that removes it. */
+export interface RetainedData {
+  readonly decision: PurgeDecision;
+  remove(decided: Extract<PurgeDecision, { kind: "purge" }>): Promise<unknown>;
+}
+
+/** A member that is rebuilt after a data loss. */
+export interface MemberReset extends Pick<Replacement, "way"> {
+  readonly service: PlannedService;
+  /** Name of its quorum. */
+  readonly quorum: string;
+  /** The Docker volumes that `delete and begin` deletes. */
+  readonly volumes: readonly string[];
+}

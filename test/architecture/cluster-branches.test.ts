@@ -1,0 +1,114 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import ts from "typescript";
+import { expect, test } from "vitest";
+import { importsOf } from "./imports.js";
+
+const root = join(import.meta.dirname, "../..");
+
+/** The files of the CLI, the steps and the components that are not part of a Kubernetes implementation. */
+const generic = [...importsOf(root)].filter(
+  ([file]) => /^(src\/cli|src\/steps|components)\//.test(file) && !file.includes("/kubernetes/"),
+);
+
+/** Files that select an implementation of an interface, with their number of references. */
+const selectionPoints = {
+  // DeploymentTarget
+  "components/networks.ts": 1,
+  // TargetOperations
+  "src/cli/target.ts": 1,
+  // The server or pod of a service, from which Runtime and Platform are selected
+  "src/steps/gates/member.ts": 1,
+  // RecordStore
+  "src/steps/records/open.ts": 2,
+  "src/steps/records/record-store.ts": 1,
+};
+
+/** Branches that are not behind an interface yet. Remove entries; never add one. */
+const branches = {
+  // Only on servers is the stale state check deferred.
+  "components/revision.ts": 1,
+  // A cluster's error is thrown as it is; the servers' errors are collected.
+  "src/cli/operations/command-context.ts": 1,
+  // The guard of the commands that support only servers.
+  "src/cli/operations/stack-ref.ts": 1,
+  // An exited pod was scaled to zero, so waiting for it is pointless.
+  "src/steps/gates/probe-service.ts": 1,
+  // Only servers have volume markers for services outside a quorum.
+  "src/steps/gates/service-ready.ts": 1,
+};
+
+/** References that decide nothing about the deployment target. */
+const otherReferences = {
+  // A Kafka or ZooKeeper cluster.
+  "components/fabric/pki/messaging-pki.ts": 1,
+  // The plan's digest includes the cluster settings.
+  "components/revision.ts": 1,
+  // The implementation for servers narrows its argument.
+  "src/cli/servers/operations.ts": 1,
+};
+
+/** Counts the uses of the functions that tell pods from servers, and the reads of a `cluster` property. */
+function countReferences(source: string): number {
+  const isReference = (node: ts.Node): boolean => {
+    if (ts.isStringLiteral(node)) return node.text === "cluster" && isKey(node);
+    if (!ts.isIdentifier(node)) return false;
+    if (["isPod", "hasCluster", "clusterOf", "asHost"].includes(node.text)) return true;
+    const { parent } = node;
+    return (
+      node.text === "cluster" &&
+      (ts.isBindingElement(parent) || (ts.isPropertyAccessExpression(parent) && parent.name === node))
+    );
+  };
+  const isKey = ({ parent }: ts.Node) =>
+    ts.isElementAccessExpression(parent) ||
+    (ts.isBinaryExpression(parent) && parent.operatorToken.kind === ts.SyntaxKind.InKeyword);
+  let count = 0;
+  const visit = (node: ts.Node): void => {
+    if (ts.isImportDeclaration(node)) return;
+    if (isReference(node)) count += 1;
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile("source.ts", source, ts.ScriptTarget.Latest, true));
+  return count;
+}
+
+test.each([
+  ["if (isPod(server)) stop();", 1],
+  ["members.some(isPod) || hasCluster(plan)", 2],
+  ["const { cluster } = plan; const { cluster: other } = plan;", 2],
+  ["plan.cluster?.target", 1],
+  ['"cluster" in server || plan["cluster"]', 2],
+  ['import { isPod } from "./pod.js"; const text = "cluster"; // plan.cluster', 0],
+])("%s has %i references", (source, count) => {
+  expect(countReferences(source)).toBe(count);
+});
+
+test("servers and clusters are told apart only in the listed places", () => {
+  const expected: Record<string, number> = {};
+  for (const [file, count] of [selectionPoints, branches, otherReferences].flatMap(Object.entries))
+    expected[file] = (expected[file] ?? 0) + count;
+  const found = generic.map(([file]) => [file, countReferences(readFileSync(join(root, file), "utf8"))]);
+  expect(Object.fromEntries(found.filter(([, count]) => count !== 0))).toEqual(expected);
+});
+
+test("at most 5 branches remain", () => {
+  expect(Object.values(branches).reduce((sum, count) => sum + count, 0)).toBeLessThanOrEqual(5);
+});
+
+test("generic code imports Kubernetes modules only in the listed places", () => {
+  const importers = generic.filter(([, targets]) => targets.some((to) => /[/@]kubernetes\b/.test(to)));
+  expect(importers.map(([file]) => file).sort()).toEqual([
+    // The type of a pod template
+    "components/deployment-target.ts",
+    "components/networks.ts",
+    // Probes the external addresses in the stack outputs, if there are any
+    "src/cli/commands/status.ts",
+    // Maps ClusterError to an exit status
+    "src/cli/main.ts",
+    "src/cli/target.ts",
+    // The registry of steps
+    "src/steps/main.ts",
+    "src/steps/records/open.ts",
+  ]);
+});
