@@ -1,7 +1,7 @@
 import * as command from "@pulumi/command";
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { label } from "../../src/runtime/kubernetes/names.js";
+import { labelKey } from "../../src/runtime/stored-names.js";
 import type { NamespaceSpec } from "../../src/steps/kubernetes/namespace.js";
 import { labelValue } from "../../src/topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
@@ -42,7 +42,7 @@ export class Namespace extends pulumi.ComponentResource {
     super("consortium:kubernetes:Namespace", "namespace", {}, opts);
     const { target, createNamespace } = plan.cluster;
     this.#name = target.namespace;
-    this.#labels = { [label.stack]: labelValue(plan.stack), [label.network]: network.id };
+    this.#labels = { [labelKey.stack]: labelValue(plan.stack), [labelKey.network]: network.id };
     this.#provider = new k8s.Provider(
       "cluster",
       {

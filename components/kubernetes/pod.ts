@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { label, objectName } from "../../src/runtime/kubernetes/names.js";
+import { objectName } from "../../src/runtime/kubernetes/names.js";
+import { labelKey } from "../../src/runtime/stored-names.js";
 import { fileKey } from "../../src/topology/kubernetes/containers.js";
 import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
@@ -51,8 +52,8 @@ export function describePod(
           objectName(name),
           {
             metadata: namespace.metadata(objectName(name), {
-              [label.pod]: pod.name,
-              [label.role]: service.role,
+              [labelKey.pod]: pod.name,
+              [labelKey.role]: service.role,
             }),
             spec: claimSpec(plan, service),
           },

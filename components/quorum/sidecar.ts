@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { labelKey } from "../../src/runtime/stored-names.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { ServiceOptions } from "../deployment-target.js";
 import type { Server } from "../server/server.js";
@@ -29,7 +30,7 @@ export function withSidecarLabels(
   { args, spec }: DescribedContainer,
 ): DescribedContainer {
   if (sidecars.length === 0) return { args, spec };
-  const ids = sidecars.map(({ container }) => ({ label: "consortium.companion", value: container.id }));
+  const ids = sidecars.map(({ container }) => ({ label: labelKey.sidecar, value: container.id }));
   const labels = pulumi.output(args.labels).apply((own = []) => own);
   return { spec, args: { ...args, labels: pulumi.all([labels, ids]).apply((all) => all.flat()) } };
 }

@@ -1,5 +1,6 @@
 import * as docker from "@pulumi/docker";
 import type * as pulumi from "@pulumi/pulumi";
+import { labelKey } from "../../src/runtime/stored-names.js";
 import { gatewayOf } from "../../src/topology/ipv4.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
@@ -37,8 +38,8 @@ export function bridge(
         ...(planned.apart ? { "com.docker.network.bridge.enable_icc": "false" } : {}),
       },
       labels: [
-        { label: "consortium.network", value: network.id },
-        { label: "consortium.stack", value: network.stack },
+        { label: labelKey.network, value: network.id },
+        { label: labelKey.stack, value: network.stack },
       ],
     },
     // Docker merges `default-network-opts` from daemon.json into the options. The stack's options are fixed per name.

@@ -1,5 +1,5 @@
 import { quote } from "../../src/runtime/ssh/quote.js";
-import { storedPaths } from "../../src/runtime/stored-paths.js";
+import { storedPaths } from "../../src/runtime/stored-names.js";
 import type { RemoveArgs } from "../../src/steps/teardown/remove-script.js";
 import { markerDirectory, writeMarkerCommands } from "../../src/topology/drift/marker.js";
 import { sha256 } from "../../src/topology/sha256.js";

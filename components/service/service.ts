@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
+import { labelKey } from "../../src/runtime/stored-names.js";
 import { containerDefaults } from "../../src/topology/container.js";
 import { containerSpecV1 } from "../../src/topology/container-spec.js";
 import { cpusText } from "../../src/topology/docker-format.js";
@@ -34,10 +35,10 @@ export interface ServiceArgs {
 /** Returns the labels that `ops` uses to find the stack's resources and distinguish them from another network's. */
 function labels(network: NetworkIdentity, service: PlannedService): docker.types.input.ContainerLabel[] {
   return [
-    { label: "consortium.network", value: network.id },
-    { label: "consortium.role", value: service.role },
-    { label: "consortium.service", value: service.name },
-    { label: "consortium.stack", value: network.stack },
+    { label: labelKey.network, value: network.id },
+    { label: labelKey.role, value: service.role },
+    { label: labelKey.service, value: service.name },
+    { label: labelKey.stack, value: network.stack },
   ];
 }
 
@@ -151,8 +152,8 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
       stopTimeout: service.stopSeconds,
       labels: [
         ...labels(network, service),
-        ...(placed === undefined ? [] : [{ label: "consortium.files", value: placed }]),
-        { label: "consortium.spec", value: spec },
+        ...(placed === undefined ? [] : [{ label: labelKey.files, value: placed }]),
+        { label: labelKey.spec, value: spec },
       ],
       ...packageArgs(service, bridge),
       ...secretArgs(service, args.material),

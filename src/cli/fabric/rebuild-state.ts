@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/index.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
 import type { PlannedService } from "../../topology/model/service.js";
 
@@ -17,7 +18,7 @@ export function dropDatabases(stack: string, { container, env }: PlannedService)
     `image=$(docker inspect --format '{{.Image}}' "$peer")`,
     `docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' "$peer" |`,
     '  docker create --name "$work" --env-file /dev/stdin --volumes-from "$peer" --network host --log-driver none \\',
-    `    --label ${quote(`consortium.stack=${stack}`)} --label consortium.role=admin \\`,
+    `    --label ${quote(`${labelKey.stack}=${stack}`)} --label ${labelKey.role}=admin \\`,
     `    --cap-drop ALL --security-opt no-new-privileges "$image" ${command.map(quote).join(" ")} >/dev/null`,
     'docker cp "$peer:/etc/hyperledger/peer" - | docker cp - "$work:/etc/hyperledger"',
     'docker start --attach "$work"',

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
-import { label } from "../../runtime/kubernetes/names.js";
 import { type ObjectKind, pathOf } from "../../runtime/kubernetes/paths.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { labelValue } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { Labelled } from "../operations/labelled.js";
@@ -14,13 +14,13 @@ export async function listStackObjects(
   const api = await connectApi(target);
   const found = await Promise.all(
     kinds.map((kind) =>
-      api.list<KubernetesObject>(pathOf(target.namespace, kind), { [label.stack]: labelValue(stack) }),
+      api.list<KubernetesObject>(pathOf(target.namespace, kind), { [labelKey.stack]: labelValue(stack) }),
     ),
   );
   return found.flat().map(({ metadata: { name = "", labels = {} } = {} }) => ({
     server: target.context,
     name,
-    network: labels[label.network],
-    role: labels[label.role],
+    network: labels[labelKey.network],
+    role: labels[labelKey.role],
   }));
 }

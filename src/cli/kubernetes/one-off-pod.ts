@@ -1,10 +1,10 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { podLogText } from "../../runtime/kubernetes/logs.js";
-import { label } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { deleteAndWait, findPod } from "../../runtime/kubernetes/pods.js";
 import type { Pod } from "../../runtime/pod.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { waitUntil } from "../../steps/gates/wait.js";
 import { escapeDollars } from "../../topology/kubernetes/containers.js";
 
@@ -34,7 +34,7 @@ export async function runOneOffPod(
   };
   await deleteAndWait(api, path);
   await api.send("POST", pathOf(cluster.namespace, "Pod"), {
-    metadata: { name, labels: { [label.pod]: name }, ownerReferences: [owner] },
+    metadata: { name, labels: { [labelKey.pod]: name }, ownerReferences: [owner] },
     spec: {
       ...spec,
       restartPolicy: "Never",

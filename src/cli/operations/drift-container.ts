@@ -1,3 +1,4 @@
+import { labelKey } from "../../runtime/stored-names.js";
 import { parseKeyValuePairs } from "../../steps/drift/inspected.js";
 import { bindText } from "../../topology/drift/bind-text.js";
 import { formatPrivileges } from "../../topology/drift/privileges.js";
@@ -99,7 +100,7 @@ export function containerFromState(server: string, { id, inputs }: StateResource
     restart = "no",
   } = revealSecrets(rest) as ContainerInputs;
   const label = (desired: string) => labels.find((one) => one.label === desired)?.value;
-  const spec = label("consortium.spec");
+  const spec = label(labelKey.spec);
   return {
     server,
     name,
@@ -144,7 +145,7 @@ export function containerFromState(server: string, { id, inputs }: StateResource
       restart,
     },
     ...secretSettings(inputs),
-    files: filesOf(revealSecrets(uploads) as ContainerInputs["uploads"], label("consortium.role") ?? ""),
+    files: filesOf(revealSecrets(uploads) as ContainerInputs["uploads"], label(labelKey.role) ?? ""),
   };
 }
 

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { quote } from "../../runtime/ssh/quote.js";
+import { labelKey } from "../../runtime/stored-names.js";
 
 /** An image on a server. */
 export interface ServerImage {
@@ -29,7 +30,7 @@ export function imagesScript(stack: string): string {
   return [
     "set -u",
     "export LC_ALL=C",
-    `ids=$(docker ps -aq --filter ${quote(`label=consortium.stack=${stack}`)}) || exit 1`,
+    `ids=$(docker ps -aq --filter ${quote(`label=${labelKey.stack}=${stack}`)}) || exit 1`,
     '[ -n "$ids" ] || exit 0',
     "runs=$(docker inspect --format 'runs {{.Name}} {{.Image}}' $ids)",
     `printf '%s\\n' "$runs"`,

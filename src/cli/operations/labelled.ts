@@ -2,6 +2,7 @@ import { ConnectionPool, failFast, type ServerOutput } from "../../runtime/conne
 import type { SshHost } from "../../runtime/host.js";
 import { dockerOf } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { UsageError } from "../cli-command.js";
 
 /** Kinds of a stack's Docker objects that can be left behind on a server. */
@@ -16,7 +17,7 @@ export interface Labelled {
   readonly role: string | undefined;
 }
 
-const fields = '{{.Label "consortium.network"}}|{{.Label "consortium.role"}}';
+const fields = `{{.Label "${labelKey.network}"}}|{{.Label "${labelKey.role}"}}`;
 
 /** Lists all containers with the stack's label, running or not. @throws UsageError when a query fails */
 export function listStackContainers(stack: string, servers: readonly SshHost[]): Promise<Labelled[]> {
@@ -38,7 +39,7 @@ async function listLabelled(
   servers: readonly SshHost[],
   words: (filter: string) => string,
 ): Promise<Labelled[]> {
-  const filter = `--filter ${quote(`label=consortium.stack=${stack}`)}`;
+  const filter = `--filter ${quote(`label=${labelKey.stack}=${stack}`)}`;
   const responses = await runOnEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words(filter)}`);
   refuseErrors("not every server could be queried, so nothing was changed", responses);
   return responses.lines.map(({ server, line }) => {

@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { storedPaths } from "../../runtime/stored-paths.js";
+import { labelKey, storedPaths } from "../../runtime/stored-names.js";
 import { parseHibernation, readHibernation } from "../../steps/gates/hibernation.js";
 import { type Migration, showMigration } from "../../steps/gates/migration.js";
 import type { PlannedServer } from "../../topology/model/server.js";
@@ -81,7 +81,7 @@ export function inspectionScript(
     // A boot counts as a reboot of the services only if it happened after the server was claimed.
     `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(storedPaths(stack, root).owner)} 2>/dev/null) &&`,
     '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
-    `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=consortium.stack=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
+    `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=${labelKey.stack}=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
     ...(subjects.includes("disks") ? disks : []),
     ...(subjects.includes("certificates") ? certificates : []),
     "exit 0",
@@ -178,8 +178,8 @@ function containerOf(
   { name, state, restarts, image, labels }: PrintedContainer,
   now: number,
 ): ObservedContainer {
-  const service = labels?.["consortium.service"];
-  const role = labels?.["consortium.role"];
+  const service = labels?.[labelKey.service];
+  const role = labels?.[labelKey.role];
   return {
     name: name.replace(/^\//, ""),
     ...(service === undefined ? {} : { service }),

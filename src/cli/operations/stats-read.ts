@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
+import { labelKey } from "../../runtime/stored-names.js";
 
 /** The current resource usage of a service. */
 export interface ServiceStats {
@@ -35,7 +36,7 @@ export function statsScript(stack: string): string {
   return [
     "set -u",
     "export LC_ALL=C",
-    `ids=$(docker ps -q --filter ${quote(`label=consortium.stack=${stack}`)}) || exit 1`,
+    `ids=$(docker ps -q --filter ${quote(`label=${labelKey.stack}=${stack}`)}) || exit 1`,
     'if [ -n "$ids" ]; then',
     `  docker inspect --format 'limit {{.Name}} {{.HostConfig.NanoCpus}} {{.HostConfig.Memory}}' $ids`,
     "  docker stats --no-stream --format 'stats {{json .}}' $ids",

@@ -1,6 +1,7 @@
 import { httpGet, httpPost } from "../exchange.js";
 import { limits } from "../limits.js";
 import { type Connection, commandLine } from "../ssh/index.js";
+import { labelKey } from "../stored-names.js";
 import type { AuxiliaryContainer, ContainerState } from "./container-state.js";
 
 /** Docker's socket on every server. */
@@ -64,7 +65,7 @@ export async function listAuxiliaryContainers(
 ): Promise<AuxiliaryContainer[]> {
   const own = (await inspect(connection, name))?.Config.Labels ?? {};
   const filters = JSON.stringify({
-    label: [`consortium.network=${own["consortium.network"]}`, `consortium.role=${role}`],
+    label: [`${labelKey.network}=${own[labelKey.network]}`, `${labelKey.role}=${role}`],
   });
   const path = `/containers/json?${new URLSearchParams({ all: "1", filters })}`;
   const { status, body } = await httpGet(await connection.connectUnix(dockerSocket), "docker", path);
@@ -72,7 +73,7 @@ export async function listAuxiliaryContainers(
   const listed = JSON.parse(body) as { readonly Id: string; readonly Labels: typeof own }[];
   const guests = await Promise.all(
     listed
-      .filter(({ Labels }) => Labels["consortium.service"]?.endsWith(`-${own["consortium.service"]}`))
+      .filter(({ Labels }) => Labels[labelKey.service]?.endsWith(`-${own[labelKey.service]}`))
       .map(({ Id }) => inspect(connection, Id)),
   );
   return guests.flatMap((one) =>
@@ -82,7 +83,7 @@ export async function listAuxiliaryContainers(
 
 /** Extracts the fields that gates use from Docker's inspect response. */
 export function describeInspected({ State, RestartCount, Config }: Inspected): ContainerState {
-  const spec = Config.Labels?.["consortium.spec"];
+  const spec = Config.Labels?.[labelKey.spec];
   return {
     status: State.Status,
     restarts: RestartCount,

@@ -1,9 +1,9 @@
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { type ClusterTarget, kubectlOf } from "../pod.js";
 import { commandLine } from "../ssh/quote.js";
+import { labelKey } from "../stored-names.js";
 import { connectApi } from "./api.js";
 import { ClusterError } from "./errors.js";
-import { label } from "./names.js";
 import { pathOf } from "./paths.js";
 
 /** A deleted PersistentVolumeClaim that remains only because its pod uses it. */
@@ -26,7 +26,7 @@ export function terminatingAmong(
     kubectl("patch", "pv", volume, "-p", JSON.stringify({ spec }));
   return pods.flatMap((pod) => {
     const own = claims.flatMap(({ metadata, spec }) =>
-      metadata?.deletionTimestamp && metadata.labels?.[label.pod] === pod && spec?.volumeName
+      metadata?.deletionTimestamp && metadata.labels?.[labelKey.pod] === pod && spec?.volumeName
         ? { name: metadata.name ?? "", volume: spec.volumeName }
         : [],
     );

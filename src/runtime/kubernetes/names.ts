@@ -1,25 +1,14 @@
 /** Names shared by the Kubernetes objects and the code that reads them. */
 
+import { labelKey } from "../stored-names.js";
+
 /** Converts a name to a Kubernetes object name: `peer0.org1.example.com` becomes `peer0-org1-example-com`. */
 export function objectName(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z0-9]/g, "-");
 }
 
-/** Labels of the stack's objects. */
-export const label = {
-  stack: "consortium.stack",
-  /** Random id of the network. */
-  network: "consortium.network",
-  /** Name of the workload that a pod belongs to. */
-  pod: "consortium.pod",
-  /** Name of the only workload that a pod serves. */
-  serves: "consortium.serves",
-  role: "consortium.role",
-  quorum: "consortium.quorum",
-} as const;
-
 /** Annotation of a pod: the hash of everything that defines it. */
-export const specAnnotation = "consortium.spec";
+export const specAnnotation = labelKey.spec;
 
 /** The ConfigMap for the claim, markers and leases, which servers store in files. Pulumi does not manage it. */
 export const recordsName = "consortium-records";

@@ -2,10 +2,10 @@ import type { KubernetesObject, V1Pod } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { Pod } from "../pod.js";
 import { poll } from "../poll.js";
+import { labelKey } from "../stored-names.js";
 import { type Api, connectApi } from "./api.js";
 import { refuseTerminatingClaims } from "./claims.js";
 import { ClusterError, ignoring } from "./errors.js";
-import { label } from "./names.js";
 import { pathOf } from "./paths.js";
 import { type FoundPod, newestOf } from "./pod-state.js";
 
@@ -17,7 +17,7 @@ export function workloadPath({ name, workload, cluster }: Pod): string {
 /** Returns a workload's current pod. */
 export async function livePod({ name, cluster }: Pick<Pod, "name" | "cluster">): Promise<V1Pod | undefined> {
   return newestOf(
-    await (await connectApi(cluster)).list<V1Pod>(pathOf(cluster.namespace, "Pod"), { [label.pod]: name }),
+    await (await connectApi(cluster)).list<V1Pod>(pathOf(cluster.namespace, "Pod"), { [labelKey.pod]: name }),
   );
 }
 

@@ -2,10 +2,10 @@ import type { V1Deployment } from "@kubernetes/client-node";
 import { readLines, withoutStacks } from "../docker/container.js";
 import type { Pod } from "../pod.js";
 import type { ServiceHandle } from "../runtime.js";
+import { labelKey } from "../stored-names.js";
 import { connectApi } from "./api.js";
 import { lastFailureEvent } from "./events.js";
 import { podLogs, podLogText } from "./logs.js";
-import { label } from "./names.js";
 import { pathOf } from "./paths.js";
 import { stateIn, statusIn } from "./pod-state.js";
 import { deleteAndWait, deletePodAndWait, findPod, livePod, scale, workloadPath } from "./pods.js";
@@ -37,7 +37,7 @@ export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
     logs: (range, mode, signal) => podLogs(pod, container, range, mode, signal),
     async auxiliaryContainers(role) {
       const api = await connectApi(pod.cluster);
-      const labels = { [label.serves]: pod.name, [label.role]: role };
+      const labels = { [labelKey.serves]: pod.name, [labelKey.role]: role };
       const found = await api.list<V1Deployment>(pathOf(pod.cluster.namespace, "Deployment"), labels);
       return found.map(({ spec, status }) => ({
         ready: Boolean(spec?.replicas && status?.readyReplicas),

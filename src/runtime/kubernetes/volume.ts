@@ -7,9 +7,9 @@ import type {
 import type { Pod } from "../pod.js";
 import { poll } from "../poll.js";
 import type { ExecOptions, ExecResult } from "../ssh/types.js";
+import { labelKey } from "../stored-names.js";
 import { connectApi } from "./api.js";
 import { ClusterError } from "./errors.js";
-import { label } from "./names.js";
 import { pathOf } from "./paths.js";
 import { statusIn, waitingReasonOf } from "./pod-state.js";
 import { deleteAndWait, findPod } from "./pods.js";
@@ -66,11 +66,11 @@ export async function openClaim(
   defer(() => deleteAndWait(api, path));
   // A new volume is provisioned where its first pod runs, so the helper must spread as the member does.
   const spreads = access === "write" || !claim.spec?.volumeName;
-  const quorum = spreads ? metadata?.labels?.[label.quorum] : undefined;
+  const quorum = spreads ? metadata?.labels?.[labelKey.quorum] : undefined;
   await api.send("POST", pathOf(namespace, "Pod"), {
     metadata: {
       name,
-      labels: { [label.pod]: name, [label.quorum]: quorum },
+      labels: { [labelKey.pod]: name, [labelKey.quorum]: quorum },
       ownerReferences: [
         { apiVersion: "v1", kind: "PersistentVolumeClaim", name: volume, uid: claim.metadata?.uid },
       ],
@@ -111,7 +111,7 @@ export async function openClaim(
 async function siblingTemplate({ server, container }: MountedClaim): Promise<PodTemplate> {
   const api = await connectApi(server.cluster);
   const ours = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(
-    ({ spec }) => (spec?.template.metadata?.labels?.[label.stack] ? spec.template : []),
+    ({ spec }) => (spec?.template.metadata?.labels?.[labelKey.stack] ? spec.template : []),
   );
   const sibling = ours.find(({ spec }) => spec?.containers[0]?.name === container);
   if (sibling) return sibling;

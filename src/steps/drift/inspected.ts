@@ -1,3 +1,4 @@
+import { labelKey } from "../../runtime/stored-names.js";
 import { bindText } from "../../topology/drift/bind-text.js";
 import { formatPrivileges } from "../../topology/drift/privileges.js";
 import type { ActualContainer, ContainerSettings } from "../../topology/drift/types.js";
@@ -57,7 +58,7 @@ export interface InspectedContainer {
 /** Converts Docker's description of a container to the form used for comparison. */
 export function toActualContainer(inspected: InspectedContainer): ActualContainer {
   const { State, Config } = inspected;
-  const role = Config.Labels?.["consortium.role"];
+  const role = Config.Labels?.[labelKey.role];
   return {
     id: inspected.Id,
     status: State.Status,
@@ -74,7 +75,7 @@ function settingsOf({
   Mounts,
   NetworkSettings,
 }: InspectedContainer): ContainerSettings {
-  const spec = Config.Labels?.["consortium.spec"];
+  const spec = Config.Labels?.[labelKey.spec];
   return {
     image: Image,
     ...(spec === undefined ? {} : { spec }),

@@ -1,4 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { markerDirectory } from "../../topology/drift/marker.js";
 import type { ActualServer, Desired } from "../../topology/drift/types.js";
 import { hibernationFile } from "../gates/hibernation.js";
@@ -22,7 +23,7 @@ export function probeScript(desired: Desired, server: string, root = ""): string
   return [
     "set -eu",
     `docker version --format '{{.Server.Version}}' >/dev/null || { echo "Docker Engine does not respond" >&2; exit 1; }`,
-    `names=$(docker ps -a --filter ${quote(`label=consortium.stack=${desired.stack}`)} --format '{{.Names}}')`,
+    `names=$(docker ps -a --filter ${quote(`label=${labelKey.stack}=${desired.stack}`)} --format '{{.Names}}')`,
     `for c in $(printf '%s\\n' $names ${containers.map(({ name }) => quote(name)).join(" ")} | sort -u); do`,
     `  if json=$(docker container inspect --format '{{json .}}' "$c" 2>/dev/null); then printf 'container %s\\n' "$json"; fi`,
     "done",
@@ -38,13 +39,13 @@ export function probeScript(desired: Desired, server: string, root = ""): string
     ),
     ...own(desired.volumes).map(
       ({ name }) =>
-        `if network=$(docker volume inspect --format '{{index .Labels "consortium.network"}}' ${quote(name)} 2>/dev/null); then printf 'volume %s %s\\n' ${quote(name)} "$network"; fi`,
+        `if network=$(docker volume inspect --format '{{index .Labels "${labelKey.network}"}}' ${quote(name)} 2>/dev/null); then printf 'volume %s %s\\n' ${quote(name)} "$network"; fi`,
     ),
-    `nets=$(docker network ls --filter ${quote(`label=consortium.stack=${desired.stack}`)} --format '{{.Name}}')`,
+    `nets=$(docker network ls --filter ${quote(`label=${labelKey.stack}=${desired.stack}`)} --format '{{.Name}}')`,
     `for n in $(printf '%s\\n' $nets ${own(desired.bridges)
       .map(({ name }) => quote(name))
       .join(" ")} | sort -u); do`,
-    `  docker network inspect --format 'bridge {{.Name}} {{with .IPAM.Config}}{{(index . 0).Subnet}}{{else}}-{{end}} {{index .Labels "consortium.network"}}' "$n" 2>/dev/null || true`,
+    `  docker network inspect --format 'bridge {{.Name}} {{with .IPAM.Config}}{{(index . 0).Subnet}}{{else}}-{{end}} {{index .Labels "${labelKey.network}"}}' "$n" 2>/dev/null || true`,
     "done",
     `if [ -f ${quote(`${state}/owner`)} ]; then printf 'owner %s\\n' "$(cat ${quote(`${state}/owner`)})"; fi`,
     `for stamp in ${quote(folder)}/*; do`,

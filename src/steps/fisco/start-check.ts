@@ -5,6 +5,7 @@ import type { Host } from "../../runtime/host.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { faultTolerance } from "../../topology/fisco/fault-tolerance.js";
 import { nodeDirectory, nodeProgram } from "../../topology/fisco/node.js";
 import { nodeConfigFile } from "../../topology/fisco/node-config.js";
@@ -248,9 +249,9 @@ class ProbedNode {
         ),
         ...(this.#source ? [] : [`docker cp ${container}:${nodeDirectory}/conf "$root"${nodeDirectory}`]),
         // The teardown finds containers by these labels.
-        `network=$(docker volume inspect -f '{{index .Labels "consortium.network"}}' ${volume})`,
+        `network=$(docker volume inspect -f '{{index .Labels "${labelKey.network}"}}' ${volume})`,
         `docker create --rm --name ${probe} --network host -w ${nodeDirectory} --entrypoint timeout \\
-          --label ${quote(`consortium.stack=${quorum.stack}`)} --label "consortium.network=$network" \\
+          --label ${quote(`${labelKey.stack}=${quorum.stack}`)} --label "${labelKey.network}=$network" \\
           -v ${volume}:${nodeDirectory}/data ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
         `docker cp "$root"${nodeDirectory} ${probe}:/`,
         `docker start ${probe}`,

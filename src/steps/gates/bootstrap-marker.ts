@@ -1,5 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
-import { storedPaths } from "../../runtime/stored-paths.js";
+import { storedPaths } from "../../runtime/stored-names.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { hibernationFile } from "./hibernation.js";
 import { isMigrating } from "./migration.js";

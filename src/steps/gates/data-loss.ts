@@ -1,6 +1,6 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { storedPaths } from "../../runtime/stored-paths.js";
+import { storedPaths } from "../../runtime/stored-names.js";
 import type { DataLossCheckSpec, GuardedVolumes } from "../specs.js";
 import type { Step } from "../step.js";
 import { volumeState } from "./bootstrap-marker.js";

@@ -1,5 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
-import { storedPaths } from "../../runtime/stored-paths.js";
+import { storedPaths } from "../../runtime/stored-names.js";
 
 /** The holder of a lease, as recorded on the servers. */
 export interface Holder {

@@ -1,5 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
-import { storedPaths } from "../../runtime/stored-paths.js";
+import { storedPaths } from "../../runtime/stored-names.js";
 
 /** The network that claims a server, and the server's record, if any. */
 export interface RecordFound<Record> {

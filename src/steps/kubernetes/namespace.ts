@@ -1,11 +1,12 @@
 import type { KubernetesObject } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { ignoring } from "../../runtime/kubernetes/errors.js";
-import { label, recordsName } from "../../runtime/kubernetes/names.js";
+import { recordsName } from "../../runtime/kubernetes/names.js";
 import { namespacePath, type ObjectKind, pathOf } from "../../runtime/kubernetes/paths.js";
 import { deleteAndWait } from "../../runtime/kubernetes/pods.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import type { Step } from "../step.js";
 
 /** A network in its namespace. */
@@ -23,7 +24,7 @@ export interface NamespaceSpec {
 export const claimNamespace: Step<NamespaceSpec> = {
   async run({ cluster, stack, network }) {
     const records = {
-      metadata: { name: recordsName, labels: { [label.network]: network } },
+      metadata: { name: recordsName, labels: { [labelKey.network]: network } },
       data: { stack, network },
     };
     await (await connectApi(cluster))
@@ -56,7 +57,7 @@ export const leaveNamespace: Step<NamespaceSpec> = {
     const api = await connectApi(cluster);
     for (const kind of managedKinds) {
       const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
-        [label.network]: network,
+        [labelKey.network]: network,
       });
       // Only a stack with routes needs permissions for them.
       const found = (await (kind === "TLSRoute" ? listed.catch(ignoring(403)) : listed)) ?? [];
@@ -67,7 +68,7 @@ export const leaveNamespace: Step<NamespaceSpec> = {
     const path = namespacePath(cluster.namespace);
     if (
       createNamespace &&
-      (await api.get<KubernetesObject>(path))?.metadata?.labels?.[label.network] === network
+      (await api.get<KubernetesObject>(path))?.metadata?.labels?.[labelKey.network] === network
     )
       await deleteAndWait(api, path);
   },

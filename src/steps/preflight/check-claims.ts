@@ -1,3 +1,4 @@
+import { labelKey } from "../../runtime/stored-names.js";
 import type { PreflightService, PreflightSpec } from "../specs.js";
 import { checkBridges } from "./check-bridges.js";
 import type { Container, Facts, Listener } from "./facts.js";
@@ -120,10 +121,10 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
   if (planned.length === 0 && volumes.length === 0) return [];
   const desired = network === undefined ? "absent" : `absent or owned by network ${network}`;
   const wrong = volumes.flatMap(({ name, labels }) => {
-    const owner = labels["consortium.network"];
+    const owner = labels[labelKey.network];
     const plan = planned.find((one) => one.name === name);
     const ours = owner !== undefined && owner === network;
-    if (!ours && (plan !== undefined || labels["consortium.stack"] === stack))
+    if (!ours && (plan !== undefined || labels[labelKey.stack] === stack))
       return [
         fail(
           "volume",

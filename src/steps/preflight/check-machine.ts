@@ -1,3 +1,4 @@
+import { labelKey } from "../../runtime/stored-names.js";
 import { runNetworkPreflights } from "../networks.js";
 import type { PreflightSpec } from "../specs.js";
 import { armLevelOf } from "./arm-level.js";
@@ -106,7 +107,7 @@ function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[
 }
 
 function holdsStackData({ network }: PreflightSpec, volumes: Facts["volumes"]): boolean {
-  return network !== undefined && volumes.some(({ labels }) => labels["consortium.network"] === network);
+  return network !== undefined && volumes.some(({ labels }) => labels[labelKey.network] === network);
 }
 
 function freeForData({ needs, rows }: PreflightSpec, freeMiB: number): PreflightRow {

@@ -1,5 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
-import { storedPaths } from "../../runtime/stored-paths.js";
+import { labelKey, storedPaths } from "../../runtime/stored-names.js";
 import type { PreflightSpec } from "../specs.js";
 
 /** Timeout for connecting to another server. */
@@ -28,7 +28,7 @@ function bridgeFacts(stack: string): string {
   return `  for id in $(docker network ls -q --no-trunc); do
     docker network inspect --format 'network {{.Id}}|{{.Name}}|${label("stack")}|${label("network")}|${device}|{{range .IPAM.Config}}{{.Subnet}} {{end}}' "$id" 2>/dev/null
   done
-  for id in $(docker ps -q --no-trunc --filter ${quote(`label=consortium.stack=${stack}`)}); do
+  for id in $(docker ps -q --no-trunc --filter ${quote(`label=${labelKey.stack}=${stack}`)}); do
     docker container inspect --format '{{$id := .Id}}{{range $port, $bound := .NetworkSettings.Ports}}{{range $bound}}published {{$id}} {{.HostIp}} {{.HostPort}}{{"\\n"}}{{end}}{{end}}' "$id" 2>/dev/null
   done
 `;
@@ -75,8 +75,8 @@ if command -v ss >/dev/null; then
 fi
 
 if [ -n "$running" ]; then
-  docker ps -a --no-trunc --format 'container {{.ID}}|{{.Names}}|{{.State}}|{{.Label "consortium.stack"}}|{{.Label "consortium.network"}}'
-  for volume in $( (docker volume ls -q --filter ${quote(`label=consortium.stack=${spec.stack}`)}; printf '%s\\n' ${volumes.map(quote).join(" ")}) | sort -u); do
+  docker ps -a --no-trunc --format 'container {{.ID}}|{{.Names}}|{{.State}}|{{.Label "${labelKey.stack}"}}|{{.Label "${labelKey.network}"}}'
+  for volume in $( (docker volume ls -q --filter ${quote(`label=${labelKey.stack}=${spec.stack}`)}; printf '%s\\n' ${volumes.map(quote).join(" ")}) | sort -u); do
     docker volume inspect --format 'volume {{.Name}} {{json .Labels}}' "$volume" 2>/dev/null
   done
 ${spec.bridges === undefined ? "" : bridgeFacts(spec.stack)}fi

@@ -5,7 +5,7 @@ import { limits } from "../../runtime/limits.js";
 import { asRoot } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote, type SshError } from "../../runtime/ssh/index.js";
-import { stateDirectory, storedPaths } from "../../runtime/stored-paths.js";
+import { stateDirectory, storedPaths } from "../../runtime/stored-names.js";
 import {
   parseStoredState,
   readScript,

@@ -1,6 +1,6 @@
 import { commandLine, quote } from "../../runtime/ssh/quote.js";
 import type { SshTarget } from "../../runtime/ssh/target.js";
-import { stateDirectory } from "../../runtime/stored-paths.js";
+import { labelKey, stateDirectory } from "../../runtime/stored-names.js";
 
 export interface RemoveArgs {
   readonly stack: string;
@@ -21,7 +21,7 @@ export interface RemoveArgs {
 export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): string {
   const consortium = `${root}${stateDirectory}`;
   const certificates = `${root}/etc/docker/certs.d`;
-  const label = quote(`label=consortium.stack=${args.stack}`);
+  const label = quote(`label=${labelKey.stack}=${args.stack}`);
   const script = [
     "set -eu",
     // Separate assignments, so that an unresponsive engine aborts the script before anything is removed.

@@ -2,6 +2,7 @@ import type { Host } from "../../runtime/host.js";
 import { outputOf } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import type { Step } from "../step.js";
 import { removeScript } from "./remove-script.js";
 
@@ -22,7 +23,7 @@ export interface TeardownSpec {
  */
 export function removeVolumesCommand(stack: string, network: string, user: string): string {
   const docker = user === "root" ? "docker" : "sudo -n docker";
-  const filters = [`consortium.stack=${stack}`, `consortium.network=${network}`]
+  const filters = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`]
     .map((label) => `--filter ${quote(`label=${label}`)}`)
     .join(" ");
   // Assignments make an unresponsive engine abort the script; a substitution in a loop's list would not.

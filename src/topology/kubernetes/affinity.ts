@@ -1,4 +1,4 @@
-import { label } from "../../runtime/kubernetes/names.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import type { PlannedCluster } from "../model/cluster.js";
 import type { PlannedPod } from "./pods.js";
 
@@ -26,18 +26,18 @@ const preferring = (weight: number, ...terms: Term[]) => ({
  * nodes. A pod that serves a member runs on that member's node; otherwise one node could host all chaincodes.
  */
 export function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, labels }: PlannedPod) {
-  const { [label.quorum]: quorum = name, [label.serves]: served } = labels;
+  const { [labelKey.quorum]: quorum = name, [labelKey.serves]: served } = labels;
   if (served !== undefined) {
-    const beside = term(node, label.pod, served);
+    const beside = term(node, labelKey.pod, served);
     return { podAffinity: spread === "required" ? requiring(beside) : preferring(100, beside) };
   }
-  const [otherNode, otherZone] = [term(node, label.quorum, quorum), term(zone, label.quorum, quorum)];
+  const [otherNode, otherZone] = [term(node, labelKey.quorum, quorum), term(zone, labelKey.quorum, quorum)];
   return {
     podAntiAffinity:
       spread === "required"
         ? { ...requiring(otherNode), ...preferring(100, otherZone) }
         : preferring(100, otherNode, otherZone),
     // A recreated member prefers the node of the pods that serve it.
-    podAffinity: preferring(50, term(node, label.serves, name)),
+    podAffinity: preferring(50, term(node, labelKey.serves, name)),
   };
 }

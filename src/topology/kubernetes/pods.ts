@@ -1,6 +1,7 @@
 import { limitsFor } from "../../config/tiers.js";
-import { label, objectName } from "../../runtime/kubernetes/names.js";
+import { objectName } from "../../runtime/kubernetes/names.js";
 import type { Pod } from "../../runtime/pod.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { servicesOn } from "../services-on.js";
@@ -25,11 +26,11 @@ export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: 
   const quorum = quorums.find(({ members }) => members.some((member) => member.name === main.name));
   const served = services.find((service) => service.name === main.belongsTo);
   const labels = {
-    [label.stack]: labelValue(stack),
-    [label.pod]: name,
-    [label.role]: main.role,
-    ...(served ? { [label.serves]: served.server } : {}),
-    ...(quorum ? { [label.quorum]: labelValue(quorum.name) } : {}),
+    [labelKey.stack]: labelValue(stack),
+    [labelKey.pod]: name,
+    [labelKey.role]: main.role,
+    ...(served ? { [labelKey.serves]: served.server } : {}),
+    ...(quorum ? { [labelKey.quorum]: labelValue(quorum.name) } : {}),
   };
   return { ...pod, main, sidecars, labels };
 }

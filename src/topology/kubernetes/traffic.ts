@@ -1,5 +1,5 @@
 import type { ClusterSettings } from "../../config/cluster-schema.js";
-import { label } from "../../runtime/kubernetes/names.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { callersOf } from "../flows.js";
 import type { PlannedPort } from "../model/service.js";
 import { traitsOf } from "../networks.js";
@@ -18,7 +18,7 @@ export function clientPort(pod: PlannedPod): PlannedPort | undefined {
 /** Returns the Service spec of a pod. @param ports default: all ports that other pods connect to */
 export function serviceSpec(pod: PlannedPod, ports: readonly PlannedPort[] = dialledPorts(pod)) {
   return {
-    selector: { [label.pod]: pod.name },
+    selector: { [labelKey.pod]: pod.name },
     ...(traitsOf(pod.main.role).reverseLookup ? { clusterIP: "None" } : {}),
     // Members must reach each other to become ready, and the Service has no other pod.
     ...(pod.workload === "StatefulSet" ? { publishNotReadyAddresses: true } : {}),
@@ -45,15 +45,15 @@ export function routeSpec(
  */
 export function policySpec(pod: PlannedPod) {
   const pods = (key: string, value: string) => ({ podSelector: { matchLabels: { [key]: value } } });
-  const served = pod.labels[label.serves];
+  const served = pod.labels[labelKey.serves];
   return {
-    ...pods(label.pod, pod.name),
+    ...pods(labelKey.pod, pod.name),
     policyTypes: served ? ["Ingress", "Egress"] : ["Ingress"],
     ingress: dialledPorts(pod).flatMap((port) => {
       const ports = [{ port: port.port, protocol: "TCP" }];
       const callers = callersOf(pod.main.role, port);
       if (callers.includes("clients")) return [{ ports }];
-      const from = served ? [pods(label.pod, served)] : callers.map((role) => pods(label.role, role));
+      const from = served ? [pods(labelKey.pod, served)] : callers.map((role) => pods(labelKey.role, role));
       // An empty list would allow all sources.
       return from.length === 0 ? [] : [{ ports, from }];
     }),

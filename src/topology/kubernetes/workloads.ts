@@ -1,4 +1,5 @@
-import { label, objectName, specAnnotation } from "../../runtime/kubernetes/names.js";
+import { objectName, specAnnotation } from "../../runtime/kubernetes/names.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
@@ -72,7 +73,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
  */
 export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
   return {
-    selector: { matchLabels: { [label.pod]: pod.name } },
+    selector: { matchLabels: { [labelKey.pod]: pod.name } },
     template: {
       metadata: { labels: pod.labels, annotations: { [specAnnotation]: hash } },
       spec: podSpec(plan, pod, images),
@@ -105,7 +106,7 @@ export function claimSpec(plan: ClusterPlan, service: PlannedService) {
 export function budgetSpec({ name, members }: PlannedQuorum) {
   return {
     minAvailable: members.length - 1,
-    selector: { matchLabels: { [label.quorum]: labelValue(name) } },
+    selector: { matchLabels: { [labelKey.quorum]: labelValue(name) } },
   };
 }
 
@@ -129,7 +130,7 @@ export function guestBudget({ quorums, services }: ClusterPlan, service: Planned
       // A broken build must not block a drain.
       unhealthyPodEvictionPolicy: "AlwaysAllow",
       selector: {
-        matchExpressions: [{ key: label.pod, operator: "In", values: group.map(({ server }) => server) }],
+        matchExpressions: [{ key: labelKey.pod, operator: "In", values: group.map(({ server }) => server) }],
       },
     },
   };

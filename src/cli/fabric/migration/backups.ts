@@ -1,4 +1,5 @@
 import { quote } from "../../../runtime/ssh/quote.js";
+import { labelKey } from "../../../runtime/stored-names.js";
 import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
 
 /** The volumes to back up on one server, and their owner. */
@@ -41,7 +42,7 @@ function lockScript([first = ""]: readonly string[]): string {
 
 /** Returns a script that backs up and verifies the volumes of stopped services. Replaces older backups. */
 export function backupScript({ stack, network, way, volumes }: BackupSpec): string {
-  const labels = [`consortium.stack=${stack}`, `consortium.network=${network}`, "consortium.role=copy"]
+  const labels = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`, `${labelKey.role}=copy`]
     .map((label) => `--label ${quote(label)}`)
     .join(" ");
   return (

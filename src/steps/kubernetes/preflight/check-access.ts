@@ -1,4 +1,4 @@
-import { label } from "../../../runtime/kubernetes/names.js";
+import { labelKey } from "../../../runtime/stored-names.js";
 import { fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
@@ -23,7 +23,7 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
   const desired = "available to this network";
   const refuse = (found: string, remedy: string) => fail("namespace", found, desired, remedy);
   const isOurs = ({ metadata }: ClusterFacts["named"][number]) =>
-    spec.network !== undefined && metadata?.labels?.[label.network] === spec.network;
+    spec.network !== undefined && metadata?.labels?.[labelKey.network] === spec.network;
   if (records && records.network !== spec.network)
     return refuse(
       `${name} holds network ${records.network} of stack ${records.stack}`,
@@ -49,7 +49,7 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
     .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
   if (taken.length === 0) return pass("namespace", name, desired);
   const restored = records
-    ? `; if it is restored data of this network, label it ${label.network}=${spec.network}`
+    ? `; if it is restored data of this network, label it ${labelKey.network}=${spec.network}`
     : "";
   return refuse(
     `not managed by this stack: ${taken.join(", ")}`,

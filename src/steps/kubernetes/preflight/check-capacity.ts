@@ -1,4 +1,4 @@
-import { label } from "../../../runtime/kubernetes/names.js";
+import { labelKey } from "../../../runtime/stored-names.js";
 import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
 import { usageOf } from "../../../topology/kubernetes/usage.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "../../preflight/report.js";
@@ -53,7 +53,9 @@ export function checkQuotas(
 ): PreflightRow[] {
   // Excludes pods that will be removed, such as an old chaincode: they run until the end of the update.
   const ours = usageOf(
-    pods.flatMap(({ metadata, spec }) => (names.includes(metadata?.labels?.[label.pod] ?? "") && spec) || []),
+    pods.flatMap(
+      ({ metadata, spec }) => (names.includes(metadata?.labels?.[labelKey.pod] ?? "") && spec) || [],
+    ),
     claims.flatMap(({ metadata, spec }) => (Object.hasOwn(planned, metadata?.name ?? "") && spec) || []),
   );
   // A quota with scopes may not apply to the stack's pods.

@@ -1,8 +1,8 @@
 import type { V1PersistentVolume } from "@kubernetes/client-node";
 import { terminatingAmong } from "../../../runtime/kubernetes/claims.js";
-import { label } from "../../../runtime/kubernetes/names.js";
 import { kubectlOf } from "../../../runtime/pod.js";
 import { commandLine } from "../../../runtime/ssh/quote.js";
+import { labelKey } from "../../../runtime/stored-names.js";
 import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
@@ -100,7 +100,7 @@ export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterF
       classes === "hidden" ||
       classes.some((one) => one.metadata?.name === claim?.storageClassName && one.allowVolumeExpansion);
     if (desired === undefined || desired === has || (desired > has && grows)) return [];
-    const role = metadata?.labels?.[label.role] ?? "";
+    const role = metadata?.labels?.[labelKey.role] ?? "";
     const why =
       desired < has ? "a volume cannot shrink" : `class ${claim?.storageClassName} does not allow expansion`;
     const row = fail(
@@ -116,7 +116,7 @@ export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterF
 
 /** Returns one row for each claim that is being deleted, including those of members that this run would remove. */
 export function checkTerminating({ target }: ClusterCheckSpec, { claims }: ClusterFacts): PreflightRow[] {
-  const pods = new Set(claims.flatMap(({ metadata }) => metadata?.labels?.[label.pod] ?? []));
+  const pods = new Set(claims.flatMap(({ metadata }) => metadata?.labels?.[labelKey.pod] ?? []));
   return terminatingAmong(claims, target, [...pods]).map(({ name, remedy }) =>
     fail("volume claim", `${name} is being deleted`, "bound", `to keep the data: ${remedy}`),
   );

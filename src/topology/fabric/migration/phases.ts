@@ -1,4 +1,4 @@
-import { storedPaths } from "../../../runtime/stored-paths.js";
+import { storedPaths } from "../../../runtime/stored-names.js";
 
 /** The phases of each migration. Every phase can be repeated. */
 const migrationPhases = {

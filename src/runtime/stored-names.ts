@@ -1,4 +1,25 @@
-/** Paths on the servers. Deployed networks depend on them, so changing one requires a migration. */
+/** Labels, and paths on the servers. Deployed networks depend on them, so changing one requires a migration. */
+
+/** Labels of Docker and Kubernetes objects. */
+export const labelKey = {
+  stack: "consortium.stack",
+  /** Random ID of the network. */
+  network: "consortium.network",
+  role: "consortium.role",
+  /** The hash of everything that defines a container. On a pod it is an annotation. */
+  spec: "consortium.spec",
+  /** Docker: name of the planned service. */
+  service: "consortium.service",
+  /** Docker: the checksum of a container's uploaded files. */
+  files: "consortium.files",
+  /** Docker: the container ID of a sidecar. */
+  sidecar: "consortium.companion",
+  /** Kubernetes: name of the workload that a pod belongs to. */
+  pod: "consortium.pod",
+  /** Kubernetes: name of the only workload that a pod serves. */
+  serves: "consortium.serves",
+  quorum: "consortium.quorum",
+} as const;
 
 /** The directory that holds one subdirectory per stack. */
 export const stateDirectory = "/var/lib/consortium";
