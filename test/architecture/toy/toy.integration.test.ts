@@ -83,7 +83,7 @@ test("the new network type passes the type check", () => {
       exclude: ["node_modules"],
     }),
   );
-  const tsc = join(root, "node_modules/typescript/bin/tsc");
+  const tsc = join(root, "node_modules/typescript7/bin/tsc");
   const { stdout } = spawnSync(process.execPath, [tsc, "-p", copy, "--noEmit"], { encoding: "utf8" });
   expect(stdout).toBe("");
 }, 300_000);
