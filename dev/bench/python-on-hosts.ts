@@ -48,7 +48,7 @@ export async function installPython(
 }
 
 /** Downloads python3 and the dependencies that a dpkg status file lacks, into `<folder>/archives`. */
-export async function downloadPackages(folder: string, dpkgStatus: string): Promise<void> {
+async function downloadPackages(folder: string, dpkgStatus: string): Promise<void> {
   await mkdir(join(folder, "archives", "partial"), { recursive: true });
   await writeFile(join(folder, "status"), dpkgStatus);
   await run(

@@ -9,7 +9,7 @@ export interface SimulatedCapacity {
 }
 
 /** No simulated capacity. */
-export const noSimulatedCapacity: SimulatedCapacity = { cpus: undefined, memory: undefined, disk: undefined };
+const noSimulatedCapacity: SimulatedCapacity = { cpus: undefined, memory: undefined, disk: undefined };
 
 /**
  * Parses `cpus=8,memory=32GiB,disk=300GiB`. Each field is optional.

@@ -5,7 +5,7 @@ import { type ServerSettings, type StackSettings, stackSchema } from "./schema.j
 import { readServers } from "./servers.js";
 import { formatStackName, stackNameFindings } from "./stack-name.js";
 
-export { readStackFile, type StackFile } from "./stack-file.js";
+export { readStackFile } from "./stack-file.js";
 
 /** Settings with servers resolved from the stack file or an inventory. */
 export type LoadedSettings = StackSettings & { readonly servers: Record<string, ServerSettings> };

@@ -8,7 +8,7 @@ import { parseYaml, readYaml } from "./yaml-file.js";
 const namespace = "consortium";
 
 /** Replaces a `secure:` value, which only Pulumi's engine can decrypt. */
-export const secretPlaceholder = "[secret]";
+const secretPlaceholder = "[secret]";
 
 /** The `consortium` configuration in a stack file. */
 export interface StackFile {

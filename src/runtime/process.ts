@@ -20,7 +20,7 @@ export interface RunOptions {
 }
 
 /** A process exited with a non-zero status. The message includes its last output lines. */
-export class ProcessError extends Error {
+class ProcessError extends Error {
   readonly finished: ProcessResult;
 
   constructor(argv: readonly string[], finished: ProcessResult) {

@@ -120,8 +120,6 @@ export interface StopMemberSpec {
   readonly stopSeconds: number;
 }
 
-export type GateSpec = ReadySpec | InSyncSpec | BootstrapGateSpec;
-
 /** Data volumes on one server of services outside a quorum. */
 export interface GuardedVolumes {
   readonly stack: string;

@@ -8,7 +8,7 @@ import { originLabels, searchPath } from "./image.js";
 import { type Entry, fileEntry, folderEntries } from "./layer.js";
 
 /** Configuration directory of Fabric images; also a volume. */
-export const fabricConfig = "/etc/hyperledger/fabric";
+const fabricConfig = "/etc/hyperledger/fabric";
 
 /** A Fabric release to build images from. */
 export interface FabricRelease {

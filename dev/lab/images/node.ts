@@ -8,7 +8,7 @@ import { debianParts } from "./debian.js";
 import { type Entry, fileEntry } from "./layer.js";
 
 /** The Node LTS version in the images, from the npm packages `node-linux-…`. */
-export const nodeVersion = "22.23.3";
+const nodeVersion = "22.23.3";
 
 /** Package names and npm checksums by architecture. */
 const packages = {

@@ -37,7 +37,7 @@ export async function ensureCredentials(address: string): Promise<void> {
 }
 
 /** Renders a self-contained kubeconfig. */
-export function kubeconfig(address: string, certificate: string, token: string): string {
+function kubeconfig(address: string, certificate: string, token: string): string {
   const name = "consortium-lab";
   const ca = Buffer.from(certificate).toString("base64");
   return stringify({

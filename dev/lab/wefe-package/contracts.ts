@@ -2,7 +2,7 @@ import type { Entry } from "../images/layer.js";
 import { allContracts } from "../stubs/wefe/contracts.js";
 
 /** The contract version that the package deploys (from the `queryCNS` screenshot in WeFe's deployment manual). */
-export const contractVersion = "v3.8.0";
+const contractVersion = "v3.8.0";
 
 /** Returns an empty contract that both the console stub and a compiler accept. */
 function source(name: string): string {

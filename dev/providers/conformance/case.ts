@@ -29,7 +29,7 @@ export interface Case {
 export type ObservedResults = Readonly<Record<string, string>>;
 
 /** Results for a resource that is created and has no diff afterwards. */
-export const defaultResults: ObservedResults = {
+const defaultResults: ObservedResults = {
   check: "good",
   create: "good",
   again: "same",

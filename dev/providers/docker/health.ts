@@ -146,7 +146,7 @@ export async function logs(engine: Engine, id: string, tail?: number): Promise<s
 }
 
 /** Strips Docker's 8-byte stream headers. TTY logs have none. */
-export function demultiplex(raw: Buffer): Buffer {
+function demultiplex(raw: Buffer): Buffer {
   const pieces: Buffer[] = [];
   for (let at = 0; at + 8 <= raw.length; ) {
     const stream = raw.readUInt8(at);

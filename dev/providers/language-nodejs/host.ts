@@ -88,7 +88,7 @@ export async function serveLanguageHost(engine: string, version: string): Promis
 }
 
 /** Converts the engine's request into a program run. */
-export function programRun(request: language.RunRequest, engine: string): ProgramRun {
+function programRun(request: language.RunRequest, engine: string): ProgramRun {
   const info = request.getInfo();
   const pwd = request.getPwd();
   return {

@@ -46,7 +46,7 @@ export type ProgramEnd =
 const exitReported = 32;
 
 /** Returns the arguments for `node`. */
-export function nodeArguments(run: ProgramRun): string[] {
+function nodeArguments(run: ProgramRun): string[] {
   const require = createRequire(join(run.directory, "package.json"));
   const flag = (name: string, value: string | number) => (value === "" ? [] : [`--${name}=${value}`]);
   return [
@@ -67,7 +67,7 @@ export function nodeArguments(run: ProgramRun): string[] {
 }
 
 /** Returns the variables from which Pulumi's Node runtime reads configuration and loader settings. */
-export function nodeEnvironment(run: ProgramRun): Record<string, string> {
+function nodeEnvironment(run: ProgramRun): Record<string, string> {
   return {
     PULUMI_CONFIG: JSON.stringify(run.config),
     PULUMI_CONFIG_SECRET_KEYS: JSON.stringify(run.configSecretKeys),

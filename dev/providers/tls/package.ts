@@ -207,7 +207,7 @@ function due(recorded: Recorded, news: Props, now: Date): Change[] {
 }
 
 /** Checks whether a certificate is due for renewal. */
-export function isDue(outputs: Props, earlyRenewalHours: number, now: Date): boolean {
+function isDue(outputs: Props, earlyRenewalHours: number, now: Date): boolean {
   const end = Date.parse(String(outputs.validityEndTime));
   return !Number.isNaN(end) && now.getTime() >= end - earlyRenewalHours * 3_600_000;
 }

@@ -76,7 +76,7 @@ async function pluginVersions(): Promise<Record<string, string>> {
 }
 
 /** Returns the kind recorded by the last set-up, or undefined before the first. */
-export async function installedKind(): Promise<PluginKind | undefined> {
+async function installedKind(): Promise<PluginKind | undefined> {
   const text = await readFile(recordFile, "utf8").catch(() => undefined);
   if (text === undefined) return undefined;
   // Earlier set-ups stored `stand-in`. Ignoring that value would let `any` switch to the official providers.

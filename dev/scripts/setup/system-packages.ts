@@ -11,7 +11,7 @@ interface Requirement {
 }
 
 /** All commands other than Node that the set-up, the lab and the tests run. */
-export const requirements: readonly Requirement[] = [
+const requirements: readonly Requirement[] = [
   { command: "ssh", package: "openssh-client", groups: ["engine", "images"] },
   { command: "ssh-keygen", package: "openssh-client", groups: ["engine", "images"] },
   { command: "ip", package: "iproute2", groups: ["engine"] },

@@ -64,7 +64,7 @@ function linesOf(events: readonly object[]): string {
 }
 
 /** Formats server-side events as a table, oldest first. */
-export function serverEventsText(shown: readonly ServerEvent[], paint: Paint = plain): string {
+function serverEventsText(shown: readonly ServerEvent[], paint: Paint = plain): string {
   const rows = shown.map(({ time, user, host, verb, quorums, servers }) => [
     time.replace(/\.\d+Z$/, "Z"),
     `${user}@${host}`,

@@ -168,7 +168,7 @@ async function tryLogin(target: SshTarget): Promise<SshError | undefined> {
 }
 
 /** Formats the planned changes, or the reasons for a refusal. */
-export function intentText(
+function intentText(
   { stack }: Pick<StackRef, "stack">,
   server: string,
   { removed }: Pick<ForgetResult, "removed">,

@@ -108,7 +108,7 @@ function differs({ files }: PlanReport): boolean {
 }
 
 /** Formats the report: the written files or, with `check`, the diff. */
-export function planReportText(reports: readonly PlanReport[], check: true | undefined): string {
+function planReportText(reports: readonly PlanReport[], check: true | undefined): string {
   const differences = check ? reports.flatMap(({ files }) => files.map(({ diff }) => diff)).join("") : "";
   const lines = reports.map((report) => `${report.shown}: ${check ? verdict(report) : written(report)}\n`);
   return `${differences === "" ? "" : `${differences}\n`}${lines.join("")}`;

@@ -53,10 +53,7 @@ export const purge: CliCommand = {
 };
 
 /** Formats the planned changes, or the reasons for a refusal. */
-export function intentText(
-  { stack, label }: Pick<StackRef, "stack" | "label">,
-  decision: PurgeDecision,
-): string {
+function intentText({ stack, label }: Pick<StackRef, "stack" | "label">, decision: PurgeDecision): string {
   if (decision.kind === "refuse")
     return [
       `cannot purge stack ${stack}:`,

@@ -95,7 +95,7 @@ const kindNames: Readonly<Record<keyof FoundOrphans, string>> = {
 const kinds = ["container", "network"] as const;
 
 /** Formats the planned changes. */
-export function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string {
+function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string {
   return [
     `stack ${place.stack}:`,
     "  release the state lock",

@@ -208,7 +208,7 @@ function refusalOf(gate: () => void): string[] {
 }
 
 /** Formats the planned changes, or the reasons for a refusal. */
-export function intentText(stack: string, found: ReplaceAssessment): string {
+function intentText(stack: string, found: ReplaceAssessment): string {
   const { service, server, volumes, way, refill, refused, warnings } = found;
   if (refused.length > 0)
     return [

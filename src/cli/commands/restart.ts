@@ -106,7 +106,7 @@ function stateRebuildTasks(
 }
 
 /** Formats the restart order and its reasons. */
-export function planText(stack: string, { order, warnings, refused }: RestartPlan): string {
+function planText(stack: string, { order, warnings, refused }: RestartPlan): string {
   const rows = order.map(({ service, server, quorum, reason, backWhen }, index) => [
     String(index + 1),
     service,

@@ -72,7 +72,7 @@ export const start: CliCommand = {
 };
 
 /** Formats the report as text. */
-export function startText({ stack, stopped, started, absent, failed }: StartReport): string {
+function startText({ stack, stopped, started, absent, failed }: StartReport): string {
   const waiting = stopped.length === 0 ? "nothing to start" : `to be started: ${stopped.join(", ")}`;
   const outcome = started.length === 0 ? waiting : `${started.length} started and ready`;
   return [

@@ -38,7 +38,7 @@ export const stats: CliCommand = {
 const near = 0.9;
 
 /** Formats the statistics as tables. */
-export function statsText({ services, servers }: StatsReport, paint: Paint = plain): string {
+function statsText({ services, servers }: StatsReport, paint: Paint = plain): string {
   const rows = services.map((one): Cell[] => [
     one.service,
     one.server,

@@ -65,7 +65,7 @@ export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 
 }
 
 /** Observes the selected services and evaluates their health. */
-export function collectStatus(
+function collectStatus(
   place: StackRef,
   plan: Plan,
   services: readonly PlannedService[],

@@ -102,7 +102,7 @@ async function evaluateStopImpact(waves: readonly Wave[], context: CommandContex
 }
 
 /** Formats the planned changes. */
-export function intentText(
+function intentText(
   stack: string,
   names: readonly string[],
   losses: readonly string[],

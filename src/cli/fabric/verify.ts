@@ -92,7 +92,7 @@ function parsePositiveInteger(text: string): number {
 }
 
 /** Reads the accounts; with `write`, transfers and reads again. @throws UsageError without a chaincode to query */
-export async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {
+async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {
   const { readEverywhere, transfer } = await import("../../steps/fabric/verification.js");
   const verification = verificationOf(operations, options);
   const { from, to, amount } = options;

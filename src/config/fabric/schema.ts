@@ -8,7 +8,7 @@ import { index } from "./index-schema.js";
 import { ordering } from "./ordering.js";
 
 /** An organisation that runs peers. */
-export const organization = z.strictObject({
+const organization = z.strictObject({
   mspId: mspId.optional().meta({
     description: "Membership service provider (MSP) ID. Default: the organisation name followed by MSP.",
   }),
@@ -186,6 +186,5 @@ export const fabric = z.strictObject({
 
 /** Fabric network settings with defaults applied. */
 export type FabricSettings = z.output<typeof fabric>;
-export type OrganizationSettings = z.output<typeof organization>;
 export type ChannelSettings = z.output<typeof channel>;
 export type ChaincodeSettings = z.output<typeof chaincode>;

@@ -37,7 +37,7 @@ export const privilegeKeys = [
 ] as const;
 
 /** The vendor's closed-source package, supplied by the user. */
-export const wefePackage = z.strictObject({
+const wefePackage = z.strictObject({
   path: z
     .string()
     .min(1)
@@ -86,7 +86,7 @@ const tier = sideTier.optional().meta({
 });
 
 /** The union, either deployed by this stack or external. */
-export const union = z
+const union = z
   .strictObject({
     server: name
       .optional()
@@ -108,7 +108,7 @@ export const union = z
   .meta({ description: "The union: either its server or the URL of an existing union." });
 
 /** One member. */
-export const member = z.strictObject({
+const member = z.strictObject({
   server: name.meta({ description: "Server that runs the member. Members cannot share a server." }),
   tier,
   optional: z

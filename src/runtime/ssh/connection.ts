@@ -13,7 +13,7 @@ import { attach, type Streams } from "./streams.js";
 import type { ExecOptions, ExecResult } from "./types.js";
 
 /** Concurrent sessions per connection. sshd allows 10 (MaxSessions) and frees them with a short delay. */
-export const execChannels = 8;
+const execChannels = 8;
 
 /** Sessions reserved for killing commands. */
 const killChannels = 2;

@@ -94,7 +94,7 @@ export function fingerprint(blob: Uint8Array): string {
 }
 
 /** Returns the type name inside a key blob. */
-export function typeOf(blob: Buffer): string {
+function typeOf(blob: Buffer): string {
   if (blob.length < 4) return "unknown";
   return blob.subarray(4, 4 + blob.readUInt32BE(0)).toString("latin1");
 }

@@ -17,7 +17,7 @@ function queryBftConsenter(service: ServiceHandle, member: GateMember): Promise<
  * Parses an orderer's metrics for the channels in which it is a consenter. `consensus_BFT` reports the leader at the
  * time of the last block, `consensus_smartbft` the current leader.
  */
-export function readBftConsents(metrics: string): Record<string, BftView> {
+function readBftConsents(metrics: string): Record<string, BftView> {
   const of = (name: string) => byLabel(metrics, `consensus_${name}`, "channel");
   const [sizes, led, lastLeader] = [of("BFT_cluster_size"), of("BFT_is_leader"), of("BFT_leader_id")];
   const [views, leaders] = [of("smartbft_view_number"), of("smartbft_view_leader_id")];

@@ -16,7 +16,7 @@ import { responseLength } from "./kafka-wire.js";
  * Queries a broker for its own view, over a connection from its own server. Never throws: an unresponsive broker is
  * reported as a finding.
  */
-export async function queryBroker(
+async function queryBroker(
   service: ServiceHandle,
   member: GateMember,
 ): Promise<MemberResponse<KafkaResponse>> {

@@ -18,10 +18,7 @@ import { probeTls } from "../tls-over.js";
  * until then. Avoids `/healthz`, because on Kafka each such call writes to the topic. Never throws: an unresponsive
  * orderer is reported as a finding.
  */
-export function queryOrderer(
-  service: ServiceHandle,
-  member: GateMember,
-): Promise<MemberResponse<OrdererResponse>> {
+function queryOrderer(service: ServiceHandle, member: GateMember): Promise<MemberResponse<OrdererResponse>> {
   return queryFabricNode(service, member, async (metrics) => {
     const waiting = channelsNotConnected(metrics);
     // These metrics are updated only once a minute, so also check the log since the last start.

@@ -10,7 +10,7 @@ import type { GateMember } from "../specs.js";
 import { byLabel, queryFabricNode, readHeights, unreachableResponse } from "./ledger.js";
 
 /** Queries a Raft orderer for its heights and the channels in which it is a consenter. Never throws. */
-export function queryRaftConsenter(
+function queryRaftConsenter(
   service: ServiceHandle,
   member: GateMember,
 ): Promise<MemberResponse<RaftResponse>> {

@@ -29,7 +29,7 @@ export interface PeerReading {
 }
 
 /** Returns the channel's organisations whose keys this stack holds, with their joined peers, in stack file order. */
-export function organizationsOf({ operations, channel }: Verification): OperatedOrganization[] {
+function organizationsOf({ operations, channel }: Verification): OperatedOrganization[] {
   const { organizations = [], peers: joined } =
     operations.channels.find(({ name }) => name === channel) ?? {};
   return operations.organizations

@@ -24,7 +24,7 @@ const baselineResponses = new Map<string, FiscoNodeState>();
  * view differs from the first probe, so detecting it takes two probes. Never throws: an unresponsive node is reported
  * as a finding.
  */
-export async function querySealer(
+async function querySealer(
   service: ServiceHandle,
   member: GateMember,
 ): Promise<MemberResponse<SealerResponse>> {
@@ -47,7 +47,7 @@ export async function querySealer(
 }
 
 /** Discards a stopped node's first responses, which are not a valid baseline after its next start. */
-export function forgetSealer(member: GateMember): void {
+function forgetSealer(member: GateMember): void {
   baselineResponses.delete(keyOf(member));
 }
 

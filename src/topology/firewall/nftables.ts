@@ -2,7 +2,7 @@ import { isOpenToAny, type Opening, publishedPorts, type ServerFirewall } from "
 import { type Policy, policyText, publishedText } from "./policy.js";
 
 /** Returns the name of a stack's table. nft accepts all characters of a stack name after a leading letter. */
-export function tableName(stack: string): string {
+function tableName(stack: string): string {
   return `consortium_${stack}`;
 }
 

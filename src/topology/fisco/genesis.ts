@@ -2,7 +2,7 @@ import { type IniSection, iniText } from "./ini.js";
 import type { FiscoPlan } from "./types.js";
 
 /** Sorts node IDs for the genesis file. Before 2.9 the order was part of the genesis mark. */
-export function sortedNodeIds(ids: readonly string[]): string[] {
+function sortedNodeIds(ids: readonly string[]): string[] {
   return [...ids].sort();
 }
 

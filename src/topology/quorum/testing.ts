@@ -16,7 +16,7 @@ import type { Health, Quorum } from "./rules.js";
 /** Builders of healthy and broken quorums for the tests in this directory. */
 
 export const running: ContainerState = { status: "running", restarts: 0 };
-export const absentContainer: ContainerState = { status: "absent", restarts: 0 };
+const absentContainer: ContainerState = { status: "absent", restarts: 0 };
 
 /** Members `1`…`n` by name and id. */
 export function quorumOf(size: number, minInSync?: number): Quorum {

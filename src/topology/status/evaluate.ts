@@ -19,7 +19,7 @@ import { serviceStatus } from "./services.js";
 import { alarms, networkStatusRules } from "./statuses.js";
 
 /** Disk usage thresholds in percent: `warn` needs attention, and at `bad` the service is about to stop. */
-export const diskPercent = { warn: 85, bad: 95 } as const;
+const diskPercent = { warn: 85, bad: 95 } as const;
 
 const dayMs = 24 * 3600 * 1000;
 

@@ -5,7 +5,7 @@ import type { ReferenceStack } from "./stack.js";
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 
 /** Returns large servers named s0, s1, and so on. */
-export function serversNamed(count: number): NonNullable<StackInput["servers"]> {
+function serversNamed(count: number): NonNullable<StackInput["servers"]> {
   return Object.fromEntries(
     Array.from({ length: count }, (_, index) => [
       `s${index}`,

@@ -25,7 +25,7 @@ export interface FederationAddresses {
 
 /** Port and path of the union service (WeFe deployment manual, 3.3). */
 export const unionPort = 8086;
-export const unionPath = "/union-service/";
+const unionPath = "/union-service/";
 
 /** Resolves a federation's addresses from the stack file and the chain's plan. */
 export function resolveFederationAddresses(

@@ -4,7 +4,7 @@ import type { NeedRow, OwnNeeds } from "../need.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
 
 /** Docker's data root in the vendor's package (WeFe deployment manual, 2.2; `.archives/docker.daemon.json`). */
-export const wefeDataRoot = "/data/docker";
+const wefeDataRoot = "/data/docker";
 
 /** Roles that count towards the union's sizing, which includes the chain (WeFe deployment manual, 3). */
 const rolesInUnionSizing: readonly string[] = ["registry", "fisco-node", "fisco-console"];

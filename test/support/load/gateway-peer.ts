@@ -20,7 +20,7 @@ export interface PeerEndpoint extends FabricNode {
 }
 
 /** Timeouts per call. A healthy network on two CPUs responds within a second; a commit waits for a block. */
-export const callSeconds = { endorse: 10, submit: 10, status: 15, query: 10 } as const;
+const callSeconds = { endorse: 10, submit: 10, status: 15, query: 10 } as const;
 
 /** An endorsed transaction that has not been submitted. */
 export interface Endorsed {

@@ -1,5 +1,5 @@
 /** Time for which a failed peer is skipped, if another peer is available. */
-export const avoidMs = 10_000;
+const avoidMs = 10_000;
 
 /**
  * Selects an application's next peer: the first without a recent failure, otherwise the least recently failed.

@@ -8,7 +8,7 @@ export type Toml = ReadonlyMap<string, string | readonly string[]>;
  * @returns values under `section.key`
  * @throws Error naming file and line
  */
-export function parseToml(name: string, text: string): Toml {
+function parseToml(name: string, text: string): Toml {
   const values = new Map<string, string | readonly string[]>();
   let section: string | undefined;
   for (const [index, raw] of text.split("\n").entries()) {

@@ -9,7 +9,7 @@ export interface Credentials {
 }
 
 /** Parses the certificates of a PEM file, in order. @throws Error naming the file */
-export function parseCertificates(name: string, pem: string): X509Certificate[] {
+function parseCertificates(name: string, pem: string): X509Certificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   if (blocks.length === 0) throw new Error(`${name}: contains no certificate`);
   return blocks.map((block) => {
@@ -139,7 +139,7 @@ function requireCurrent(file: string, certificate: X509Certificate, now: Date): 
 }
 
 /** Formats a certificate's subject on one line. */
-export function nameOf(certificate: X509Certificate): string {
+function nameOf(certificate: X509Certificate): string {
   return certificate.subject.split("\n").join(", ");
 }
 

@@ -69,7 +69,7 @@ export function seal(
 }
 
 /** Hashes a block's content. */
-export function blockHash(content: Omit<Block, "hash">): string {
+function blockHash(content: Omit<Block, "hash">): string {
   const hashes = content.transactions.map(hashOf);
   return `0x${sha256(JSON.stringify([content.number, content.parent, content.sealer, content.timestamp, hashes]))}`;
 }

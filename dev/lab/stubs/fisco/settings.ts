@@ -50,7 +50,7 @@ export const nodeId: Check = (value) =>
   /^[0-9a-f]{128}$/.test(value) ? undefined : "is not a node id of 128 hex digits";
 
 /** Lists a file's unknown sections, unknown or missing keys, and invalid values. */
-export function findings(name: string, ini: Ini, settings: Settings): string[] {
+function findings(name: string, ini: Ini, settings: Settings): string[] {
   const found: string[] = [];
   for (const [section, keys] of ini) {
     const known = settings[section];

@@ -74,7 +74,7 @@ export function issue(desired: CertificateOptions): Issued {
 let rsaKey: KeyObject | undefined;
 
 /** Returns a shared RSA key (generation takes a second), or a new secp256k1 key without a leading zero byte. */
-export function newKey(kind: "rsa" | "ec"): KeyObject {
+function newKey(kind: "rsa" | "ec"): KeyObject {
   if (kind === "rsa") {
     rsaKey ??= generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey;
     return rsaKey;

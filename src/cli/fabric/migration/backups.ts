@@ -14,7 +14,7 @@ export interface BackupSpec {
 }
 
 /** Returns the name of a volume's backup. */
-export function backupName(volume: string, way: ForwardDirection): string {
+function backupName(volume: string, way: ForwardDirection): string {
   return `${volume}-before-${way.slice("to ".length)}`;
 }
 

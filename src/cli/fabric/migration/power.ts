@@ -7,7 +7,7 @@ import { type Migration, ordererQuorumOf } from "./migration.js";
 const again = "run ./consortium migrate again to resume, or with --back to roll back";
 
 /** Returns the orderers and, with Kafka ordering, the ZooKeeper servers and brokers. */
-export function orderingServices({ context }: Pick<Migration, "context">): PlannedService[] {
+function orderingServices({ context }: Pick<Migration, "context">): PlannedService[] {
   return context.plan.services.filter(({ role }) => ["zookeeper", "kafka", "orderer"].includes(role));
 }
 

@@ -11,9 +11,7 @@ import { serverIdentity } from "./certificates.js";
 import type { TestRegistry } from "./registry-double.js";
 
 /** The CNCF registry, built by the set-up. */
-export const registryBinary = fileURLToPath(
-  new URL("../../../../.cache/tools/bin/registry", import.meta.url),
-);
+const registryBinary = fileURLToPath(new URL("../../../../.cache/tools/bin/registry", import.meta.url));
 
 /**
  * Runs the registry on loopback with the planned service's configuration and files, relocated to a temporary

@@ -12,7 +12,7 @@ export interface WantedFile {
 }
 
 /** Returns the name of an upload's marker. */
-export function uploadMarkerName({ name }: Pick<UploadRoot, "name">): string {
+function uploadMarkerName({ name }: Pick<UploadRoot, "name">): string {
   return `placed-${name}`;
 }
 

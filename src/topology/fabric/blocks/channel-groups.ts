@@ -42,10 +42,7 @@ export interface PolicyOverrides {
 export const consortiumName = "SampleConsortium";
 
 /** Capabilities by version (Fabric's version matrix). Every node must run at least that version. */
-export const capabilitiesOf: Record<
-  FabricVersion,
-  { channel: string; orderer: string; application: string }
-> = {
+const capabilitiesOf: Record<FabricVersion, { channel: string; orderer: string; application: string }> = {
   "2.4": { channel: "V2_0", orderer: "V2_0", application: "V2_0" },
   "2.5": { channel: "V2_0", orderer: "V2_0", application: "V2_5" },
   "3.1": { channel: "V3_0", orderer: "V2_0", application: "V2_5" },

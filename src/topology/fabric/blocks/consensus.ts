@@ -46,7 +46,7 @@ export function consensusPart(content: ConsensusContent, batch: Batch): GroupCon
 }
 
 /** Builds the Raft metadata of a channel: consenters and options. */
-export function raftMetadata({
+function raftMetadata({
   consenters,
   options,
 }: Omit<Extract<ConsensusContent, { type: "etcdraft" }>, "type">): orderer.etcdraft.ConfigMetadata {

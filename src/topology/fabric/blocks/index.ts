@@ -1,14 +1,14 @@
 export { anchorUpdate } from "./anchors.js";
 export { authorizeUpdate } from "./authorize.js";
 export type { Batch } from "./batch.js";
-export type { BftConsenter, BftOptions } from "./bft.js";
-export { type BlockIdentity, configOf, hasValidDataHash, lastConfigIn, readBlock } from "./block.js";
-export { consortiumName, type FabricVersion, type Ordering, type PolicyOverrides } from "./channel-groups.js";
+
+export { configOf, hasValidDataHash, lastConfigIn, readBlock } from "./block.js";
+export type { FabricVersion, PolicyOverrides } from "./channel-groups.js";
 export { type ConsensusContent, consensusPart } from "./consensus.js";
 export type { Consenter } from "./consenter.js";
-export { type ChannelCreation, channelCreation } from "./creation.js";
-export type { Origin } from "./envelope.js";
-export { channelRoot, type Genesis, type GenesisOrigin, genesisBlock } from "./genesis.js";
+export { channelCreation } from "./creation.js";
+
+export { channelRoot, type Genesis, genesisBlock } from "./genesis.js";
 export { group } from "./group.js";
 export { verifySuccessor } from "./history.js";
 export { commonName, crlsSignedBy, type Identity, unknownCertificate, unknownKey } from "./identity.js";
@@ -20,12 +20,10 @@ export {
   parseImplicitMeta,
   parseSignaturePolicy,
   type Rule,
-  type SignatureGate,
   type SignatureTree,
 } from "./policy-text.js";
-export { type Anchor, type ChannelConfig, type ChannelOrganization, readChannelConfig } from "./read.js";
+export { type Anchor, type ChannelConfig, readChannelConfig } from "./read.js";
 export {
-  formatPolicy,
   implicitGate,
   isSatisfied,
   minimalSigners,

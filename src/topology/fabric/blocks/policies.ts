@@ -24,7 +24,7 @@ export function implicitMeta(rule: Rule, subPolicy: string): common.Policy {
 }
 
 /** Builds a signature policy from an expression in Fabric's policy language. @throws Error */
-export function signedBy(text: string): common.Policy {
+function signedBy(text: string): common.Policy {
   return signaturePolicy(signatureEnvelope(parseSignaturePolicy(text)));
 }
 

@@ -22,7 +22,7 @@ export function requestBody(method: AnyMethod, groupId: number, ...more: string[
 }
 
 /** A node's response has an unexpected format. */
-export class RpcResponseError extends Error {
+class RpcResponseError extends Error {
   readonly method: AnyMethod;
 
   constructor(method: AnyMethod, problem: string) {

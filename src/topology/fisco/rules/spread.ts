@@ -8,7 +8,7 @@ import { byServer, byZone, type FiscoStack, type Spread } from "./subject.js";
 const path = ["fisco", "agencies"];
 
 /** Checks whether any failure domain holds more sealers than may fail. */
-export function holdsTooMany(spread: Spread, mayFail: number): boolean {
+function holdsTooMany(spread: Spread, mayFail: number): boolean {
   return [...spread.values()].some((sealers) => sealers.length > mayFail);
 }
 

@@ -16,7 +16,7 @@ export const bigServer = (address: string, more: Readonly<Record<string, unknown
 });
 
 /** Returns a valid stack: the reference network on 13 large servers, with production defaults. */
-export function validStack(): Record<string, unknown> {
+function validStack(): Record<string, unknown> {
   const { data: _demo, servers = {}, ...manual } = referenceStack();
   return {
     ...manual,

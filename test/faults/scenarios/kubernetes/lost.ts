@@ -42,7 +42,7 @@ export const podsDeleted: Scenario = episodeScenario(
 );
 
 /** The second node holds the last peer of Org5 and its chaincode. */
-export const drained: Episode = {
+const drained: Episode = {
   title: "a node is drained, and the drain of a second one is blocked",
   interrupts: true,
   async run({ testEnv, findings }, load) {

@@ -173,7 +173,7 @@ export class Cursor {
 }
 
 /** Strips the source locations from a value. */
-export function stripLocations(value: Located): unknown {
+function stripLocations(value: Located): unknown {
   if (value.kind === "scalar") return value.value;
   if (value.kind === "list") return value.items.map(stripLocations);
   return Object.fromEntries([...value.entries].map(([key, entry]) => [key, stripLocations(entry.value)]));

@@ -61,7 +61,7 @@ const named = ["depends_on", "networks"];
 const listed = ["dns", "dns_search", "env_file", "tmpfs", "label_file"];
 
 /** Merges two services as Compose does: maps by key, lists by concatenation, and for scalars the later wins. */
-export function mergeServices(earlier: LocatedMap, later: LocatedMap): LocatedMap {
+function mergeServices(earlier: LocatedMap, later: LocatedMap): LocatedMap {
   const merge = (a: Located, b: Located, key: string): Located => {
     if (replaced.includes(key)) return b;
     // A variable without a value is inherited from outside, whatever its earlier value.

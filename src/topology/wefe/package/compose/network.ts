@@ -64,7 +64,7 @@ function readIpam(cursor: Cursor): string | undefined {
 }
 
 /** Checks whether a string is an IPv4 range such as `172.30.0.0/16`. */
-export function isIpv4Range(text: string): boolean {
+function isIpv4Range(text: string): boolean {
   const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(text);
   if (!match) return false;
   const [bytes, prefix] = [match.slice(1, 5).map(Number), Number(match[5])];

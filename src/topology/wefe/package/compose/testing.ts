@@ -5,7 +5,7 @@ import type { VendorService } from "../types.js";
 import { type ComposePackage, type ComposeReadOptions, readComposePackage } from "./package.js";
 
 /** Files that the test samples reference. */
-export const supportingFiles = {
+const supportingFiles = {
   "board/config/application.properties": "a=1\n",
   "board/app.jar": "jar",
   "board/board.env": "FROM_FILE=1\n",
