@@ -27,7 +27,7 @@ let created: string | undefined;
  * the stack, so a second consortium would reuse the same names. Hooks are registered for the whole program.
  */
 export class Consortium extends pulumi.ComponentResource {
-  /** Addresses in plain text, keys as secrets. */
+  /** The consortium's outputs. Addresses are plain text, and keys are secrets. */
   readonly outputs: ConsortiumOutputs;
 
   private constructor(name: string, stack: CheckedStack, opts: pulumi.ComponentResourceOptions) {

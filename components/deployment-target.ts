@@ -19,7 +19,7 @@ export interface DeploymentTargetArgs {
    * is changed before that.
    */
   readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
-  /** Records the update once the preflight has printed `checked`. */
+  /** Records the update's revision after the preflight has passed. `checked` is the preflight's output. */
   readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => pulumi.Resource;
 }
 
@@ -33,11 +33,11 @@ export interface StateParent {
   readonly before?: { readonly parent: pulumi.Resource | undefined };
 }
 
-/** The options of a service that belongs to no quorum: its material, parent, dependencies and hooks. */
+/** The options of a service outside any quorum: its crypto material, parent, dependencies and hooks. */
 export interface ServiceOptions {
   readonly material: Material;
   readonly parent: pulumi.Resource;
-  /** Gates that must pass before it starts. */
+  /** Gates that must pass before the service starts. */
   readonly after: readonly pulumi.Resource[] | Promise<readonly pulumi.Input<pulumi.Resource>[]>;
   /** Hooks that run when its container is created. */
   readonly hooks?: pulumi.ResourceHookBinding;
@@ -66,8 +66,8 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
 }
 
 /**
- * The date on which each member was rebuilt after data loss. Undefined if none was. As a step input, it reruns the step
- * after each data loss.
+ * The date on which each member was rebuilt after data loss, or undefined if no member was rebuilt. A step that takes
+ * this value as an input reruns after each data loss.
  */
 export type RebuildDates = pulumi.Output<Readonly<Record<string, string>> | undefined>;
 
@@ -75,7 +75,7 @@ export type RebuildDates = pulumi.Output<Readonly<Record<string, string>> | unde
 export interface PreparedServer {
   /** The server, with the addresses and login that steps use. */
   readonly forSteps: HostOrPod;
-  /** The resource that prepares it. Work on the server that does not go through Docker must wait for it. */
+  /** The resource that prepares the server. Operations that bypass Docker must depend on this resource. */
   readonly prepared: pulumi.Resource;
 }
 
@@ -89,7 +89,7 @@ export interface DeploymentTarget {
   readonly end: pulumi.Resource;
   /** Returns a server by name. @throws Error if it is not in the plan */
   server(name: string): PreparedServer;
-  /** Returns the id of a service's image on its server. @throws Error if the image is not delivered there */
+  /** Returns the id of a service's image on its server. @throws Error if the image is not delivered to that server */
   imageOf(service: PlannedService): pulumi.Output<string>;
   /** Returns a service's pod template. Kubernetes only. */
   templateOf?(service: PlannedService): PodTemplate;

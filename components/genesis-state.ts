@@ -17,9 +17,9 @@ import { type StepArgs, step } from "./step.js";
 export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
   readonly plan: Plan;
   readonly kind: GenesisRules<Values, Wanted>;
-  /** Completes the desired values with those known only at deployment, such as values derived from a key. */
+  /** Adds the genesis settings that are known only at deployment, such as values derived from a key. */
   readonly record: (desired: Wanted) => pulumi.Output<Values>;
-  /** The bootstrap step: its resource name and its spec, to which the record is added. */
+  /** The bootstrap step's resource name and spec. The genesis record is added to the spec. */
   readonly first: {
     readonly name: string;
     readonly step: string;
@@ -39,7 +39,7 @@ export interface PossibleTransition<Values, Wanted = Values> {
    * this result, because the step has no output yet.
    */
   readonly foreseen: (now: Values, desired: Wanted) => Transition<Values> | undefined;
-  /** Returns the step that verifies that the transition was performed, and prints it. */
+  /** Returns a step that verifies and prints the completed transition. */
   readonly proof: (foreseen: Transition<Values>) => Pick<StepArgs, "step" | "spec">;
 }
 
@@ -111,7 +111,7 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
   }
 }
 
-/** Returns a hook that verifies a new transition during preview, and rejects one that was not performed. */
+/** Returns a hook that verifies a new transition during preview, and fails if the transition was not performed. */
 function verifyInPreview(name: string, proof: StepArgs): pulumi.ResourceHook {
   const query = async () => {
     if (pulumi.runtime.isDryRun()) await runStep(proof);
@@ -129,7 +129,7 @@ function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<
   });
 }
 
-/** Returns the genesis record with the transitions that the steps printed, or the expected ones during preview. */
+/** Returns the genesis record with the steps' transitions applied. A preview applies the expected transitions. */
 function recordedGenesis<Values>({
   firstDay,
   foreseen,

@@ -30,7 +30,7 @@ export interface DeployedNetwork {
 
 /** A network's inputs in addition to its plan. */
 export interface NetworkInputs {
-  /** Passwords of vendors' packages, under the names that the plan uses. */
+  /** Passwords from vendor packages, by their names in the plan. */
   readonly secrets: PackageSecrets;
   /** Networks that were created before this one, by network type. */
   readonly made: ReadonlyMap<string, DeployedNetwork>;
@@ -56,7 +56,7 @@ export interface NetworkComponents {
     previous: readonly StoredResource[],
   ): { readonly plan: Plan; readonly findings: readonly Finding[] };
   /**
-   * Creates its component. Returns undefined when the stack has no such network.
+   * Creates the network's component. Returns undefined if the stack has no network of this type.
    * @param parent the common parent of all networks, if any
    */
   create(

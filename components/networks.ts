@@ -19,7 +19,7 @@ const kinds: readonly NetworkComponents[] = [fabricComponents, fiscoComponents, 
 export interface StackOutputs extends Partial<NetworkTypeOutputs> {
   /** `name → address` of the services that clients connect to. */
   readonly endpoints: Readonly<Record<string, string>>;
-  /** On a cluster with external access: `name → host:port` for external clients. `endpoints` are then in-cluster. */
+  /** `name → host:port` for clients outside the cluster. If this is set, `endpoints` holds in-cluster addresses. */
   readonly outside?: NonNullable<DeploymentTarget["outside"]>;
   /** Expiry date by certificate, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;

@@ -52,7 +52,7 @@ function unwrapSecrets(value: unknown): unknown {
 }
 
 /**
- * Returns hooks that reject, during preview, the replacement of a resource whose deletion deletes the network's data.
+ * Returns hooks that fail the preview if the resource would be replaced. Use them if its deletion deletes network data.
  * @param name unique in the program, because all hooks share one registry
  */
 export function refuseReplacement(

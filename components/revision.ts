@@ -35,7 +35,7 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
   return sha256(JSON.stringify(parts)).slice(0, 16);
 }
 
-/** An unchanged plan defers the check until the first change, so that a no-op update connects to no server. */
+/** Checks whether the stale state check can wait for the first change, so that a no-op update opens no connection. */
 function defersCheck(plan: Plan, digest: string, state: readonly StoredResource[]): boolean {
   return !plan.cluster && storedSteps<DeploymentRecord>(state, "revision")[0]?.spec.digest === digest;
 }
@@ -78,7 +78,7 @@ export function revision(
   { plan, record, previous, network, checked, certificates }: RevisionArgs,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.Resource {
-  // The steps below have the hook too, so the check precedes this run's own revision.
+  // The steps below also have this hook, so the check runs before this update writes its own revision.
   setStateCheck(async () => {
     if (defersCheck(plan, record.digest, previous)) await checkRevision(plan, previous);
   });
@@ -95,12 +95,12 @@ export function revision(
 }
 
 /**
- * Returns a `dependsOn` that waits for an output without recording a dependency for `destroy --target-dependents` to
- * follow. Rejects if the output's resource failed under `--continue-on-error`.
+ * Returns a `dependsOn` value that waits for an output but records no dependency, so `destroy --target-dependents` does
+ * not follow it. The promise rejects if the output's resource failed under `--continue-on-error`.
  */
 export async function onlyAfter(output: pulumi.Output<string>): Promise<pulumi.Resource[]> {
   if ((await withoutDependency(output)) === undefined && !pulumi.runtime.isDryRun())
-    throw new pulumi.RunError("the update stops because an earlier step failed or was not targeted");
+    throw new pulumi.RunError("the update stopped because an earlier step failed or was not targeted");
   return [];
 }
 

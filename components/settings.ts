@@ -7,8 +7,8 @@ type Credentials = NonNullable<Images["credentials"]>;
 
 /**
  * The settings under `consortium:` in a stack file, as an object. Everything is planned before any resource is
- * registered, so every value must be plain. Only the registry's password may be an Output, of a secret or of another
- * resource.
+ * registered, so every value must be a plain value. Only the registry password may be an Output, such as a secret or
+ * another resource's output.
  */
 export type ConsortiumSettings = Omit<StackInput, "images"> & {
   readonly images?:
@@ -64,7 +64,7 @@ function unresolvedFinding(path: Path): Finding {
     path: formatPath(path),
     rule: "not-known-yet",
     severity: "error",
-    message: "the value is an Output or a Promise, but the network is planned before these resolve",
+    message: "the value is an Output or a Promise, but the network is planned before such values resolve",
     allowed: "a plain value; only images.credentials.password may be an Output",
     remedy:
       "use a literal value, await the Promise, or create the resource in another stack and await getOutputDetails of its StackReference",

@@ -42,12 +42,12 @@ import { refuseHarmfulSettings } from "./server/ssh-settings.js";
 /** A validated stack, with its plan and resolved images. */
 export interface CheckedStack {
   readonly plan: Plan;
-  /** Passwords of vendors' packages, under the names that the plan uses. */
+  /** Passwords from vendor packages, by their names in the plan. */
   readonly secrets: PackageSecrets;
   readonly images: readonly ResolvedImage[];
   /** The state before this run. */
   readonly previous: readonly StoredResource[];
-  /** The record that this run writes to the state. */
+  /** The deployment record that this run writes to the state. */
   readonly record: DeploymentRecord;
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
@@ -116,7 +116,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
       ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(plan, previous) ?? []),
     ];
     const digest = planDigest(plan, images);
-    // First, because findings against a stale state would mislead.
+    // Check for a stale state first, because findings based on a stale state would be misleading.
     await refuseStaleState(plan, digest, previous);
     throwOnErrors(
       stack,

@@ -11,7 +11,7 @@ export interface StepArgs {
   readonly spec: pulumi.Input<unknown>;
   /** Keys and passwords, passed on stdin. */
   readonly secrets?: pulumi.Input<unknown>;
-  /** For steps that use the output of their last successful run. Other steps do not get it. */
+  /** If set, the step receives the output of its last successful run. */
   readonly previousResult?: "in PULUMI_COMMAND_STDOUT";
 }
 
@@ -23,7 +23,7 @@ export function stepCommand(step: string): string {
   return `node ${program} ${step}`;
 }
 
-/** A program has one consortium, so one check serves all its resources. */
+/** A Pulumi program deploys one consortium, so all resources share one stale state check. */
 let stateCheck: { readonly run: () => Promise<void>; readonly hook: pulumi.ResourceHook } | undefined;
 
 /** Sets the check that rejects a stale state. It runs at most once, before the first change. */

@@ -42,7 +42,7 @@ describe.each(["zookeeper", "kafka", "orderer", "etcdraft", "BFT", "peer", seale
     test.each([
       { hours: 0, up: false },
       { hours: 1, up: true },
-    ])("a serving member whose certificate has $hours h left is up: $up", async ({ hours, up }) => {
+    ])("reports up=$up for a serving member whose certificate expires in $hours h", async ({ hours, up }) => {
       const { certificate, key } = await ca.issue("node.example.com", hours);
       const server = createServer({ cert: certificate, key }).listen(0, "127.0.0.1");
       onTestFinished(() => void server.close());

@@ -36,7 +36,7 @@ function planWith(users: string[], revoked: Revocation[]) {
   return fabricPlanOf({ ...stack, fabric: { ...stack.fabric, revoked } }, "prod");
 }
 
-describe("the stack file against the state", () => {
+describe("validating the stack file against the state", () => {
   test.each([
     { change: "none", users: ["Eve"], revoked: [], rules: [] },
     { change: "user removed", users: [], revoked: [], rules: ["user-not-revoked"] },
@@ -60,7 +60,7 @@ describe("the stack file against the state", () => {
       revoked: [{ ...entry, identity: "Eve@org5.example.com" }],
       rules: ["revocation-mismatch"],
     },
-  ])("$change: $rules", ({ users, revoked, rules }) => {
+  ])("reports $rules for: $change", ({ users, revoked, rules }) => {
     const { findings } = reconcileRevocations(
       planWith(users, revoked),
       issuedIn([...eve.state, ...admin.state]),
@@ -143,7 +143,7 @@ describe("certs revoke", () => {
     { name: "Eva@org1.example.com", key: "", says: 'did you mean "Eve@org1.example.com"?' },
     { name: "kafka1", key: "", says: "no such user" },
     { name: identity, key: "sha256:", says: "must match one of its keys" },
-  ])("refuses $name $key", ({ name, key, says }) => {
+  ])("fails for identity $name with key $key", ({ name, key, says }) => {
     expect(planRevocation(inventory, name, key, new Date())).toMatchObject({
       refused: expect.stringContaining(says),
       revoked: [],

@@ -36,7 +36,7 @@ import {
 } from "../service/service.js";
 import { containerMembers } from "./member.js";
 
-/** Prefix of the names in a stack without a Fabric network. */
+/** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
 
 /**
@@ -234,7 +234,10 @@ export class DockerTarget implements DeploymentTarget {
     });
   }
 
-  /** Replacing a Docker network deletes its containers first, so a new subnet waits for those on the earlier servers. */
+  /**
+   * Delays a subnet change until the same Docker network's services on the preceding servers are ready. Replacing a
+   * Docker network deletes its containers, so only one server may change at a time.
+   */
   async #beforeBridge(planned: PlannedBridge): Promise<pulumi.Resource[]> {
     if (changesSubnet(planned, this.#previous)) {
       // The gates are recorded after this constructor, in the same synchronous run.

@@ -22,8 +22,8 @@ export interface ChaincodeServerGate {
  * Deploys a chaincode on a channel: every organisation installs and approves it, then the first one commits it. During
  * an upgrade, the old and new chaincode servers both run, because Pulumi deletes the old ones at the end of the update.
  *
- * An organisation approves only after its own servers are listening: if the definition is already committed, its peers
- * use the new package immediately.
+ * An organisation approves only after its chaincode servers are listening: if the definition is already committed, its
+ * peers use the new package immediately.
  * @param served the chaincode's servers, one for each peer
  * @returns the step that commits the definition
  */
@@ -62,7 +62,8 @@ export function commitChaincode(
         port: chaincode.port,
         build: chaincode.build,
         imageIds: chaincode.imageIds,
-        // An interrupted approval may be in the ledger but not in the state. After a rollback, only this input differs.
+        // An interrupted approval may be in the ledger but not in the state. After a rollback, this is the only input
+        // that changes, so it makes the approval run again.
         installedAt: installed.stdout.apply((result) => (JSON.parse(result || "{}") as { at?: string }).at),
       },
       [

@@ -158,7 +158,10 @@ export function channelConfiguration(
   return { configured, genesisHash };
 }
 
-/** Returns undefined once the `genesis-hash` step exists. It then runs only with `--replace`, to accept a new block. */
+/**
+ * Returns the hash of block 0 that an earlier run recorded. Returns undefined once the `genesis-hash` step exists: that
+ * step then runs only with `--replace`, to accept a new block.
+ */
 function hashToPin({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
   if (hashPrintedBy(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
   return kind === "system"

@@ -11,7 +11,7 @@ import type { PublicBundle } from "./pki/public-bundle.js";
 /** The public data of a channel's organisation. */
 export interface ChannelMember {
   readonly pki: PublicBundle;
-  /** Its peers as planned. */
+  /** The organisation's planned peers. */
   readonly peers: readonly PlannedService[];
 }
 

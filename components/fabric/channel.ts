@@ -65,7 +65,7 @@ export class Channel extends pulumi.ComponentResource {
         anchors: revisions,
         created: created[0]?.stdout,
         members: organizations.map(({ pki }) => pki),
-        // Upgrade the peers before raising capabilities. With new orderers, there are no capabilities to raise.
+        // Upgrade the peers before raising capabilities. If all orderers are new, there are no capabilities to raise.
         after: args.ordering.isNew.then((isNew) => [
           ...created,
           ...(isNew ? [] : organizations.map(({ running }) => running.formed)),

@@ -8,8 +8,8 @@ import {
 } from "../../src/topology/fabric/definition.js";
 
 /**
- * Returns a hook that previews the changes of a chaincode definition and rejects one that cannot follow the committed
- * definition in the state. Otherwise, the organisations would reject it in the middle of an update.
+ * Returns a hook that previews changes to a chaincode definition. The hook fails if the new definition is not a valid
+ * successor of the committed one in the state. Otherwise, the approvals would fail in the middle of an update.
  */
 export function definitionPreview(channel: string, now: DefinedChaincode): pulumi.ResourceHook {
   return new pulumi.ResourceHook(

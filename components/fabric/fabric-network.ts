@@ -32,8 +32,8 @@ import type { MessagingPki } from "./pki/messaging-pki.js";
 import { publishCrls } from "./revocations.js";
 
 /**
- * A Fabric network. The constructor creates its keys and genesis record. `makeOn` creates the rest on a prepared
- * deployment target, in this order:
+ * A Fabric network. The constructor creates its keys and genesis record. `deployTo` creates all other resources on a
+ * prepared deployment target, in this order:
  *
  * (ZooKeeper → Kafka →) orderers → CouchDB → peers → channel → join → anchors → chaincode → smoke test
  */

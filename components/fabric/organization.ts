@@ -61,7 +61,7 @@ export class Organization extends pulumi.ComponentResource {
     this.registerOutputs({ caPem: this.pki.caPem, tlsCaPem: this.pki.tlsCaPem });
   }
 
-  /** Creates its state databases and peers. @returns the peers' readiness gate */
+  /** Creates the organisation's state databases and peers. @returns the peers' readiness gate */
   run(target: DeploymentTarget, gates: Gates, files: Material): ReturnType<DeploymentTarget["quorum"]> {
     const peers = peerServices(this.#plan, this.planned).map(({ name }) => name);
     const quorum = this.#plan.quorums.find(({ members }) => members.some(({ name }) => peers.includes(name)));

@@ -13,7 +13,7 @@ export interface ChainKeysArgs {
   readonly protect: boolean;
 }
 
-/** The source keys of a chain. They are stored in the encrypted state, and CA keys never leave it. */
+/** The keys from which a chain's crypto material is derived. CA keys never leave the encrypted state. */
 export class ChainKeys extends pulumi.ComponentResource {
   /** Node ids (public keys) by node. */
   readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;

@@ -39,8 +39,8 @@ declare module "../network-type.js" {
 }
 
 /**
- * A FISCO BCOS 2.9 chain. The constructor creates its keys, genesis record and block 0. `deployTo` creates the rest on a
- * prepared deployment target:
+ * A FISCO BCOS 2.9 chain. The constructor creates its keys, genesis record and block 0. `deployTo` creates all other
+ * resources on a prepared deployment target, in this order:
  *
  * sealers → console
  */
@@ -144,7 +144,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     };
   }
 
-  /** Returns the start check. It includes each node's image and files, as a node may have data but no container. */
+  /** Returns the pre-start check. It includes each node's image and files, as a node may have data but no container. */
   #startCheck(target: DeploymentTarget, quorum: PlannedQuorum): StepArgs {
     const { version, chainId, sdkCertificate, nodes } = this.#plan.networks.fisco;
     const sources = quorum.members.map((service) => {

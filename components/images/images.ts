@@ -15,7 +15,7 @@ import type { RegistryAccess } from "./registry.js";
 export interface OwnRegistry {
   readonly service: PlannedService;
   readonly access: RegistryAccess;
-  /** Its volume and container are created after these resources and deleted before them. */
+  /** The registry's volume and container are created after these resources and deleted before them. */
   readonly after: readonly pulumi.Resource[];
 }
 
@@ -80,7 +80,7 @@ export class Images extends pulumi.ComponentResource {
       const onServer = this.#args.images.filter(({ servers }) => servers.includes(server));
       const names = onServer.map(({ name }) => name);
       const byName = `${deliveryName(image.name, names)}-on-${server}`;
-      // Several names may have the same reference. Only the first one owns the image.
+      // Several image names may resolve to the same reference. Only the first name's resource owns the image.
       const owns = onServer.find(({ reference }) => reference === image.reference) === image;
       const brought = new docker.RemoteImage(
         owns ? `${imageResourceName(image.reference)}-on-${server}` : byName,
@@ -148,7 +148,7 @@ export class Images extends pulumi.ComponentResource {
         `${name}-push`,
         {
           step: "push-images",
-          // Including the volume ids pushes the images again when a volume is replaced.
+          // The volume ids are inputs, so that the images are pushed again when a volume is replaced.
           spec: { ...push, volumes: volumes.map((volume) => volume.id) },
           secrets,
         },

@@ -21,7 +21,7 @@ export function podMembers(around: PodContext, { material, sidecars = [] }: Quor
       spec: hash,
       volumes: claims,
       create({ after, held, guard, quorumStep: asking }) {
-        // The hash is not enough: after a failed change is reverted, the gates would see their old input and not run.
+        // The hash is not enough: if a failed change is reverted, the gates' inputs are unchanged and no gate runs.
         const revision = new random.RandomId(
           `${pod.name}-revision`,
           { byteLength: 4, keepers: { hash } },

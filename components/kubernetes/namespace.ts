@@ -9,22 +9,22 @@ import type { NetworkIdentity } from "../network-identity.js";
 import { onlyAfter } from "../revision.js";
 import { stepCommand } from "../step.js";
 
-/** The stack file overrides manual changes. The field manager's name is fixed, as only it can remove its fields. */
+/** The stack file overrides manual changes. The field manager's name is fixed: only a field's manager can remove it. */
 const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": "consortium" };
 
 /** Gates check readiness instead of the provider, because they are more precise and report the cause of a failure. */
 const notAwaited = { "pulumi.com/skipAwait": "true" };
 
-/** A namespace claimed by a network, with the metadata and options that its objects share. */
+/** A namespace that a network owns, with the metadata and options that its objects share. */
 export class Namespace extends pulumi.ComponentResource {
-  /** The claim. Every object depends on it, so it is deleted last; with `data: delete` that removes the data. */
+  /** The ownership record. It is deleted after all other objects. With `data: delete`, this removes the data. */
   readonly claim: command.local.Command;
   readonly #provider: k8s.Provider;
   readonly #before: pulumi.Resource[];
   readonly #name: string;
   readonly #labels: Readonly<Record<string, pulumi.Input<string>>>;
 
-  /** Nothing is created before the preflight (`checked`) and the revision (`recorded`). */
+  /** Creates nothing until the preflight has passed (`checked`) and the revision is stored (`recorded`). */
   constructor(
     plan: ClusterPlan,
     network: NetworkIdentity,
@@ -88,7 +88,8 @@ export class Namespace extends pulumi.ComponentResource {
         addPreviousOutputInEnv: false,
         logging: command.local.Logging.Stderr,
       },
-      // Deleting the claim deletes all data, so it must not depend on the provider or, through the preflight, on a key.
+      // Deleting the ownership record deletes all data, so it must not depend on the provider. It must not depend on
+      // the preflight either, which depends on a key.
       {
         parent: this,
         hooks: claimHooks,

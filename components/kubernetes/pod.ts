@@ -24,13 +24,13 @@ export interface PodContext {
 /** A pod for which only the PersistentVolumeClaims are registered so far. */
 export interface DescribedPod {
   readonly claims: readonly pulumi.Resource[];
-  /** Hash of everything that defines it. */
+  /** Hash of the pod's complete specification. */
   readonly hash: pulumi.Output<string>;
-  /** Creates its supporting objects after the resources in `after`. @returns the dependencies of its workload */
+  /** Creates the pod's supporting objects after the resources in `after`. @returns the dependencies of its workload */
   createDependencies(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
 }
 
-/** Describes a pod. @param options resource options of its claims */
+/** Describes a pod. @param options resource options of its PersistentVolumeClaims */
 export function describePod(
   { plan, namespace, images, login }: PodContext,
   pod: PlannedPod,
@@ -39,7 +39,7 @@ export function describePod(
 ): DescribedPod {
   const { parent } = options;
   const services = [...pod.sidecars, pod.main];
-  // Never deleted with their resources: only the teardown and `purge` delete data.
+  // Deleting the Pulumi resource retains the PVC. Only the teardown and `purge` delete data.
   const kept = {
     protect: plan.data === "keep",
     retainOnDelete: true,
@@ -70,7 +70,7 @@ export function describePod(
       ),
     ]),
   );
-  // Includes the claims, so that the quorum's gate can reject a new one. A digest of high-entropy keys is not secret.
+  // Includes the PVCs, so that the quorum's gate can reject a new PVC. A digest of high-entropy keys is not secret.
   const hash = pulumi.unsecret(
     pulumi
       .all([...Object.values(data), ...claims.map(({ metadata }) => metadata.uid)])

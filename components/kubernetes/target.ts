@@ -110,7 +110,7 @@ export class KubernetesTarget implements DeploymentTarget {
     const { plan, namespace, images } = this.#around;
     const pod = podOf(plan, service.server);
     const { hash, createDependencies: equip } = describePod(this.#around, pod, material, { parent });
-    // A sidecar is scheduled on its member's node.
+    // A sidecar is scheduled on the same node as its parent service.
     const served = service.belongsTo === undefined ? [] : [this.#formed.of(service.belongsTo)];
     const resource = new k8s.apps.v1.Deployment(
       pod.name,
@@ -149,7 +149,7 @@ export class KubernetesTarget implements DeploymentTarget {
       { parent },
     );
     for (const { name } of quorum.members) this.#formed.set(name, created.formed);
-    // A budget for a single member would block every drain.
+    // A PodDisruptionBudget for a single pod would block every node drain.
     if (quorum.members.length > 1)
       new k8s.policy.v1.PodDisruptionBudget(
         quorum.name,

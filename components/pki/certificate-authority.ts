@@ -132,7 +132,7 @@ export class CertificateAuthority extends pulumi.ComponentResource {
   }
 }
 
-/** Rejects a certificate whose validity the official provider rounded down to zero hours. */
+/** Fails if the official TLS provider rounded a certificate's validity down to zero hours. */
 function rejectZeroValidity({
   certPem,
   validityStartTime,

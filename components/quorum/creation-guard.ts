@@ -51,7 +51,7 @@ export class CreationGuard {
     this.#asked = Promise.resolve();
   }
 
-  /** Runs the check once. Members that are created concurrently share its result. @throws the error of `ask` */
+  /** Runs the check once. Members that are created concurrently share its result. @throws if the check fails */
   async checkCreation(): Promise<void> {
     await this.#mayStart();
     this.#asked ??= this.#query();

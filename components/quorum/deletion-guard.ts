@@ -12,7 +12,7 @@ import { stepCommand } from "../step.js";
 import type { MemberUpdate, Workload } from "./member.js";
 import { resolvedValue } from "./run-step.js";
 
-/** Throws unless the member can be deleted now. Receives the member as last applied. */
+/** Throws unless the quorum member can be deleted now. Receives the member's last applied settings. */
 type Check = (member: GateMember) => Promise<void>;
 
 /**
@@ -38,7 +38,7 @@ export class DeletionGuard {
           throw new Error(
             `${member.name} was not deleted: replacing a resource that it depends on would delete it outside the rolling update of ${quorum}`,
           );
-        // Once the member is done, only the command is replaced, or this is `pulumi destroy --run-program`.
+        // After the member's update, only the guard is being replaced, or this is `pulumi destroy --run-program`.
         if (phase !== "done") await check(member);
       });
       return id;
@@ -95,7 +95,7 @@ export class DeletionGuard {
   }
 }
 
-/** Checks by quorum, for each network on whose socket this process listens. */
+/** Deletion checks by network id, then by quorum. This process listens on one socket per network. */
 const listeners = new Map<string, Promise<Map<string, Check>>>();
 
 /** Serves deletion requests for a quorum. Requests for a quorum that was removed entirely are allowed. */

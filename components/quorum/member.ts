@@ -15,9 +15,9 @@ export interface Workload {
 export interface MemberUpdate {
   /** Whether the quorum is created in this run. */
   readonly isNew: Promise<boolean>;
-  /** The gates after which the member may change. */
+  /** Gates that must pass before the member is updated. */
   readonly after: Promise<pulumi.Input<pulumi.Resource>[]>;
-  /** Whether its pending changes are deferred to the next update. */
+  /** Whether the member's pending changes are deferred to the next update. */
   readonly held: boolean;
   readonly guard: CreationGuard;
   readonly updates: InPlaceUpdates;
@@ -28,7 +28,7 @@ export interface MemberUpdate {
 /** A quorum member for which only the volumes are registered so far. */
 export interface DescribedMember {
   readonly server: HostOrPod;
-  /** Hash of everything that defines it and its sidecars. */
+  /** Hash of the specifications of the member and its sidecars. */
   readonly spec: pulumi.Output<string>;
   readonly volumes: readonly pulumi.Resource[];
   /** Creates the member and its sidecars. */

@@ -42,7 +42,7 @@ export interface QuorumArgs {
  * volumes → ready gate → member 1 → in-sync gate 1 → member 2 → … → formed gate
  *
  * The ready gate runs when a specification changes. The same check runs before a lost container or volume is recreated,
- * so a volume that lost its data is rejected instead of being rebuilt. After a container is only restarted, the whole
+ * so an empty volume fails the check instead of being rebuilt. If a container is only restarted, the whole
  * quorum is verified at the end.
  *
  * Immediately before a member is deleted, the quorum is checked again ({@link DeletionGuard}).
@@ -50,14 +50,14 @@ export interface QuorumArgs {
  * No member takes a property of another member as input: the engine would then delete the dependants of a replaced
  * container first, that is the whole quorum at once. Order comes from `dependsOn` alone.
  *
- * A sidecar is updated with its member. Its specification is part of the member's, so it also triggers the ready gate.
+ * A sidecar is updated with its parent member. A change to the sidecar's specification also triggers the ready gate.
  */
 export class Quorum extends pulumi.ComponentResource {
   /** Verifies that the whole quorum is healthy. Later resources depend on it. */
   readonly formed: command.local.Command;
-  /** The date on which each member was rebuilt after data loss. Undefined if none was. */
+  /** The date on which each member was rebuilt after data loss, or undefined if no member was rebuilt. */
   readonly refilled: RebuildDates;
-  /** Whether it is created in this run. */
+  /** Whether the quorum is created in this run. */
   readonly isNew: Promise<boolean>;
 
   /** @param type the component's Pulumi type, e.g. `consortium:fabric:Kafka` */

@@ -44,7 +44,7 @@ export class RolloutOrder {
     return this.#names.apply((names) => this.#lastOf(names));
   }
 
-  /** Waits for all their gates, since an advanced member's may pass before earlier ones. */
+  /** Waits for the gates of all these members, because a member that was moved to the front may finish out of order. */
   async #lastOf(members: readonly string[]): Promise<pulumi.Resource> {
     const gates = members.map((member) => this.inSync.of(member));
     await Promise.all(gates.map(({ urn }) => resolvedValue(urn)));

@@ -46,7 +46,7 @@ export async function runStep(args: Omit<StepArgs, "previousResult">): Promise<v
   await stepOutput(args);
 }
 
-/** Returns the value of a resolved output. Safe in hooks, which run during updates after all their dependencies. */
+/** Returns the value of a resolved output. Safe in hooks, because a hook runs after its resource's dependencies. */
 export function resolvedValue<T>(output: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => {
     output.apply((value) => resolve(value as T));

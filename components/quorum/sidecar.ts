@@ -23,7 +23,7 @@ export interface CreatedSidecar {
 
 /**
  * Adds the ids of a member's sidecars to its container as labels. Because of this input dependency, the engine deletes
- * the member before it replaces a sidecar. When a lost sidecar is recreated, its new id also replaces the member.
+ * the member before it replaces a sidecar. If a missing sidecar is recreated, the member is replaced too.
  */
 export function withSidecarLabels(
   sidecars: readonly CreatedSidecar[],

@@ -22,7 +22,7 @@ export class InPlaceUpdates {
   }
 
   /**
-   * Runs a check after all these containers are done, if one of them was updated.
+   * Runs a check after the engine has processed all these containers, if at least one of them was updated.
    * @throws RunError with the check's message; dependent resources are then not created
    */
   async verify(containers: readonly pulumi.Resource[], check: () => Promise<void>): Promise<void> {

@@ -42,7 +42,7 @@ export function bridge(
         { label: labelKey.stack, value: network.stack },
       ],
     },
-    // Docker merges `default-network-opts` from daemon.json into the options. The stack's options are fixed per name.
+    // Docker merges `default-network-opts` from daemon.json into the options. The stack's options never change.
     {
       ...opts,
       parent: server,

@@ -58,7 +58,7 @@ function run(script: string): { code: number | null; out: string; error: string 
 const calls = () => readFileSync(join(root, "calls"), "utf8").trim().split("\n");
 
 describe("preparing a server", () => {
-  test("claims it for the network, in a directory only root reads", () => {
+  test("writes the ownership record in a directory that only root can read", () => {
     withEngine();
     expect(run(prepareScript(args, root))).toEqual({ code: 0, out: "ready: Docker 20.10.24\n", error: "" });
     expect(readFileSync(join(root, "var/lib/consortium/prod/owner"), "utf8")).toBe("3f9a\n");
@@ -100,7 +100,7 @@ describe("preparing a server", () => {
     expect(withCa("a")).not.toBe(withCa("b"));
   });
 
-  test("rejects a server that another state has claimed, and keeps that claim", () => {
+  test("rejects a server that another state owns, and keeps its ownership record", () => {
     withEngine();
     run(prepareScript({ ...args, networkId: "first" }, root));
     const second = run(prepareScript(args, root));
@@ -164,7 +164,7 @@ describe("preparing a server", () => {
     ]);
   });
 
-  test("a failed installation exits before the server is claimed", () => {
+  test("a failed installation exits before the ownership record is written", () => {
     stub("docker", "exit 1");
     stub("apt-get", "exit 100");
     expect(run(prepareScript(args, root)).code).toBe(100);
@@ -172,7 +172,7 @@ describe("preparing a server", () => {
   });
 });
 
-describe("removing", () => {
+describe("the server cleanup script", () => {
   test("deletes the created files and reports that Docker stays installed", () => {
     withEngine();
     const registry = "10.0.1.11:5000";

@@ -5,7 +5,7 @@ import { markerDirectory, writeMarkerCommands } from "../../src/topology/drift/m
 import { sha256 } from "../../src/topology/sha256.js";
 
 export interface PrepareArgs extends RemoveArgs {
-  /** Random id of the network that claims the server for this stack. */
+  /** Random id of the network, written to the server's ownership record. */
   readonly networkId: string;
   /** CA certificate of the stack's own registry, PEM. Set together with `registry`. */
   readonly registryCaPem?: string;
@@ -16,7 +16,7 @@ const engineStartSeconds = 60;
 
 /**
  * Returns an idempotent POSIX script, for `sh -s` as root, that prepares a server for containers. It installs Docker
- * Engine if it is missing, and starts it. It then creates the stack's directory, claims the server for the network, and
+ * Engine if it is missing, and starts it. It then creates the stack's directory, writes the ownership record, and
  * installs the CA certificate of the stack's registry (no restart needed). Finally, it records checksums for drift
  * detection.
  * @param root prefix of every path: "" on a server, a temporary directory in tests.
@@ -95,7 +95,7 @@ const startEngine = [
   "fi",
 ].join("\n");
 
-/** The claim is written to a temporary file and then linked into place, so another run never reads a partial one. */
+/** Writes the ownership record to a temporary file and links it into place, so no other run reads a partial record. */
 function claim(directory: string, { stack, networkId }: PrepareArgs): string {
   const owner = quote(`${directory}/owner`);
   return [
@@ -119,7 +119,7 @@ function trustRegistry(path: string, caPem: string): string {
   ].join("\n");
 }
 
-/** Removes certificates that the last script wrote and this one does not, e.g. after the registry's address changed. */
+/** Removes obsolete certificates that the previous script wrote, e.g. after the registry's address changed. */
 function removeStaleRegistries(stamp: string, trusted: readonly string[]): string {
   return [
     `if [ -f ${quote(stamp)} ]; then`,

@@ -40,7 +40,7 @@ export async function refuseHarmfulSettings(
 ): Promise<void> {
   const requested = await Promise.all(
     servers.map(async ({ name, ssh }) => {
-      // The Docker client's arguments. Ignore failures: it reports them itself, and fallback providers need no `ssh`.
+      // Same arguments as the Docker client. Ignore failures: Docker reports them; fallback providers need no `ssh`.
       const login = ["-l", ssh.user, "-p", String(ssh.port), "--", ssh.host];
       const { code, stdout } = await tryRun(["ssh", ...dockerSshOptions(ssh), "-G", ...login]);
       return { name, settings: code === 0 ? harmfulSettings(stdout) : [] };

@@ -15,7 +15,7 @@ export interface TeardownArgs {
 /**
  * Creates a resource that acts only on deletion. With `data: delete`, it then removes the retained volumes and the
  * stack's files from all servers. It must not depend on a server or a key, or `destroy --target-dependents` on that
- * resource would delete all data. It also exists with `data: keep`, so switching changes only an input.
+ * resource would delete all data. It also exists with `data: keep`, so changing `data` only updates an input.
  */
 export function teardown(
   name: string,

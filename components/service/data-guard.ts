@@ -4,7 +4,7 @@ import type { PreparedServer } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { runStep } from "../quorum/run-step.js";
 
-/** One server's data volumes of services outside any quorum. They have no replicas to be rebuilt from. */
+/** The data volumes on one server whose services are outside any quorum. They cannot be rebuilt from a replica. */
 export interface GuardedData {
   readonly stack: string;
   readonly network: pulumi.Input<string>;

@@ -18,7 +18,7 @@ export function packageArgs(
   return {
     ...(bridge && network !== undefined
       ? {
-          // The provider creates it in Docker's default network and moves it before it starts.
+          // The provider creates the container in Docker's default network and moves it before starting it.
           networkMode: "bridge",
           networksAdvanced: [{ name: network, aliases: [...bridge.aliases].sort(byName) }],
           ports: published(ports),

@@ -9,7 +9,7 @@ import type { GuardedData } from "./data-guard.js";
 
 /**
  * Creates the readiness gate of a service outside any quorum. It runs again when the container is replaced.
- * @param data its guarded volumes, if any. A marker is written for them once the service is ready.
+ * @param data the service's guarded volumes, if any. Once the service is ready, they are marked as having held data.
  */
 export function serviceReady(
   { name, container: physical, ready = [] }: PlannedService,

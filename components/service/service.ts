@@ -21,18 +21,18 @@ export interface ServiceArgs {
   readonly network: NetworkIdentity;
   /** The image's id on that server. */
   readonly imageId: pulumi.Input<string>;
-  /** Content of the files that refer to material or blocks. Keys are secret. */
+  /** Content of the planned files that hold crypto material or blocks. Keys are secret. */
   readonly material: Material;
   /**
    * Name of its Docker network, as an output of that resource: when the network is replaced, its services are deleted
    * first.
    */
   readonly bridge?: pulumi.Input<string>;
-  /** Specifications of its sidecars. They are part of its own, because they are updated together. */
+  /** Specifications of the service's sidecars. They are part of its specification, as both are updated together. */
   readonly sidecars?: readonly pulumi.Input<string>[];
 }
 
-/** Returns the labels that `ops` uses to find the stack's resources and distinguish them from another network's. */
+/** Returns the labels that the CLI uses to find the stack's resources and to identify the network that owns them. */
 function labels(network: NetworkIdentity, service: PlannedService): docker.types.input.ContainerLabel[] {
   return [
     { label: labelKey.network, value: network.id },
@@ -73,7 +73,7 @@ export function dataVolume(
   );
 }
 
-/** Fields that Docker cannot change in place although the plugin plans an update. */
+/** Fields that Docker cannot change in place, although the provider plans an in-place update. */
 const forceReplacement = ["healthcheck", "tmpfs", "init", "cpuPeriod", "cpuQuota"];
 
 /**

@@ -32,7 +32,7 @@ declare module "../network-type.js" {
 type Offers = NonNullable<DeployedNetwork["offers"]>;
 
 /**
- * A WeFe federation from the vendor's package: a union, its members, or both.
+ * A WeFe federation from the vendor package: a WeFe union, WeFe members, or both.
  *
  * Start order: files → data services → their clients → dependent services → websites. Services that use the chain wait
  * for its contracts.
@@ -144,7 +144,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     );
   }
 
-  /** Sets the name of a member's IAM root organisation once IAM is ready (WeFe deployment manual, 7.5). */
+  /** Sets the name of a WeFe member's IAM root organisation once IAM is ready (WeFe deployment manual, 7.5). */
   #nameRoot(
     target: DeploymentTarget,
     { member, name, mysql, after }: WefeRootOrganization,

@@ -60,7 +60,7 @@ export function uploadedFiles(
           package: from,
           sources,
           texts: placed,
-          // The spec does not list the package's files below the sources; a change of them must run the step again.
+          // The spec does not list the files inside the source directories, but the step must rerun when they change.
           digest: placement.digest,
         }),
       },

@@ -33,7 +33,7 @@ interface Declaration {
   readonly summary: string;
   /** Default: the summary. */
   readonly description?: string;
-  /** Help after the options, ending with examples and exit statuses. A function receives the audited commands. */
+  /** Help text after the options, with examples and exit statuses. A function receives the audited command names. */
   readonly details: string | ((audited: readonly string[]) => string);
   /** Adds the command's own arguments and options. */
   configure?(command: Command): unknown;
@@ -67,13 +67,13 @@ interface Invocation<Options> {
 export interface Outcome {
   /** The document that `--json` prints. */
   readonly report?: unknown;
-  /** Written to stdout unless the report is. */
+  /** Text for stdout. Not printed if `--json` prints `report`. */
   readonly text?: string;
-  /** Written to stderr afterwards. */
+  /** Text for stderr, printed after the result. */
   readonly notice?: string;
   /** Exit status. Default: 0. */
   readonly status?: number;
-  /** Applied unless `--dry-run` is given, and its outcome replaces this one. Omitted after a refusal. */
+  /** The change to apply unless `--dry-run` is set. Its outcome replaces this one. Omitted if a precondition fails. */
   readonly change?: Change;
 }
 

@@ -8,12 +8,17 @@ const about = `Validate stack files, and inspect and operate deployed networks.
 Use \`pulumi up\` to create or update a network.`;
 
 const exits = `
-With --json a command prints one JSON document, even if it refuses or has nothing to do; logs and events print one
-object per line. Stack file errors are printed as by validate --json; verify and events do not validate the stack file.
-There may be no document with exit status 2 or after a declined prompt.
+With --json, a command prints one JSON document, even if a precondition fails or there are no changes. The logs and
+events commands print one JSON object per line instead. If a command exits with status 2 or you decline a prompt, it
+might not print JSON.
 
-Exit status: 0 success, 1 negative result (findings, not ready, refused), 2 the command could not run or write its
-output.`;
+With --json, errors in the stack file use the format of validate --json. The verify and events commands do not
+validate the stack file.
+
+Exit status:
+  0  success
+  1  the command found a problem, a service is not ready, or a precondition failed
+  2  the command could not run or could not write its output`;
 
 /** Creates the CLI with all commands. @param finish receives the exit status of a command that did not throw */
 export function createProgram(finish: (status: number) => void): Command {

@@ -178,7 +178,7 @@ test.each([
     status: 0,
     event: { verb: "purge", arguments: { removed: ["k1/dev-kafka1-data"] } },
   },
-  // These two need no confirmation. Docker refuses to start the broker.
+  // These two need no confirmation. The fake Docker fails to start the Kafka broker, so both exit with status 1.
   { line: "start kafka1", status: 1, event: { verb: "start", result: "exit status 1" } },
   { line: "wake", status: 1, event: { verb: "wake", result: "exit status 1" } },
 ])(
@@ -206,7 +206,7 @@ describe("the help", () => {
     "recover-quorum",
   ];
 
-  test("of generic commands names no network type outside the examples", () => {
+  test("for generic commands mentions network types only in examples", () => {
     for (const [name, command] of commands)
       if (!specific.includes(name))
         expect(helpOf(command).replace(/^ {2}\.\/consortium .*$/gm, ""), name).not.toMatch(
@@ -214,7 +214,7 @@ describe("the help", () => {
         );
   });
 
-  test("of events lists the audited commands", () => {
+  test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
     expect(events).toContain("\n  certs revoke\n  verify --write\n  sdk\n  exec\n  restart\n");
   });

@@ -34,7 +34,7 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
   }
   if (declared.needs !== "nothing") {
     const required = declared.requiresStackName === true;
-    const help = `stack name${required ? "" : " (default: from the file name, else the selected stack)"}`;
+    const help = `stack name${required ? "" : " (default: derived from --file, or the selected Pulumi stack)"}`;
     command
       .addOption(new Option("--stack <name>", help).makeOptionMandatory(required))
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)");

@@ -43,11 +43,11 @@ export interface TargetOperations {
   detectDrift(source: DecryptedState): Promise<TargetDrift>;
   /** Finds the data of a destroyed stack. */
   findRetained(place: StackRef, state: StateExport): Promise<RetainedData>;
-  /** Returns the sidecars among `chosen` that do not stop and start with this service by themselves. */
+  /** Returns the sidecars in `chosen` that must be stopped and started separately from this service. */
   separateSidecars(service: PlannedService, chosen: Services): Services;
   /** Deletes the derived state of a stopped service. @throws Error with the last output lines */
   dropState(service: PlannedService, drop: DropOperation, connections: ConnectionPool): Promise<void>;
-  /** Records that a member may start with empty volumes, and deletes what a rebuild replaces. Safe to repeat. */
+  /** Allows a member to start with empty volumes, and deletes the resources that the rebuild recreates. Idempotent. */
   resetMember(reset: MemberReset, connections: ConnectionPool): Promise<void>;
 }
 

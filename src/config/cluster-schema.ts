@@ -31,7 +31,7 @@ const host = z
   )
   .meta({
     description:
-      "Host name or address that applications connect to. It is included in the node certificates, so changing it replaces the pods.",
+      "Host name or address that applications connect to. The value is included in the services' TLS certificates, so changing it replaces the pods.",
     examples: ["ledger.example.com"],
   });
 
@@ -62,7 +62,7 @@ const outside = z.discriminatedUnion("type", [
       })
       .meta({
         description:
-          "Gateway with a TLS listener in Passthrough mode that allows routes from the stack's namespace.",
+          "Gateway to use. It must have a TLS listener in Passthrough mode and must allow routes from the stack's namespace.",
       }),
   }),
 ]);
@@ -74,10 +74,12 @@ export const cluster = z.strictObject({
       "Context in the kubeconfig (`KUBECONFIG`, or `~/.kube/config` if unset). The current context is never used.",
     remedy: "use a context listed by: kubectl config get-contexts",
   }),
-  namespace: label.meta({ description: "Namespace for all objects. One stack per namespace. Immutable." }),
+  namespace: label.meta({
+    description: "Namespace for all objects. Each stack needs its own namespace. Immutable.",
+  }),
   createNamespace: z.boolean().default(false).meta({
     description:
-      "Create the namespace with the restricted Pod Security Standard. It is deleted together with the data.",
+      "Create the namespace with the restricted Pod Security Standard. The namespace is deleted when the stack's data is deleted.",
   }),
   storageClass: objectName
     .optional()
@@ -98,12 +100,12 @@ export const cluster = z.strictObject({
     .default({})
     .meta({
       description:
-        "Node selector for all pods. Default: any node. Taints with the same keys and values are tolerated.",
+        "Node selector for all pods. Default: any node. The pods also tolerate taints that have the same keys and values as the selector.",
       examples: [{ pool: "ledger" }],
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:
-      "Whether pod placement is required or only preferred: each quorum member on a separate node, and each smart contract on the node of the service that calls it. Spreading across zones is always preferred.",
+      "Whether the pod affinity rules are required or only preferred. The rules place each quorum member on a separate node, and each smart contract on the same node as the service that calls it. Spreading across zones is always preferred.",
   }),
   user: z
     .int()

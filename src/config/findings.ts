@@ -11,7 +11,7 @@ export interface Finding {
   readonly severity: "error" | "warning";
   /** The problem, in one sentence without a full stop. */
   readonly message: string;
-  /** The actual value, truncated. Never a secret. */
+  /** The actual value, truncated. It never contains a secret. */
   readonly found?: string;
   /** The allowed values. */
   readonly allowed?: string;
@@ -26,7 +26,7 @@ export interface RuleDescription {
   readonly severity: Finding["severity"];
   /** The condition that the rule enforces, without a full stop. */
   readonly holds: string;
-  /** Source of the rule: upstream documentation or code, a standard, or `own` with the rationale. */
+  /** Source of the rule: upstream documentation or code, a standard, or `project rule` with the rationale. */
   readonly source: string;
   /** Set if the rule validates server names. It is skipped on a cluster and if the servers could not be read. */
   readonly needsServers?: true;

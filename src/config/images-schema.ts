@@ -28,11 +28,11 @@ export const images = z
       .optional()
       .meta({
         description:
-          "Registry deployed by the stack, from which servers pull the archived images. If omitted, archives are loaded directly on each server.",
+          "Registry that the stack deploys. Servers pull the archived images from it. If omitted, archives are loaded directly on each server.",
       }),
     references: z.record(name, imageReference).default({}).meta({
       description:
-        "Images in your own registry, by image name; the rule `image-source` reports the missing names. They take precedence over archives.",
+        "Images in your own registry, by image name. These references take precedence over archives. The `image-source` rule reports each required image that has no source.",
     }),
     credentials: z
       .strictObject({

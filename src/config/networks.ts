@@ -18,5 +18,5 @@ export type NetworkKey = keyof typeof networkSchemas;
 /** Configuration keys of all network types. */
 export const networkKeys = Object.keys(networkSchemas) as readonly NetworkKey[];
 
-/** Tier rows of the network types with per-role limits. WeFe services share the row of their side instead. */
+/** Per-role resource limits by network type. WeFe is omitted: it sizes the union and each member as a whole. */
 export const networkTiers: readonly TierRows[] = [fabricTiers, fiscoTiers];

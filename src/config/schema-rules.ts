@@ -4,22 +4,22 @@ const source = "the schema (consortium.schema.json)";
 
 /** File and schema checks, which run before all other rules. They cannot be listed in `accept`. */
 const holds = {
-  file: "the stack file and its inventory are readable",
-  yaml: "the stack file and its inventory are valid YAML without duplicate keys",
-  "too-large": "each file has at most 1 MiB, 50,000 values (with aliases expanded) and 32 nesting levels",
-  "stack-name": "the stack name is valid for both Pulumi and Docker",
-  "stack-file": "the stack file has a `config:` section with keys in the `consortium` namespace",
-  namespace: "every key has a correctly spelt namespace",
-  "unknown-key": "every key is listed in configuration.md",
-  missing: "all required keys are set",
-  "wrong-type": "each value has the expected type",
-  "not-allowed": "each enum value is one of the allowed values",
-  "out-of-range": "numbers, strings and lists are within their bounds",
-  malformed: "sizes, durations, addresses, host keys and image references are well-formed",
-  "bad-name": "names are valid in host names, container names and certificates",
-  "servers-twice": "`servers` and `inventory` are not both set",
-  "servers-missing": "`servers` or `inventory` is set, unless the stack uses `cluster`",
-  "servers-and-cluster": "a stack runs on servers or on a cluster, not on both",
+  file: "the stack file and its inventory must be readable",
+  yaml: "the stack file and its inventory must be valid YAML without duplicate keys",
+  "too-large": "a file must not exceed 1 MiB, 50,000 values (with aliases expanded) or 32 nesting levels",
+  "stack-name": "the stack name must be valid for both Pulumi and Docker",
+  "stack-file": "the stack file must have a `config:` section with keys in the `consortium` namespace",
+  namespace: "every key must have a correctly spelt namespace",
+  "unknown-key": "every key must be listed in configuration.md",
+  missing: "all required keys must be set",
+  "wrong-type": "each value must have the expected type",
+  "not-allowed": "each enum value must be one of the allowed values",
+  "out-of-range": "numbers, strings and lists must be within their bounds",
+  malformed: "sizes, durations, addresses, host keys and image references must be well-formed",
+  "bad-name": "names must be valid in host names, container names and certificates",
+  "servers-twice": "`servers` and `inventory` must not both be set",
+  "servers-missing": "`servers` or `inventory` must be set, unless the stack uses `cluster`",
+  "servers-and-cluster": "a stack must not define both servers and a cluster",
 } as const;
 
 /** Rule ID of a file or schema finding. */

@@ -9,7 +9,7 @@ import { host, hostKey, name, port, server, user } from "./server-schema.js";
 export const stackSchema = z.strictObject({
   tier: tier.default("production").meta({
     description:
-      "Sets the minimum hardware and resource limits of each role: trial, economy or production. professional and enterprise match the Huawei BCS editions.",
+      "Sets the minimum hardware and resource limits of each role. `trial`, `economy` and `production` apply to every network type. `professional` and `enterprise` size Fabric like the Huawei BCS editions of the same names.",
   }),
   data: dataPolicy.default("keep").meta({
     description:
@@ -20,11 +20,11 @@ export const stackSchema = z.strictObject({
   }),
   inventory: z.string().min(1).optional().meta({
     description:
-      "YAML file that contains the `servers` map, relative to the project directory (which contains Pulumi.yaml). The lab generates one.",
+      "YAML file that contains the `servers` map, relative to the project directory (which contains Pulumi.yaml). The lab (the local test environment) generates such a file.",
   }),
   cluster: cluster.optional().meta({
     description:
-      "Kubernetes cluster to deploy to instead of servers. Each node runs in a pod and its server name is ignored, so use e.g. `peer0: cluster`.",
+      "Kubernetes cluster to deploy to instead of servers. Each service runs in a pod. Server names are ignored, so you can use any placeholder, e.g. `peer0: cluster`.",
   }),
   jumpHosts: z
     .record(

@@ -139,12 +139,12 @@ export const server = z.strictObject({
     .optional()
     .meta({
       description:
-        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
+        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run the WeFe vendor package, otherwise Docker's default.",
     }),
   ssh: ssh.prefault({}),
 });
 
-/** In-memory file systems and system directories. Docker would restrict them to root. */
+/** In-memory file systems and system directories. Docker would make its data root accessible only to root. */
 const systemPathPattern =
   /^\/((proc|sys|dev|(var\/)?run|tmp|boot)(\/.*)?|(var\/)?(tmp|lib|log)|bin|sbin|lib\d*|usr|etc|var|home|root|opt)\/?$/;
 

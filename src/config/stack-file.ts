@@ -7,7 +7,7 @@ import { parseYaml, readYaml } from "./yaml-file.js";
 
 const namespace = "consortium";
 
-/** Replaces a `secure:` value, which only Pulumi's engine can decrypt. */
+/** The placeholder for a `secure:` value, which only Pulumi's engine can decrypt. */
 const secretPlaceholder = "[secret]";
 
 /** The `consortium` configuration in a stack file. */

@@ -17,5 +17,5 @@ export interface RoleLimits {
 /** Rows by role. */
 export type Rows = Readonly<Record<string, RoleLimits>>;
 
-/** Rows by tier and role. A role without a row in an edition uses its economy row. */
+/** Rows by tier and role. If a Huawei BCS edition has no row for a role, the economy row is used. */
 export type TierRows = Readonly<Record<CommonTier, Rows> & Partial<Record<Edition, Rows>>>;

@@ -10,7 +10,7 @@ const maxValues = 50_000;
 /** Maximum nesting depth. The schema needs 10 levels. */
 const maxDepth = 32;
 
-/** The size of a value, including the value itself. */
+/** Node count and depth of a YAML subtree, including its root. */
 interface Extent {
   readonly values: number;
   readonly depth: number;

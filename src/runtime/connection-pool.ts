@@ -5,8 +5,8 @@ import { messageOf } from "./ssh/errors.js";
 import { type Connection, type DialPolicy, dial, SshError } from "./ssh/index.js";
 
 /**
- * The retry policy for interactive commands: a server that is down costs 10 s. A server that rejects concurrent logins
- * gets three attempts.
+ * The retry policy for interactive commands. An unreachable server times out after 10 s. If a server rejects concurrent
+ * logins, the connection is attempted three times.
  */
 export const interactiveDialPolicy: DialPolicy = { attempts: 3, perDialSeconds: 10, deadlineSeconds: 15 };
 
@@ -29,7 +29,7 @@ export class ConnectionPool {
   /** The errors of a fail-fast pool, by server name. */
   readonly #unreachable = new Map<string, SshError>();
 
-  /** @param policy the retry policy. The default allows a server time to come back up. */
+  /** @param policy the retry policy. The default waits long enough for a server to recover. */
   constructor(policy: PoolPolicy = {}) {
     this.#policy = policy;
   }
@@ -49,7 +49,7 @@ export class ConnectionPool {
   /**
    * Runs a script as root and returns its output.
    * @param what the operation, for the error message
-   * @throws SshError as {@link to}; Error with the last lines if the script fails
+   * @throws SshError if {@link to} fails, or Error with the last output lines if the script fails
    */
   async runAsRoot(server: SshHost, what: string, script: string, timeoutSeconds?: number): Promise<string> {
     const connection = await this.to(server);

@@ -132,7 +132,7 @@ describe("HTTP over a stream that is not a socket", () => {
     await expect(httpGet(stream, "x", "/")).rejects.toThrow("the response is larger than 1 MiB");
   });
 
-  test("a request carries its login, and a body its length in bytes", async () => {
+  test("a request includes its credentials and the body's length in bytes", async () => {
     const [get, post] = [peer(`${ok}\r\n`, "ends"), peer(`${ok}\r\n`, "ends")];
     await Promise.all([
       httpGet(get, "x", "/", { user: "a", password: "b" }),
@@ -145,7 +145,7 @@ describe("HTTP over a stream that is not a socket", () => {
   });
 });
 
-test("a refused port forward is shortened, and other failures are reported in full", () => {
+test("the error for a refused port forward is shortened, and other errors are reported in full", () => {
   const refused = new Error(
     "root@10.0.1.11:22: cannot open a TCP connection to 10.0.1.11:2181 ((SSH) Channel open failure: Connection refused); check that the service listens there",
   );

@@ -34,7 +34,7 @@ test.each([
   await expect(failed).rejects.toEqual(new GrpcError(14, text));
 });
 
-test("a message above the limit of other responses is received", async () => {
+test("a gRPC message may exceed the size limit of other responses", async () => {
   expect((await call(sending(17 * MiB))).map(({ length }) => length)).toEqual([17 * MiB]);
 });
 

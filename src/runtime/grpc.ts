@@ -4,7 +4,7 @@ import type { Duplex } from "node:stream";
 import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
 
-/** Flag and length before each message. */
+/** Size of the prefix (flag and length) before each message. */
 const prefixBytes = 5;
 
 /** With the default of 64 KiB, a block of 49 MiB takes 800 round trips. */

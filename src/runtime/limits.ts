@@ -13,11 +13,11 @@ export const limits = {
   refusedSeconds: 10,
   /** A command that reads state or writes a few bytes. Docker can take seconds for that under load. */
   commandSeconds: 120,
-  /** Inspection of a server and all its services by a CLI command. Docker's first response may take 20 s of it. */
+  /** A CLI command's inspection of a server and all its services. Docker's first response alone may take 20 s. */
   lookSeconds: 60,
   /** A mutating Docker call. Deleting a ledger takes minutes on a slow disk. */
   dockerSeconds: 300,
-  /** Between two progress messages of a pull. Docker sends none while it verifies a multi-gigabyte layer. */
+  /** The gap between two progress messages of a pull. Docker sends none while it verifies a multi-gigabyte layer. */
   pullSilenceSeconds: 600,
   /** A command in a container, including the Docker CLI that starts it. */
   programSeconds: 60,
@@ -25,11 +25,11 @@ export const limits = {
   logSeconds: 20,
   /** A script that prepares a server. Installing Docker through a slow mirror takes minutes. */
   installSeconds: 1800,
-  /** A command that receives images or a vendor's package: an hour carries 45 GB at 100 Mbit/s. */
+  /** An upload of images or a vendor package. At 100 Mbit/s, 45 GB take one hour. */
   transferSeconds: 3600,
-  /** A `kill` on the server. It reads /proc and takes less than a second; after this the connection is dropped. */
+  /** A `kill` on the server, which normally takes less than a second. On timeout, the connection is dropped. */
   killSeconds: 5,
-  /** Between TERM and KILL, for a process to clean up. */
+  /** The grace period between TERM and KILL. */
   graceSeconds: 2,
   /** A lease request to a server, including the login. After this time, the server counts as unreachable. */
   leaseAnswerSeconds: 15,
@@ -37,7 +37,7 @@ export const limits = {
   apiSeconds: 35,
   /** A service's response to a health check. */
   answerSeconds: 5,
-  /** Until the first byte of a block, which a node reads from disk and encodes whole. */
+  /** The wait for the first byte of a block. A node reads and encodes the whole block before it responds. */
   blockSeconds: 20,
   /** The minimum transfer rate of a gRPC response: 2 Mbit/s. */
   grpcBytesPerSecond: MiB / 4,

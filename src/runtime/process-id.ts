@@ -2,7 +2,7 @@ import { readFileSync, readlinkSync } from "node:fs";
 
 /**
  * Identifies this process as `BOOT_ID PID_NAMESPACE PID`, so that the same machine can later check whether it exited.
- * Returns undefined if the first two are unavailable, because another machine or container could then match.
+ * Returns undefined if the boot id or PID namespace is unavailable, because a PID alone could match on another machine.
  */
 export function currentProcessId(): string | undefined {
   const place = bootAndPidNamespace();

@@ -24,7 +24,7 @@ export interface ActionTarget {
 
 /** A handle for a deployed service. All methods throw if the server or its container engine is unreachable. */
 export interface ServiceHandle {
-  /** Returns its container's state. */
+  /** Returns the state of the service's container. */
   state(): Promise<ContainerState>;
   /** Runs its container's health check immediately. Returns false if it has none. */
   checkPasses(): Promise<boolean>;
@@ -40,13 +40,13 @@ export interface ServiceHandle {
   run(words: readonly string[], options?: Pick<ExecOptions, "stdin" | "timeoutSeconds">): Promise<ExecResult>;
   /** Runs a command in its container for an operator, with standard input open. A non-zero status is returned. */
   exec(words: readonly string[], streams: Omit<ExecOptions, "env">): Promise<ExecResult>;
-  /** Starts, stops or restarts it. The containers of a pod start and stop together. */
+  /** Starts, stops or restarts the service. The containers of a pod start and stop together. */
   perform(action: Action, service: Omit<ActionTarget, "container">): Promise<void>;
   /** Removes its container or workload, if it exists. Named volumes are retained. @param name for messages */
   remove(name: string): Promise<void>;
   /** Streams its log: to the end in `read` mode, until the container stops in `follow` mode. */
   logs(range: LogRange, mode: "read" | "follow", signal?: AbortSignal): AsyncIterable<LogLine>;
-  /** Returns the containers of this role that serve it, running or not. */
+  /** Returns the service's auxiliary containers with this role, including stopped ones. */
   auxiliaryContainers(role: string): Promise<AuxiliaryContainer[]>;
   /** Returns its last log lines. */
   lastLines(): Promise<string>;
@@ -65,7 +65,7 @@ export interface Runtime {
 
 /** The part of a runtime that needs no connection to a service's server, and so also works while it is down. */
 export interface Platform {
-  /** Its name in messages. */
+  /** The platform's name in messages. */
   readonly name: "Docker" | "Kubernetes";
   /** The noun for the place where a service runs. */
   readonly unit: "server" | "pod";

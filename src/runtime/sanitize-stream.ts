@@ -2,7 +2,7 @@ import { styleText } from "node:util";
 import { sanitizeColouredLines, sanitizeLines } from "./sanitize.js";
 
 /**
- * Patches a stream to escape all text written to it, so that no caller can forget to. Colours pass through on a colour
+ * Patches a stream to escape all text written to it, so callers need not escape. Colours pass through on a colour
  * terminal. Binary writes are unchanged: they are the output of commands that the user runs on a server.
  */
 export function sanitizeStream(stream: NodeJS.WriteStream): void {

@@ -55,7 +55,7 @@ test("escaping removes all control characters and is idempotent", () => {
   );
 });
 
-test("a JSON document keeps its meaning", () => {
+test("sanitised JSON parses to the same value", () => {
   fc.assert(
     fc.property(hostile, (text) => {
       expect(JSON.parse(sanitizeLines(JSON.stringify({ [text]: text }, null, 2)))).toEqual({ [text]: text });

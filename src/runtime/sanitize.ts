@@ -1,7 +1,7 @@
 /*
  * Escapes untrusted text (servers, packages, the stack file) for display. Terminals interpret some characters, CI
  * runners interpret some lines, and other characters can mislead a reader. They are escaped as in JSON, so that a JSON
- * document that contains them keeps its meaning.
+ * document that contains them still parses to the same value.
  */
 
 /** Control and format characters: terminal controls, bidirectional controls, invisible characters, line breaks. */

@@ -33,7 +33,7 @@ export function storedPaths(stack: string, root = "") {
   return {
     /** Also holds the leases. */
     directory,
-    /** The ID of the network that claims the server. */
+    /** The ownership record: the ID of the network that owns the server. */
     owner: `${directory}/owner`,
     /** The log of quorum changes: one JSON object per line, readable only by root. */
     events: `${directory}/events.jsonl`,

@@ -36,7 +36,7 @@ const outputBytes = 128 * 1024 ** 2;
 
 /**
  * Gives `work` access to the volumes of running or stopped services: as root on a server, or through a helper pod.
- * @param access `inspect` creates no helper pod; `write` also provisions claims that are not bound yet
+ * @param access `inspect` creates no helper pod. `write` also provisions PVCs that are not bound yet
  */
 export async function withVolumes<T>(
   connections: Pick<ConnectionPool, "to">,

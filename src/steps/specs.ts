@@ -62,14 +62,15 @@ export interface GateQuorum<Member extends GateMember = GateMember> extends Watc
 }
 
 /**
- * Checks that the members may be replaced in order. Runs only when one will change. Passes while the quorum is new.
- * Rejects a bootstrapped quorum with an emptied volume. Its result has `order` when it chose the rollout order itself.
+ * Checks that the quorum members can be replaced one at a time. Runs only if a member will change, and always passes
+ * before the quorum is bootstrapped. Afterwards, it fails if a member's volume was emptied. If the gate chooses the
+ * rollout order, it returns that order as `order`.
  */
 export interface ReadySpec {
   readonly step: "ready";
   /**
-   * `creations`: used by a hook. Leaves working members to their own quorum check, stops the broken ones and lists them
-   * as `stopped`. Default: the whole rolling update.
+   * `creations` is used by a hook. It stops the broken members and returns their names as `stopped`. Healthy members
+   * are checked later, each by its own quorum check. Default: check the whole rolling update.
    */
   readonly scope?: "creations";
   readonly quorum: GateQuorum<SpecifiedMember>;
@@ -141,7 +142,7 @@ export interface DataLossCheckSpec {
 
 /**
  * Checks that a service outside a quorum is ready: its container is running, and its Docker health check and all other
- * checks pass. Then writes the markers of its data volumes.
+ * checks pass. Then records which of its volumes hold data.
  */
 export interface ServiceReadySpec {
   readonly step: "service-ready";
@@ -160,7 +161,7 @@ export interface PreflightService {
   readonly container: string;
   /** Addresses and ports it will listen on. */
   readonly ports: readonly { readonly name: string; readonly address: string; readonly port: number }[];
-  /** Its data volumes with the values frozen in them. */
+  /** Its data volumes, with the immutable settings recorded for each. */
   readonly volumes: readonly { readonly name: string; readonly frozen: Readonly<Record<string, string>> }[];
 }
 
@@ -168,7 +169,7 @@ export interface PreflightService {
 export interface PreflightSpec {
   readonly step: "preflight";
   readonly stack: string;
-  /** Random ID of the network that claims the server; undefined until the first `up` has created it. */
+  /** Random ID of the network that owns the server; undefined until the first `up` has created it. */
   readonly network?: string;
   readonly server: Host;
   /** The server's hardware, as declared in the stack file. */
@@ -180,14 +181,14 @@ export interface PreflightSpec {
   readonly dataRoot?: string;
   /** A vendor's package with additional server requirements. */
   readonly vendorPackage?: string;
-  /** The sum of its services' needs. */
+  /** The total resource requirements of the server's services. */
   readonly needs: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number };
-  /** Rows of the tier tables that the needs come from, e.g. `production/kafka`. */
+  /** The sizing table rows that `needs` is calculated from, e.g. `production/kafka`. */
   readonly rows: readonly string[];
   readonly services: readonly PreflightService[];
   /** Digest of the plan of its services. When it changes, the server is about to change, so it is checked again. */
   readonly planned: string;
-  /** Servers that its services dial. The check dials their address on their SSH port. */
+  /** The servers that this server's services connect to. Preflight tests the connection on their SSH port. */
   readonly dials: readonly { readonly name: string; readonly address: string; readonly sshPort: number }[];
   readonly engine: EngineRange;
   /** The 64-bit ARM level of the CPU, as declared in the stack file. */

@@ -8,7 +8,7 @@ import type { PortPlan } from "./ports.js";
 
 /** Vendor packages read from the local machine. Each network type that needs a package declares it here. */
 export interface Packages {
-  /** Short IDs (12 hex digits) of archived images whose content identifies a service, by image name. */
+  /** Short image IDs (12 hex digits) by image name, for images where each build runs as a separate service. */
   readonly imageIds?: Readonly<Record<string, string>>;
 }
 
@@ -19,7 +19,7 @@ export interface SourceText {
   readonly text: string;
 }
 
-/** A service on a server whose resources another network may allocate entirely. */
+/** A service that shares its server with another network, which may reserve all of the server's resources. */
 export interface Shared {
   readonly server: string;
   readonly role: string;
@@ -40,7 +40,7 @@ export interface StackContext {
   readonly packages: Packages;
   /** Sources of contracts that one network of the stack deploys on another. */
   readonly contracts: readonly SourceText[];
-  /** Returns the limits left for a service when another network allocates its entire server. */
+  /** Returns a service's reduced limits if another network reserves all resources of its server. */
   readonly share: (limits: Limits, place: Shared) => Limits;
 }
 

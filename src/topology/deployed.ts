@@ -5,14 +5,14 @@ import { storedSteps } from "./model/state.js";
 import type { StoredResource } from "./model/stored-resource.js";
 import { networkTypes } from "./networks.js";
 
-/** The record, stored in the state, of the last update that passed preflight. */
+/** The record of the last update that passed preflight. It is stored in the state. */
 export interface DeploymentRecord {
   /** Digest of the plan and its images. */
   readonly digest: string;
   readonly identities: readonly Identity[];
   /** The image IDs used for planning. The ID is empty for `legacyBuilds`. */
   readonly imageIds: ImageIds;
-  /** Builds that were deployed before image IDs identified services. They keep their containers. */
+  /** Builds deployed by releases that did not identify services by image ID. Their containers are not replaced. */
   readonly legacyBuilds?: readonly string[];
 }
 
@@ -54,8 +54,8 @@ export function plannedIdentities(settings: LoadedSettings, plan: Plan): Planned
 }
 
 /**
- * Returns all identities in a state. Resources supply those missing from the record, as in older states or after a
- * failed removal.
+ * Returns all identities in a state. Identities that the record lacks are read from the resources. This
+ * happens in older states and after a failed removal.
  */
 export function deployedIdentities(state: readonly StoredResource[]): Identity[] {
   const members = bootstrappedMembers(state);

@@ -15,13 +15,13 @@ export interface Identity {
 /** An identity in the stack file. */
 export interface PlannedIdentity extends Identity {
   readonly path: string;
-  /** IDs of its parent identities. Their errors suppress its own. */
+  /** IDs of the parent identities. If a parent has an error, no error is reported for this identity. */
   readonly within: readonly string[];
   /** The reason it is immutable. */
   readonly reason: string;
   /** The supported alternative. */
   readonly instead: string;
-  /** If it is the only swappable identity that an update adds, it may replace a removed one at another endpoint. */
+  /** Whether it may replace a removed identity at another endpoint. An update may add only one such identity. */
   readonly swappable?: true;
 }
 
@@ -29,8 +29,9 @@ export const identityRule = {
   id: "identity-changed",
   severity: "error",
   holds:
-    "deployed organisations, nodes, servers, ledgers and smart contracts keep their names, and nodes keep their addresses",
-  source: "own: keys and volumes are stored by name, and other members keep connecting to the old address",
+    "deployed organisations, nodes, servers, ledgers and smart contracts must keep their names, and nodes must keep their addresses",
+  source:
+    "project rule: keys and volumes are stored by name, and other quorum members keep connecting to the old address",
 } as const satisfies RuleDescription;
 
 const target = "deployment target";
@@ -54,7 +55,7 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
       traits: [`address ${address}`],
       within: [],
       reason: "its containers and volumes are stored in the state under its name",
-      instead: "the name need not match the machine's host name",
+      instead: "keep the current name (it does not have to match the machine's host name)",
     })),
   ];
 }

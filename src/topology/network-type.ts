@@ -85,11 +85,11 @@ export interface NetworkType {
    * @param serverOf maps a service name to its server
    */
   reassignServers?(settings: StackSettings, serverOf: (service: string) => string): Partial<StackSettings>;
-  /** Returns its planner. Also undefined if a required package was not read. */
+  /** Returns the network's planner, or undefined if a required package was not read. */
   planner(context: StackContext): NetworkPlanner | undefined;
   /** Returns the sources of the contracts that it deploys on another network of the stack. */
   contracts?(context: Pick<StackContext, "settings" | "packages">): readonly SourceText[];
-  /** Returns the limits left for another network's service on a server that this type allocates entirely. */
+  /** Returns reduced limits for another network's service if this network reserves the whole server. */
   share?(limits: Limits, settings: StackSettings, place: Shared): Limits;
   readonly roles: Readonly<Record<string, RoleTraits>>;
   /** Its phases, in order. Services of one phase may start together. */
@@ -114,11 +114,11 @@ export interface NetworkType {
   readonly status?: NetworkStatusRules;
   /** Known exit causes whose log messages are misleading. */
   readonly reasons?: readonly KnownReason[];
-  /** Returns the stack output name of the certificate in this material. Undefined for other networks. */
+  /** Returns the stack output name of the certificate in this material. Undefined if another network owns it. */
   certificate?(material: string): string | undefined;
   /** Returns the configured validity of the leaf certificates that `pulumi up` renews. */
   lifetime?(plan: Plan): Lifetime | undefined;
-  /** Returns the instructions for renewing a certificate. Undefined for other networks. */
+  /** Returns the instructions for renewing a certificate. Undefined if another network owns it. */
   renewal?(certificate: string): string | undefined;
   /** Returns this network's sections of the plan overview page. */
   text(plan: Plan): NetworkText | undefined;

@@ -25,7 +25,7 @@ const mebibyte = 1024 ** 2;
 /** Returns the SSH target of a server. @throws Error for an unknown server */
 export function sshTarget(settings: StackSettings, name: string): SshTarget {
   const server = settings.servers?.[name];
-  if (!server) throw new Error(`server ${name} is not in the settings`);
+  if (!server) throw new Error(`server ${name} is not defined in consortium:servers or the inventory`);
   const jump = server.ssh.jump === undefined ? undefined : settings.jumpHosts[server.ssh.jump];
   return {
     host: server.ssh.host ?? server.address,

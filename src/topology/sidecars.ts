@@ -12,7 +12,7 @@ export function sidecarsOf<Service extends PlannedService>(
   return services.filter((other) => other.belongsTo === name && after.includes(other.name));
 }
 
-/** Adds the members whose sidecars are selected: a sidecar never stops without its member. */
+/** Adds the parent service of each selected sidecar, because they must stop together. */
 export function withMembers(
   chosen: readonly PlannedService[],
   services: readonly PlannedService[],
@@ -20,7 +20,7 @@ export function withMembers(
   return services.filter((service) => chosen.includes(service) || sidecarsOf(service, chosen).length > 0);
 }
 
-/** Adds the sidecars of the selected services: a member never starts without them. */
+/** Adds the sidecars of the selected services, because a service cannot start without its sidecars. */
 export function withSidecars(
   chosen: readonly PlannedService[],
   services: readonly PlannedService[],

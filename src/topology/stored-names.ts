@@ -1,5 +1,5 @@
 /**
- * Strings that generic code needs although they name a network type, because they are part of existing states or
+ * Network-specific strings that generic code needs, because they are stored in existing states or
  * container labels. Changing one replaces resources.
  */
 

@@ -26,7 +26,7 @@ const selectionPoints = {
 
 /** Branches that are not behind an interface yet. Remove entries; never add one. */
 const branches = {
-  // Only on servers is the stale state check deferred.
+  // The stale state check is deferred only on servers.
   "components/revision.ts": 1,
   // A cluster's error is thrown as it is; the servers' errors are collected.
   "src/cli/operations/command-context.ts": 1,
@@ -84,7 +84,7 @@ test.each([
   expect(countReferences(source)).toBe(count);
 });
 
-test("servers and clusters are told apart only in the listed places", () => {
+test("only the listed files branch on servers versus clusters", () => {
   const expected: Record<string, number> = {};
   for (const [file, count] of [selectionPoints, branches, otherReferences].flatMap(Object.entries))
     expected[file] = (expected[file] ?? 0) + count;

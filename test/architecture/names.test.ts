@@ -37,7 +37,7 @@ function comparesConsensusType(node: ts.Node): boolean {
   );
 }
 
-test("consensus types differ by traits, not by comparisons of their names", () => {
+test("code branches on the traits of a consensus type, not on its name", () => {
   // A migration converts one named type to another, and `init` writes the stack file of a named type.
   const exempt = /^src\/(topology\/fabric\/(ordering|migration|starter)|cli\/fabric\/migration)\//;
   expect(violations(exempt, comparesConsensusType)).toEqual([]);
@@ -60,7 +60,7 @@ function namesNetworkType(node: ts.Node): boolean {
   return hasText && networkWords.test(node.text);
 }
 
-test("generic code names no network type in imports, identifiers, messages or help", () => {
+test("generic code mentions no network type in imports, identifiers, messages or help", () => {
   const exempt =
     /\/(fabric|fisco|wefe)\/|^(src\/\w+|components)\/networks\.ts$|^src\/topology\/stored-names\.ts$/;
   expect(violations(exempt, namesNetworkType)).toEqual([]);
@@ -72,6 +72,6 @@ test.each([
   { code: "const help = `Stop Kafka`", found: 1 },
   { code: "const id = /wefe-id/", found: 1 },
   { code: 'const schema = "draft"; // Unlike Raft.', found: 0 },
-])("$code names $found network types", ({ code, found }) => {
+])("finds $found network types in $code", ({ code, found }) => {
   expect(matchesIn(code, namesNetworkType)).toHaveLength(found);
 });

@@ -80,7 +80,7 @@ test("the search leaves no files behind", () => {
   expect(readdirSync(join(root, "temporary"))).toEqual([]);
 });
 
-describe("on a host a secret is found", () => {
+describe("the search on a host finds", () => {
   const docker = (rest: Readonly<Record<"logs" | "inspect", string>>) => `#!/bin/sh
 case "$1" in
   ps) echo dev-kafka1 ;;
@@ -108,7 +108,7 @@ esac
     "container files": [],
   };
 
-  test("nowhere when none was planted", () => expect(onHost()).toEqual(nothing));
+  test("nothing if no secret was planted", () => expect(onHost()).toEqual(nothing));
 
   test.each([
     { place: "files in /tmp and home directories", file: "host/tmp/left" },
@@ -117,12 +117,12 @@ esac
     { place: "logs of Docker and sshd", file: "host/var/log/dockerd.log" },
     { place: "container files", file: "host/var/lib/docker/overlay2/ab/diff/etc/kafka/tls/broker.pem" },
     { place: "container files", file: "host/var/lib/docker/volumes/dev-kafka1-data/_data/x" },
-  ])("in $file", ({ place, file }) => {
+  ])("a secret in $file", ({ place, file }) => {
     put(file, value);
     expect(onHost()).toEqual({ ...nothing, [place]: ["registry"] });
   });
 
-  test("in a container's logs and in its configuration", () => {
+  test("a secret in a container's logs and configuration", () => {
     expect(onHost({ logs: value })).toEqual({ ...nothing, "container logs": ["registry"] });
     expect(onHost({ inspect: value })).toEqual({ ...nothing, "docker inspect": ["registry"] });
   });

@@ -10,7 +10,7 @@ export interface SecretInput {
     | { readonly configuration: string }
     | { readonly resource: string; readonly named: RegExp }
     | { readonly operator: string };
-  /** The 13-host test's way to obtain it, or the reason it cannot. In that case only mock tests search for it. */
+  /** How the 13-host test obtains the secret, or why it cannot. If it cannot, only mock tests search for the secret. */
   readonly lab: "planted by the test" | "read from where it is kept" | { readonly not: string };
 }
 

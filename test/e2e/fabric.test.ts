@@ -119,7 +119,7 @@ describe("the first up", () => {
     expect(values(await verify())).toEqual(three(10, 20));
   });
 
-  test("a transfer through one organisation's peer is visible on the other's", async () => {
+  test("a transfer through one organisation's peer is visible on the other organisation's peers", async () => {
     expect(values(await verify("write"))).toEqual(three(9, 21));
   });
 });
@@ -134,8 +134,8 @@ describe("without changes", () => {
   });
 });
 
-describe("a change", () => {
-  test("to a peer's log level replaces only its container, keeps its ledger, and logs in only to its server and the revision servers", async () => {
+describe("changing the stack file:", () => {
+  test("a peer's new log level replaces only its container, keeps its ledger, and logs in only to its server and the revision servers", async () => {
     const before = await containers(stack.name);
     const loggedIn = await countLogins();
     await stack.configure((config) => {
@@ -151,7 +151,7 @@ describe("a change", () => {
     expect(values(await verify())).toEqual(three(9, 21));
   });
 
-  test("to a Kafka property replaces the brokers one at a time, each in sync before the next", async () => {
+  test("a new Kafka property replaces the brokers one at a time, each in sync before the next", async () => {
     const before = await containers(stack.name);
     await stack.configure((config) => {
       config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
@@ -175,7 +175,7 @@ describe("a change", () => {
     expect(values(await verify("write"))).toEqual(three(8, 22));
   });
 
-  test("to genesis settings fails the preview, which names the settings", async () => {
+  test("new genesis settings fail the preview, which lists the changed settings", async () => {
     await stack.configure((config) => {
       const { ordering } = config["consortium:fabric"];
       ordering.kafka = { ...ordering.kafka, kafka4: { server: "k4", id: 5 } };
@@ -187,7 +187,7 @@ describe("a change", () => {
     expect(stdout + stderr).toMatch(/fabric\.ordering\.tls/);
   });
 
-  test("that adds a peer leaves all other containers unchanged", async () => {
+  test("a new peer leaves all other containers unchanged", async () => {
     await stack.configure();
     await stack.up();
     const before = await containers(stack.name);

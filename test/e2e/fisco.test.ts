@@ -109,7 +109,7 @@ describe("with four sealers", () => {
     await expect.poll(async () => (await status()).report.chain?.state, { timeout: 120_000 }).toBe("healthy");
   });
 
-  test("two that lost their disks are rebuilt by the commands that up recommends", async () => {
+  test("two sealers that lost their disks are rebuilt by the commands that up recommends", async () => {
     const lost = Object.entries({ node2: "f3", node3: "f4" });
     for (const [node, host] of lost)
       await onHost(
@@ -159,10 +159,10 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
     await commit();
   });
 
-  test("start, while the node with the newest blocks stays stopped", async () => {
+  test("when start runs while the node with the newest blocks is stopped", async () => {
     await stop();
     await Promise.all(restored.map((node) => inVolume(node, "rm -rf ./*")));
-    expect(await refusal("start")).toContain("too many have no data");
+    expect(await refusal("start")).toContain("too many nodes have no data");
     await restore(restored, "old");
     await stack.consortium("start", "node0", "node1", "node2");
     await commit();
@@ -170,7 +170,7 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
     await expectNothingLost();
   });
 
-  test("pulumi up, when no node has a container", async () => {
+  test("when pulumi up runs and no node has a container", async () => {
     await Promise.all(hosts.map((host, node) => onHost(host, `docker rm -fv fisco4-node${node}`)));
     await restore(restored, "old");
     // Without its p2p port the newest node can be read, but not copied from.
@@ -189,7 +189,7 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
     await expectNothingLost();
   });
 
-  test("wake, which refuses while the newest blocks cannot be read or are missing", async () => {
+  test("because wake fails while the newest blocks are unreadable or missing", async () => {
     await stack.consortium("hibernate", "--yes");
     await Promise.all([...restored, 3].map((node) => archive(node, "new")));
     await restore([...restored, 3], "old");
@@ -222,8 +222,8 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
   });
 });
 
-describe("a change", () => {
-  test("to one node's log level replaces only that node", async () => {
+describe("changing the stack file:", () => {
+  test("a new log level for one node replaces only that node", async () => {
     const before = await containers(stack.name, hosts);
     await stack.configure((config) => {
       const { bank } = config["consortium:fisco"].agencies;
@@ -234,7 +234,7 @@ describe("a change", () => {
     expect((await status()).report.chain?.state).toBe("healthy");
   });
 
-  test("to every node's log level replaces the nodes one at a time", async () => {
+  test("a new log level for all nodes replaces them one at a time", async () => {
     const before = await containers(stack.name, hosts);
     const begun = new Date();
     await stack.configure((config) => {
@@ -251,7 +251,7 @@ describe("a change", () => {
     expect((await status()).report.chain?.state).toBe("healthy");
   });
 
-  test("to genesis settings fails the preview, which names the settings", async () => {
+  test("new genesis settings fail the preview, which lists the changed settings", async () => {
     await stack.configure((config) => {
       config["consortium:fisco"].chainId = 2;
       config["consortium:fisco"].acceptNoFaultTolerance = true;

@@ -243,7 +243,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     expect(docker("inspect", "-f", "{{.Id}} {{.State.Running}}", second)).toBe(`${before} true`);
   });
 
-  test("an unhealthy container fails the update by name, stays in the state, and recovers", async () => {
+  test("an unhealthy container fails the update, is named in the error, stays in the state, and recovers", async () => {
     set({ healthyFile: "/nowhere", waitTimeout: 3 });
     const failed = await up();
     expect(failed.code).not.toBe(0);
@@ -291,7 +291,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     docker("rm", "-f", second);
   });
 
-  test("an unsupported resource type is rejected by name", async () => {
+  test("the error for an unsupported resource type includes the type", async () => {
     set({ unsupported: true });
     const outcome = await pulumi("preview", "--stack", "test");
     expect(outcome.code).not.toBe(0);

@@ -68,7 +68,7 @@ describe("the first up", () => {
     leader = report.raft?.channels.mychannel?.leader ?? "";
   });
 
-  test("a transfer through one organisation's peer is visible on the other's", async () => {
+  test("a transfer through one organisation's peer is visible on the other organisation's peers", async () => {
     expect(await values()).toEqual(three(10, 20));
     expect(await values("write")).toEqual(three(9, 21));
   });

@@ -137,7 +137,7 @@ describe("data", () => {
 });
 
 describe("changing the union's address", () => {
-  test("replaces only the services that use it, the union's before the member's", async () => {
+  test("replaces only the services that use it, first in the union and then in the WeFe member", async () => {
     const own = addressOf("u1");
     const other = own.replace(/\d+$/, (last) => String(Number(last) + 100));
     await onHost("u1", `ip address add ${other}/24 dev eth0`);

@@ -20,7 +20,7 @@ export const podNamed = (member: string): string => `pod/${objectName(member)}-0
 export const findNode = (member: string): Promise<string> =>
   kubectlInNamespace(`get ${podNamed(member)} --output=jsonpath={.spec.nodeName}`);
 
-/** Returns the node directory that backs a member's last volume. */
+/** Returns the host path of the last PersistentVolume in a quorum member's volume list. */
 export async function findVolumePath(member: string): Promise<string> {
   const claim = await kubectlInNamespace(
     `get ${podNamed(member)} --output=jsonpath={.spec.volumes[-1].persistentVolumeClaim.claimName}`,

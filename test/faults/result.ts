@@ -3,7 +3,7 @@ export interface LoadResult {
   readonly committed: number;
   /** Committed transactions that are missing from a peer's ledger. */
   readonly lost: number;
-  /** Submitted transactions with an unknown commit status: present in all ledgers, or absent from all. */
+  /** Transactions whose commit status the client never received, split into those in all ledgers and those in none. */
   readonly unknownPresent: number;
   readonly unknownAbsent: number;
   /** Transactions that were not endorsed and therefore not submitted. */

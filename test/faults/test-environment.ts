@@ -42,7 +42,7 @@ export class TestEnvironment {
   readonly hosts: readonly string[];
   /** Deployment state of the hosts. `unsure`: a scenario failed unexpectedly. */
   #stands: "nothing" | "network" | "unsure" = "nothing";
-  /** The environment's own edit to the committed stack file. */
+  /** Base overrides that this environment applies to the committed stack file. */
   readonly #own: Edit | undefined;
   /** Permanent edits made by a scenario. */
   #changes: Edit[] = [];
@@ -260,7 +260,7 @@ export class TestEnvironment {
     return `${summaryText(text)}; ${created.length === 0 ? "no container recreated" : `recreated: ${created.join(", ")}`}`;
   }
 
-  /** Changes the configuration permanently. The next scenario gets a new network. */
+  /** Applies an irreversible configuration change. The network is redeployed for the next scenario. */
   configurePermanently(edit: Edit): Promise<void> {
     this.#changes.push(edit);
     return this.configure();

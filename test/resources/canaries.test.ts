@@ -55,7 +55,7 @@ describe("the list of secret inputs", () => {
     );
   });
 
-  test("has no entry that both the lab run and this test omit", () => {
+  test("has every entry covered by the lab run or by this test", () => {
     const offline = secretInputs.filter(({ lab }) => typeof lab !== "string").map(({ id }) => id);
     expect(offline).toEqual(["couchdb-password"]);
   });

@@ -85,7 +85,7 @@ describe("a container", () => {
     ).toEqual(taken);
   });
 
-  test("of a state database is replaced together with its peer, which starts after it", () => {
+  test("is replaced together with its peer if it is a state database, and starts before the peer", () => {
     const gates = (name: string) => named(name).dependsOn.filter((other) => /-(ready|in-sync)$/.test(other));
     const database = "couchdb-peer0.org1.example.com";
     expect(gates(`test-${database}`)).toEqual(["peers-Org1-ready"]);
@@ -210,7 +210,7 @@ describe("a key or password", () => {
       expect([name, keysOf(name)]).toEqual([name, expected[name] ?? []]);
   });
 
-  test("of a CA reaches no container and no step", () => {
+  test("reaches no container and no step if it belongs to a CA", () => {
     const text = JSON.stringify(
       all.filter(({ type }) => !type.startsWith("tls:")).map(({ inputs }) => inputs),
     );

@@ -83,7 +83,7 @@ test("all resources are descendants of the component, which has the given parent
   expect(parentOf.get("consortium:index:Consortium::network")).toMatch(/test:Platform::platform$/);
 });
 
-test("every resource has the inputs that the stack file's program gives it", () => {
+test("every resource has the same inputs as when it is deployed from the stack file", () => {
   const own = all.filter(({ type }) => !type.startsWith("test:"));
   expect(pinsOf(own, [])).toBe(readFileSync(join(project, "test/snapshots/prod.yaml"), "utf8"));
 });

@@ -58,7 +58,7 @@ describe("a ZooKeeper or Kafka key", () => {
     );
   });
 
-  test("of a CA reaches no container and no step", () => {
+  test("reaches no container and no step if it belongs to a CA", () => {
     const outside = all.filter(({ type }) => !type.startsWith("tls:")).map(({ inputs }) => inputs);
     expect(keysIn(outside)).not.toEqual([]);
     expect(keysIn(outside).filter((key) => key.includes("-ca-key"))).toEqual([]);

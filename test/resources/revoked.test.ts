@@ -43,7 +43,7 @@ beforeAll(async () => {
 
 const named = (name: string) => all.find((one) => one.name === name);
 
-test("a revoked admin gets a new key, a removed user none, and no protected key is deleted", () => {
+test("a revoked admin gets a new key, a removed user gets no key, and no protected key is deleted", () => {
   expect(revealed(named("Admin@org1.example.com-request")?.inputs.privateKeyPem)).toBe(
     "KEY of Admin@org1.example.com-key-2",
   );
@@ -76,7 +76,7 @@ test("the CA database keeps revocations and replaced certificates, and is protec
   });
 });
 
-test("recorded genesis hashes stay in the state, and reach a returning channel and the revocation", () => {
+test("recorded genesis hashes stay in the state and are passed to a re-added channel and the revocation step", () => {
   const specOf = (name: string) =>
     JSON.parse(Object(maskSecrets(named(name)?.inputs.environment)).CONSORTIUM_STEP);
   expect(named("fabric-former-channels")).toMatchObject({ protect: true, inputs: { input: former } });

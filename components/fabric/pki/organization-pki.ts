@@ -10,7 +10,7 @@ import { CertificateAuthority, type KeyPair } from "../../pki/certificate-author
 import { profiles } from "../../pki/profiles.js";
 import type { PublicBundle } from "./public-bundle.js";
 
-/** A node that needs an identity and a TLS pair. */
+/** A node that needs an identity and a TLS key pair. */
 export interface NodeIdentity {
   /** Fully qualified name, e.g. `peer0.org1.example.com`. */
   readonly name: string;
@@ -27,15 +27,15 @@ export interface OrganizationPkiArgs {
   readonly nodes: readonly NodeIdentity[];
   /** Client identities besides Admin, e.g. `User1`. */
   readonly users: readonly string[];
-  /** Whether it runs orderers that are administered through their admin port. */
+  /** Whether the organisation runs orderers that are administered through their admin port. */
   readonly ordererAdmin: boolean;
   /** Protects all keys from deletion. */
   readonly protect: boolean;
   /** Validity of the leaf certificates. */
   readonly lifetime: Lifetime;
-  /** Its identities' keys in the state before this run. */
+  /** The keys of the organisation's identities in the state before this run. */
   readonly keys: readonly IdentityKey[];
-  /** Its revoked keys. */
+  /** The organisation's revoked keys. */
   readonly revoked: readonly Revocation[];
 }
 

@@ -135,7 +135,7 @@ describe.each(["before engine 25", "since engine 25"] as const)("a multi-image a
     expect(await readImageById(at("all.tar"), sha256("another"))).toBeUndefined();
   });
 
-  test("readArchive rejects it", async () => {
+  test("readArchive rejects the archive", async () => {
     await writeManyImages(at("all.tar"), [mysql, redis], layout);
     await expect(readArchive(at("all.tar"))).rejects.toThrow("holds 2 images; expected exactly one");
   });

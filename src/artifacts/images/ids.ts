@@ -5,7 +5,7 @@ import { networkTypes } from "../../topology/networks.js";
 import { findArchives } from "./find.js";
 
 /**
- * Reads the IDs of the archived images whose content identifies a service.
+ * Reads the IDs of archived images, so that a service is replaced when its image changes.
  * @param directory the project directory, to which `images.archives` is relative
  * @returns short IDs by image name, and the names whose archive is missing or invalid
  */

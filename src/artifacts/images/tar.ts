@@ -14,7 +14,7 @@ export interface TarMember {
 /** The kind of a tar member. `other`: a kind that archives of files or images never need (sparse files, volumes). */
 export type TarKind = "file" | "directory" | "hard link" | "symbolic link" | "device" | "fifo" | "other";
 
-/** A tar header exactly as written. Nothing in it may be trusted. */
+/** A tar header exactly as written. All fields are untrusted input. */
 export interface TarHeader {
   /** Path as written, with a leading `./` or `/` if it has one. */
   readonly path: string;

@@ -13,7 +13,7 @@ import { readPins } from "./read-pins.js";
 
 /**
  * Reads a stack's package and verifies its checksum. Depending on `depth`, also reads the image archives, which are
- * many gigabytes and only needed for image delivery. Parses only the compose files of services that a side runs.
+ * many gigabytes and only needed for image delivery. Parses only the compose files of deployed services.
  * @param directory the project directory, to which the paths are relative
  */
 export function loadVendorPackage(
@@ -43,7 +43,7 @@ async function load(
 }
 
 interface ArchiveOptions {
-  /** Checksums by path. A missing one was already reported. */
+  /** Checksums by path. A missing checksum has already been reported. */
   readonly pins: ReadonlyMap<string, string>;
   readonly directory: string;
   readonly known: DigestSource;

@@ -17,10 +17,12 @@ import { type Paint, plain, type Style, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Runs the preflight checks of pulumi up on the servers of the selected services (default: all): login, operating
-system, capacity, clock, Docker, and conflicts over ports, names and data. On a cluster it checks the version,
-namespace, RBAC, nodes, storage and quota. Works before and after the first deployment and changes nothing.
-Failures are listed first, each with a remedy. All checks are described in docs/reference/checks.md.
+Runs the preflight checks of pulumi up on the servers that host the selected services. The checks cover SSH login,
+the operating system, capacity, the clock, Docker, and conflicts with existing ports, names and data. On Kubernetes,
+they cover the cluster version, namespace, RBAC, nodes, storage and quota.
+
+You can run this command before or after the first deployment. Failures are listed first, each with a remedy.
+All checks are described in docs/reference/checks.md.
 ${selectionHelp}
 
 Examples:
@@ -28,7 +30,10 @@ Examples:
   ./consortium check --file Pulumi.prod.yaml 'server:k*'
   ./consortium check --stack prod --json | jq '.servers[].rows[] | select(.verdict != "pass")'
 
-Exit status: 0 passed, possibly with warnings; 1 a check failed or the stack file has errors; 2 the checks could not run.`;
+Exit status:
+  0  all checks passed, possibly with warnings
+  1  a check failed, or the stack file has errors
+  2  the checks could not run`;
 
 export const check: CliCommand = {
   name: "check",

@@ -19,26 +19,33 @@ import { type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Compares the deployed resources with the state of the last pulumi up. Changes nothing.
+Compares the deployed resources with the Pulumi state from the last pulumi up, without changing anything. It reports:
 
-  containers     missing, stopped, recreated manually, not in the state; changed limits, privileges or restart policy
-  files          uploaded files, compared by hash; their contents never leave the server
-  images         missing, or the reference points to a different image
-  volumes        missing, or owned by another network
-  bridges        Docker networks: missing, different subnet, not in the state
-  hosts          ownership claim, preparation marker and files, held packages, bootstrap markers
-  objects        on a cluster, instead of the above: missing, changed, stopped, not in the state
-  channels       organisations, joined nodes, settings, installed and committed smart contracts
-  certificates   overdue for renewal (default: expiring within 30 days)
+  containers     containers that are missing, stopped, recreated manually or not in the state, and changes to
+                 their limits, privileges or restart policy
+  files          uploaded files that have changed (only hashes are read from the server)
+  images         missing images, and image references that now point to a different image
+  volumes        volumes that are missing or belong to another deployment
+  bridges        Docker networks that are missing, have a different subnet or are not in the state
+  hosts          changes to apt package holds, and to the files that record stack ownership, server preparation
+                 and quorum bootstrap
+  objects        Kubernetes objects that are missing, modified, stopped or not in the state (Kubernetes stacks only)
+  channels       changes to a channel's organisations, nodes, settings or smart contracts
+  certificates   certificates that are due for renewal (by default, those that expire within 30 days)
 
-Unapplied changes to the stack file are not drift; use pulumi preview to see them. If the state cannot be read, only
-containers, public files and volumes are compared, against the stack file. The report lists what was skipped and why.
+Changes to the stack file that you have not applied are not drift. Use pulumi preview to see them.
+
+If the state cannot be read, the command compares the servers with the stack file instead, and checks only containers,
+non-secret files and volumes. The report lists each skipped check with the reason.
 
 Examples:
   ./consortium drift --stack prod
   ./consortium drift --stack prod --json | jq -r '.drift[] | [.server, .kind, .name] | @tsv'
 
-Exit status: 0 no drift, 1 drift, 2 the state is stale or a query failed (partial results are shown).`;
+Exit status:
+  0  no drift was found
+  1  drift was found
+  2  the Pulumi state is out of date, or a query failed (partial results are shown)`;
 
 /** The result of drift detection. */
 export interface DriftReport {

@@ -5,20 +5,27 @@ import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 
 const details = `
-Prints POSIX shell commands that select the Pulumi CLI and state under .cache/, an SSH agent with the lab's key (started
-if necessary) and, if the lab has a cluster, its KUBECONFIG. Use it to explore the stack after npm run demo. For a real
-network, use your own backend and SSH agent.
+Prints POSIX shell commands that configure your shell for the lab, the local test environment that npm run demo uses.
+The commands select:
+
+  - the Pulumi CLI and the state backend in .cache/
+  - an SSH agent that holds the lab's key (the agent is started if necessary)
+  - the lab's KUBECONFIG, if the lab has a Kubernetes cluster
+
+For a real network, use your own state backend and SSH agent.
 
 Examples:
   eval "$(./consortium env)"
   ./consortium status
   pulumi stack output endpoints
 
-Exit status: 0 done, 2 the lab has no key yet; see: npm run lab -- --help`;
+Exit status:
+  0  success
+  2  the lab has no SSH key yet (see npm run lab -- --help)`;
 
 export const env: CliCommand = {
   name: "env",
-  summary: "Print shell environment variables for the lab",
+  summary: "Print shell environment variables for the local test environment",
   details,
   needs: "nothing",
   async run() {

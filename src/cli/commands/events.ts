@@ -7,14 +7,15 @@ import { sinceOption } from "../output/since.js";
 import { type Paint, plain, table } from "../output/table.js";
 
 const details = (audited: readonly string[]) => `
-Audited commands append a JSON line to .consortium/events.jsonl next to the stack file: time, user, host, stack, command,
-arguments and result. These commands are audited:
+The audit log is the file .consortium/events.jsonl next to the stack file. Each entry records the time, user, host,
+stack, command, arguments and result. The following commands are audited:
 ${audited.map((name) => `\n  ${name}`).join("")}
 
-Secrets are never recorded; exec records only the program name. For Pulumi's own operations, run pulumi stack history.
+Secrets are never recorded. For exec, the program name is recorded but its arguments are not. To see Pulumi's own
+operations, run pulumi stack history.
 
---servers reads the log on the servers or in the namespace instead. It shows who started a change to which quorum,
-from any machine, including pulumi up.
+With --servers, the command reads the audit log that is stored on the servers or in the Kubernetes namespace. That log
+records the user and the quorum for each change, including changes made by pulumi up or from other workstations.
 
 Examples:
   ./consortium events --stack prod
@@ -22,7 +23,9 @@ Examples:
   ./consortium events --stack prod --json | jq 'select(.verb == "exec")'
   ./consortium events --stack prod --servers
 
-Exit status: 0 success, 2 the file cannot be read or a server could not be queried.`;
+Exit status:
+  0  success
+  2  the audit log could not be read, or a server could not be queried`;
 
 /** Parsed command-line options. */
 interface EventsOptions {
@@ -39,7 +42,7 @@ export const events: CliCommand<EventsOptions> = {
   configure: (command) =>
     command
       .addOption(sinceOption())
-      .option("--servers", "read the server-side log of quorum changes from all machines"),
+      .option("--servers", "read the audit log on the servers, which covers all operators"),
   json: "print one JSON object per event",
   async run({ place, options, paint }) {
     const isRecent = ({ time }: { readonly time: string }) =>

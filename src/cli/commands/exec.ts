@@ -12,9 +12,10 @@ import { loadPlan } from "../operations/stack-ref.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Standard input, output and error are passed through unchanged; no TTY is allocated. Ctrl-C or a closed output pipe
-(| head) closes the connection, but may leave the process running in the container. The audit log (./consortium events)
-records the service and the program name, not its arguments.
+Standard input, output and error are passed through unchanged. No TTY is allocated. If you press Ctrl-C or the output
+pipe closes, the command disconnects, but the program might keep running in the container.
+
+The audit log (./consortium events) records the service and the program name, but not the arguments.
 ${selectionHelp}
 
 Examples:
@@ -22,7 +23,10 @@ Examples:
   ./consortium exec --stack prod 'server:k1' -- df -h
   ./consortium exec --stack prod node1 -- sh -c 'cat > /tmp/probe' <probe
 
-Exit status: that of the program; 2 if the service is unreachable, 130 after Ctrl-C, 141 after a closed output pipe.`;
+Exit status: the exit status of the program, or one of the following:
+  2    the service is unreachable
+  130  you pressed Ctrl-C
+  141  the output pipe was closed`;
 
 /** The shell's exit statuses for SIGINT and SIGPIPE. */
 const [interrupted, unread] = [130, 141];

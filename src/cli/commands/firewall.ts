@@ -19,25 +19,32 @@ import { loadPlan, requireServerTarget, type StackRef } from "../operations/stac
 import { table } from "../output/table.js";
 
 const details = `
-Derives each server's inbound rules from the plan. No server is contacted or changed.
---format nftables generates a file for nft -f that replaces only the stack's own table. --format ufw generates a shell
-script. Sources are IP addresses, never host names; loopback stays open.
+Generates each server's inbound rules from the stack file, without contacting any server. The rules identify sources by
+IP address, never by host name. Loopback traffic is always allowed.
 
---policy accept (default) restricts the network's ports to their listed sources and leaves all other ports, including
-SSH, unchanged. --policy drop allows only the listed traffic and requires --operator, so that you are not locked out.
-For a server behind a jump host, the operator address is the jump host's internal address.
+  --format nftables   generates a file for nft -f that replaces only this stack's nftables table
+  --format ufw        generates a shell script
 
-Applications may connect from any address unless you pass --clients.
+  --policy accept     filters only the ports of the stack's services; SSH and other ports are not affected (default)
+  --policy drop       drops all inbound traffic that the generated rules do not allow
 
-Ports that Docker publishes from a bridge network bypass these rules and are listed in a warning on stderr. Restrict
-them in the DOCKER-USER chain or in an upstream firewall.
+With --policy drop, you must pass the source address of your SSH connections in --operator, so that you are not locked
+out. If you reach a server through a jump host, pass the jump host's internal address.
+
+Client applications can connect from any address unless you pass --clients.
+
+These rules do not apply to ports that Docker publishes from a bridge network. The command lists such ports in a
+warning on stderr. Restrict them in the DOCKER-USER chain or in an upstream firewall.
 
 Examples:
   ./consortium firewall --file Pulumi.prod.yaml
   ./consortium firewall --stack prod --server k1 --format nftables | ssh root@198.51.100.14 nft -c -f -
   ./consortium firewall --stack prod --format nftables --policy drop --operator 203.0.113.0/28 --out firewalls
 
-Exit status: 0 done, 1 the stack file has errors, 2 invalid usage.`;
+Exit status:
+  0  success
+  1  the stack file has errors
+  2  invalid usage`;
 
 const formats = ["table", "nftables", "ufw", "json"] as const;
 type Format = (typeof formats)[number];
@@ -67,15 +74,15 @@ export const firewall: CliCommand<FirewallOptions> = {
   stackOfFile: (file) => readStackFile(file).stack,
   configure: (command) =>
     command
-      .option("--server <glob>", "only these servers (repeatable)", appendValue, [])
+      .option("--server <glob>", "include only matching servers (repeatable)", appendValue, [])
       .addOption(new Option("--format <format>", "output format").choices(formats).default("table"))
       .addOption(
         new Option("--policy <policy>", "default policy for all other traffic")
           .choices(policies)
           .default("accept"),
       )
-      .option("--operator <network>", "source address or CIDR of SSH logins (repeatable)", appendNetwork, [])
-      .option("--clients <network>", "source address or CIDR of applications (repeatable)", appendNetwork, [])
+      .option("--operator <network>", "allow SSH from this address or CIDR (repeatable)", appendNetwork, [])
+      .option("--clients <network>", "allow clients from this IP or CIDR (repeatable)", appendNetwork, [])
       .option("--out <directory>", "write one file per server to this directory (nftables, ufw)"),
   json: "same as --format json",
   async run({ place, options }) {

@@ -22,7 +22,7 @@ test("a refusal is reported as JSON with its reasons", async () => {
   });
 });
 
-test("a server that its jump host cannot reach is not forgotten while another server reaches it", async () => {
+test("forget fails if the jump host cannot reach the server but another server can", async () => {
   const agent = await startAgent();
   const authorized = agent.publicKey;
   const [lost, other, jump] = await Promise.all([

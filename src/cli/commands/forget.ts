@@ -11,25 +11,33 @@ import { importState, loadPlan, requireServerTarget, type StackRef } from "../op
 import { nameIn, type StateExport } from "../operations/state.js";
 
 const details = `
-Use this when a server is permanently lost, so that pulumi up and destroy do not wait for it. Edit the stack file first:
+Use this command when a server is permanently lost, so that pulumi up and pulumi destroy stop trying to reach it.
+First, edit the stack file in one of these ways:
 
-  to move or drop its services    remove them from the server
-  to use a replacement machine    set hostKey to the new machine's key; keep the name and address
+  - To move or delete the server's services, remove them from that server.
+  - To use a replacement machine, set hostKey to the new machine's key. Keep the server's name and address.
 
-The command removes the server's preparation, images, volumes, containers and dependent steps from the state and saves
-a backup of the previous state. The server's disks are not touched. Protected volumes require --with-volumes.
-It refuses if the server responds, if the stack file still assigns services to the lost machine, or if no other server
-responds (this machine may be offline).
+The command backs up the Pulumi state. It then removes the server's resources, and the steps that depend on them, from
+the state. It does not modify the server's disks. To remove protected volumes from the state, pass --with-volumes.
 
-Then run pulumi up. If a member of a bootstrapped quorum would start empty, the update fails and prints the command that
-accepts the data loss; see docs/guides/teardown.md.
+The command fails if:
+
+  - the server still responds
+  - the stack file still assigns services to the lost machine
+  - no other server responds, which can mean that your workstation is offline
+
+Afterwards, run pulumi up. If an existing quorum member would start with an empty data volume, the update fails and
+prints a command that you can run to accept the data loss. See docs/guides/teardown.md.
 
 Examples:
   ./consortium forget k4 --stack prod --dry-run
   ./consortium forget k4 --stack prod
   ./consortium forget k4 --stack prod --with-volumes --yes --json
 
-Exit status: 0 forgotten, 1 refused, 2 the state could not be read or written.`;
+Exit status:
+  0  the server was removed from the state
+  1  a precondition failed
+  2  the state could not be read or written`;
 
 const lostNode =
   "For a lost node, run kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
@@ -49,13 +57,13 @@ export interface ForgetReport {
 export const forget: CliCommand<{ readonly withVolumes?: true }> = {
   name: "forget",
   summary: "Remove a lost server from the state",
-  description: "Remove a permanently lost server from the state. Needs no SSH access to it.",
+  description: "Remove a permanently lost server from the Pulumi state. SSH access is not required.",
   details,
   needs: "stack",
   configure: (command) =>
     command
       .argument("<server>", "server name in the stack file")
-      .option("--with-volumes", "also remove its protected volumes from the state; their data is lost"),
+      .option("--with-volumes", "also remove the server's protected volumes from the state (data is lost)"),
   dryRun: "list the resources without removing them from the state",
   json: "print the result as JSON {stack, server, removed, refused, backup}",
   async run({ place, options }, server: string) {

@@ -15,21 +15,31 @@ import { table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Records the block heights of all ledger nodes on every server, then stops all containers in reverse start order. Data is
-retained. The containers stay stopped even after a server reboot. ./consortium wake starts them and verifies the heights.
+Reads each node's block heights and saves a copy of the result on every server. Then stops all containers in reverse
+start order. Data is retained, and the containers stay stopped even if a server reboots. To start them again and verify
+the heights, run ./consortium wake.
 
-While the network is hibernated, pulumi up refuses to replace quorum members.
+While the network is hibernated, pulumi up fails if it would replace a quorum member.
 
---json prints {stack, since, heights, unread, services, stopped, failed}. unread lists ledgers of unknown height,
-services those that were running. stopped is empty with --dry-run, after a refusal or if already hibernated. since is
-set once heights are recorded, failed if a service could not be stopped.
+The --json output has these fields:
+
+  stack      the stack name
+  since      when the heights were recorded (omitted until then)
+  heights    the block heights of each node
+  unread     the nodes whose heights could not be read
+  services   the services that were running when the command started
+  stopped    the services that this run stopped
+  failed     the error message, if a service could not be stopped
 
 Examples:
   ./consortium hibernate --stack prod --dry-run
   ./consortium hibernate --stack prod
   ./consortium hibernate --stack prod --yes --json
 
-Exit status: 0 hibernated, 1 refused or not all services stopped, 2 a server could not be queried.`;
+Exit status:
+  0  the network is hibernated
+  1  a precondition failed, or a service could not be stopped
+  2  a server could not be queried`;
 
 /** The result of `hibernate`. */
 export interface HibernateReport {
@@ -52,7 +62,7 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
   details,
   needs: "connections",
   configure: (command) =>
-    command.option("--force", "continue if a ledger's height cannot be read; wake cannot verify that ledger"),
+    command.option("--force", "continue even if a height cannot be read (wake will not verify that ledger)"),
   dryRun: "show the heights and the services to stop without changing anything",
   json: "print the result as JSON; progress goes to stderr",
   async run({ place: { stack }, context, options, show }) {

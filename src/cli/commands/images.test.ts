@@ -18,7 +18,7 @@ const held = new Map([
   ["k2", parseImages("")],
 ]);
 
-test("the table lists each service's image, loaded or pulled, and those of unplanned containers", () => {
+test("the table lists the loaded and pulled images of planned and unplanned containers", () => {
   expect(
     imagesText(imageRows(plan, services, held, "all")),
   ).toBe(`SERVICE                   SERVER  IMAGE                          DIGEST        ID            ARCH   SIZE

@@ -10,15 +10,17 @@ import { type Cell, type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Shows each container's planned image name, pull digest, image ID, architecture and size. Services share images and
-images share layers, so the sizes do not add up to the disk usage.
+Shows each container's configured image name, repository digest, image ID, architecture and size. The sum of the sizes
+can exceed the disk usage, because services share images and images share layers.
 ${selectionHelp}
 
 Examples:
   ./consortium images --stack prod
   ./consortium images --stack prod 'role:peer' --json | jq '.[] | {service, id}'
 
-Exit status: 0 success, 2 a server could not be queried.`;
+Exit status:
+  0  success
+  2  a server could not be queried`;
 
 /** The image of one container, or of a planned container that is missing. */
 export interface ImageRow extends Partial<Omit<ServerImage, "id">> {

@@ -15,8 +15,11 @@ import { byTime, logPrefix, logRenderer, matches, type SourcedLine } from "../ou
 import { sinceOption } from "../output/since.js";
 
 const details = `
-Each line is prefixed with its server and service. Without --tail or --since, shows the last 50 lines of each service;
---grep alone searches the entire logs. -f streams new lines across container restarts and reconnects, until Ctrl-C.
+Each line is prefixed with its server and service. By default, the command shows the last 50 lines of each service.
+With --grep, it searches the entire logs unless you also pass --tail or --since.
+
+With --follow, the command streams new lines until you press Ctrl-C. Streaming resumes automatically after a container
+restarts or a connection drops.
 ${selectionHelp}
 
 Examples:
@@ -24,7 +27,9 @@ Examples:
   ./consortium logs --stack prod -f --grep 'ERRO|PANI' 'server:o?' 'org:Org5'
   ./consortium logs --stack prod --tail 1000 --json peer0.org1.example.com | jq -r .text
 
-Exit status: 0 success, 2 a log could not be read.`;
+Exit status:
+  0  success
+  2  a log could not be read`;
 
 /** Parsed command-line options. */
 interface LogsOptions {
@@ -54,7 +59,7 @@ export const logs: CliCommand<LogsOptions> = {
       .option("-f, --follow", "stream new lines until Ctrl-C")
       .option("--grep <regex>", "show only lines that match a JavaScript regular expression", pattern)
       .addOption(sinceOption())
-      .option("--tail <lines>", "number of most recent lines per service", parseLineCount)
+      .option("--tail <lines>", "number of recent lines to show per service", parseLineCount)
       .option("--timestamps", "show timestamps"),
   json: "print one JSON object {time, server, service, stream, text} per line",
   async run({ place, options }, patterns: readonly string[]) {

@@ -10,20 +10,25 @@ import { loadPlanSource, missingPackage } from "../operations/plan-source.js";
 
 const details = `
 Writes each server's configuration to plans/<stack>/<server>.yaml and network-wide settings to plans/<stack>/network.md.
-Commit these files, so that pull requests show the effect of a change on each server. Works offline: reads only the
-stack file and any vendor package that it references. Secrets appear by name only.
+Commit these files so that pull requests show how a change affects each server. The command works offline and reads
+only the stack file and any vendor package that it references. The output contains the names of secrets, but not their
+values.
 
-Without arguments, plans every Pulumi.<stack>.yaml in the project. Stacks whose package is missing are skipped and
-listed on stderr. A stack whose inventory is not committed (such as the lab's) uses plans/<stack>.inventory.yaml.
+Without arguments, the command renders every Pulumi.<stack>.yaml in the project. If a stack's vendor package is missing,
+the stack is skipped and listed on stderr. If plans/<stack>.inventory.yaml exists, it is used instead of the stack's
+own inventory (list of servers). Use that file for stacks whose inventory is not committed.
 
-If a stack file has errors, nothing is written, and --json prints them in the format of validate --json.
+If a stack file has errors, nothing is written. With --json, the errors use the format of validate --json.
 
 Examples:
   ./consortium plan
   ./consortium plan Pulumi.prod.yaml --check
   ./consortium plan Pulumi.dev.yaml --inventory .cache/lab/inventory.yaml --out /tmp/plans
 
-Exit status: 0 written or (with --check) up to date, 1 outdated or the stack file has errors, 2 a file cannot be read.`;
+Exit status:
+  0  the plans were written or, with --check, are up to date
+  1  --check found outdated plans, or a stack file has errors
+  2  a file could not be read`;
 
 /** Parsed command-line options. */
 export interface PlanOptions {
@@ -52,8 +57,8 @@ export const plan: CliCommand<PlanOptions> = {
     command
       .argument("[files...]", "stack files (default: every Pulumi.<stack>.yaml of the project)")
       .option("--out <directory>", "output directory (default: plans/ in the project)")
-      .option("--inventory <file>", "inventory to use, for a single stack with consortium:inventory")
-      .option("--check", "show the diff from the existing plans without writing"),
+      .option("--inventory <file>", "override consortium:inventory (requires exactly one stack file)")
+      .option("--check", "compare with the existing plans and show a diff, without writing files"),
   json: "print the comparison as JSON [{stack, folder, files: [{name, state, diff}]}]",
   async run({ options }, files: readonly string[]) {
     const reports = await planReports(files, options);

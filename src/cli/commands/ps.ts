@@ -11,15 +11,17 @@ import { type Cell, type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Lists the planned services and any unplanned containers that have the stack's label. For health checks, use
-./consortium status.
+Lists the container of each service in the stack file, and any other containers that have the stack's label. To check
+their health, run ./consortium status.
 ${selectionHelp}
 
 Examples:
   ./consortium ps --stack prod
   ./consortium ps --stack prod 'org:Org5' --json
 
-Exit status: 0 success, 2 a server could not be queried.`;
+Exit status:
+  0  success
+  2  a server could not be queried`;
 
 /** One container, or a planned container that is missing. */
 export interface PsRow {

@@ -6,21 +6,27 @@ import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-With consortium:data: keep, the volumes, keys and genesis block are protected. To delete such a stack completely:
+If consortium:data is set to keep, Pulumi protects the stack's volumes, keys and genesis block from deletion. To delete
+such a stack completely, run:
 
   pulumi destroy --exclude-protected --stack prod    removes all workloads
   ./consortium purge --stack prod                    permanently deletes the retained data
 
-Lists the volumes and prompts for the stack name, then deletes them, unprotects the state and destroys the rest of the
-stack. Ledgers and keys cannot be recovered. It refuses while any container of the stack exists, and skips volumes of
-other networks. Servers in the stack file that no longer run any service are included.
+The command lists the volumes and asks you to confirm by typing the stack name. It then deletes the volumes, and
+unprotects and destroys the remaining resources. Deleted ledgers and keys cannot be recovered.
+
+The command fails if any container of the stack still exists. Volumes are also deleted from servers that are in the
+stack file but no longer run any service. Volumes that belong to another deployment are skipped.
 
 Examples:
   ./consortium purge --stack prod --dry-run
   ./consortium purge --stack prod
   ./consortium purge --stack prod --file stacks/Pulumi.prod.yaml --yes
 
-Exit status: 0 done, 1 refused, 2 a server or the state could not be queried.`;
+Exit status:
+  0  success
+  1  a precondition failed
+  2  a server or the Pulumi state could not be queried`;
 
 export const purge: CliCommand = {
   name: "purge",
@@ -40,7 +46,7 @@ export const purge: CliCommand = {
     if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
     const removed = [...decision.volumes, ...decision.bridges].map(({ server, name }) => `${server}/${name}`);
     const change: Change = {
-      confirm: { question: "Type the stack's name to remove all this:", answer: place.label },
+      confirm: { question: "Type the stack's name to confirm the deletion:", answer: place.label },
       audit: { removed },
       async apply() {
         await remove(decision);

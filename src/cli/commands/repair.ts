@@ -9,28 +9,32 @@ import { exportState, importState, loadPlan, type StackRef } from "../operations
 import { networkOf, type StateExport } from "../operations/state.js";
 
 const details = `
-A killed update can leave the state locked, and orphaned containers whose names make the next pulumi up fail.
-This command:
+If an update is killed, it can leave the Pulumi state locked. It can also leave orphaned containers, which are not in
+the state and cause name conflicts in the next pulumi up. This command does the following:
 
-  1. compares the stack's containers on all servers with the state,
-  2. shows the planned changes and prompts for confirmation,
-  3. releases the state lock (pulumi cancel),
-  4. removes this network's orphaned containers and Docker networks, and short-lived admin containers;
-     other orphans are only listed, and volumes are never touched,
-  5. reruns each server's idempotent preparation script (claim, registry certificate, markers),
-  6. runs pulumi refresh, and clears pending creates and pending deletes of images in use.
+  1. Compares the stack's containers on all servers with the state.
+  2. Shows the planned changes and prompts for confirmation.
+  3. Releases the state lock (pulumi cancel).
+  4. Removes this deployment's orphaned containers, orphaned Docker networks and temporary admin containers.
+     Orphans from other deployments are listed but not removed. Volumes are never removed.
+  5. Reruns the server preparation script, which restores each server's ownership record, registry certificate and
+     marker files.
+  6. Runs pulumi refresh and clears pending create operations. Also clears pending deletes for images that are in use.
 
-On a cluster only steps 3 and 6 are needed: the next update adopts orphaned objects.
+On Kubernetes, only steps 3 and 6 are needed, because the next update adopts orphaned objects.
 
-It refuses a state that is older than the network; see "Stale state" in docs/guides/troubleshooting.md.
+The command fails if the state predates the network's last update. See "Stale state" in docs/guides/troubleshooting.md.
 
-Make sure that no other Pulumi process is using the stack, because its lock is released. Afterwards, run pulumi up.
+Before you run this command, make sure that no other Pulumi process is using the stack. Afterwards, run pulumi up.
 
 Examples:
   ./consortium repair --stack dev
   ./consortium repair --file Pulumi.prod.yaml --stack prod --yes --json
 
-Exit status: 0 done, 1 refused, 2 a server or the state could not be queried.`;
+Exit status:
+  0  success
+  1  a precondition failed
+  2  a server or the Pulumi state could not be queried`;
 
 export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
   name: "repair",
@@ -41,7 +45,7 @@ export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
   configure: (command) =>
     command.option(
       "--accept-stale-state",
-      "continue from a stale state; removes containers that are not in it",
+      "continue even if the Pulumi state is out of date (removes containers that are not in the state)",
     ),
   dryRun: "show the planned changes without applying them",
   json: "print the result as JSON {stack, network, removed, left}; progress goes to stderr",
@@ -108,8 +112,8 @@ function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string
         ({ found: { server, name }, reason }) => `  skip ${kindNames[kind]} ${name} on ${server}: ${reason}`,
       ),
     ),
-    "  rerun the preparation script on every server",
-    "  refresh the state and clear pending creates",
+    "  rerun the server preparation script on every server",
+    "  refresh the state and clear pending create operations",
     "",
   ].join("\n");
 }

@@ -23,24 +23,29 @@ import { operationsOf } from "../target.js";
 
 const details = `
 Rebuilds a quorum member whose disk or volume is lost. The member restarts under the same name with an empty volume and
-replicates its data from the other members. This command:
+replicates its data from the other members. This command does the following:
 
-  1. checks that the data is missing and that the quorum can operate without the member,
-  2. shows the planned changes and prompts for confirmation,
-  3. if the member must rejoin with new keys, removes it from the network and marks its keys for replacement,
-  4. records on the server that the data loss is accepted,
-  5. runs pulumi up --refresh, which recreates the volume and container and rejoins the member,
-  6. waits until the member is in sync.
+  1. Checks that the member's data is missing and that the quorum can operate without the member.
+  2. Shows the planned changes and prompts for confirmation.
+  3. If the member needs new keys to rejoin, removes the member from the network and marks its keys for replacement.
+  4. Records on the server that you accepted the data loss.
+  5. Runs pulumi up --refresh, which recreates the volume and container and adds the member back to the quorum.
+  6. Waits until the member is in sync.
 
-Other pending changes to the stack file are applied too; --dry-run shows them. After an interruption, run the command
-again; if it was killed, run ./consortium repair first. Existing data is deleted only with --with-data.
+Step 5 also applies any other pending changes in the stack file. Use --dry-run to preview them. Existing data is
+deleted only if you pass --with-data.
+
+If the command is interrupted, run it again. If it was killed, run ./consortium repair first.
 
 Examples:
   ./consortium replace node1.example.com --stack prod --dry-run
   ./consortium replace node1.example.com --stack prod
   ./consortium replace node2 --stack prod --yes --json
 
-Exit status: 0 rebuilt, 1 refused, 2 a query or pulumi up failed.`;
+Exit status:
+  0  the member was rebuilt
+  1  a precondition failed
+  2  a query or pulumi up failed`;
 
 /** The result of `replace`. */
 export interface ReplaceReport extends Replacement {
@@ -59,7 +64,7 @@ export interface ReplaceReport extends Replacement {
 export const replace: CliCommand<{ readonly withData?: true }> = {
   name: "replace",
   summary: "Rebuild a node after data loss",
-  description: "Rebuild a quorum member after data loss, from the data of the other members.",
+  description: "Rebuild a quorum member that has lost its data by replicating from the other members.",
   details,
   needs: "connections",
   configure: (command) =>

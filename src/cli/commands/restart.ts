@@ -13,11 +13,16 @@ import { paintFor, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Restarts one container at a time and waits until it is in sync, with the same checks and quorum order as pulumi up.
-Within a quorum, unready members restart first and the leader last. A sidecar restarts while its member is stopped.
-The command refuses if a quorum cannot tolerate the loss of a member, and aborts at the first member that does not
-recover. It applies no configuration changes; use pulumi up --refresh to recreate a missing container.
-With --rebuild-state each peer rebuilds its state database and is ready after replaying all blocks.
+Restarts one container at a time and waits until it is in sync. The order and the health checks are the same as in
+pulumi up. Within a quorum, members that are not ready restart first, and the leader restarts last. If you select both
+a service and its sidecar (such as a peer and its database), the service stays stopped while the sidecar restarts.
+
+The command fails if a quorum cannot tolerate one member being down. If a member does not recover, the remaining
+services are not restarted.
+
+The command does not apply configuration changes. To recreate a missing container, run pulumi up --refresh.
+
+With --rebuild-state, each peer rebuilds its state database and becomes ready after it has replayed all blocks.
 ${selectionHelp}
 
 Examples:
@@ -26,7 +31,10 @@ Examples:
   ./consortium restart --stack prod 'server:p1' --yes --json
   ./consortium restart --stack prod peer0.org1.example.com --rebuild-state
 
-Exit status: 0 restarted, 1 refused or a service did not recover, 2 a server could not be queried.`;
+Exit status:
+  0  all selected services were restarted
+  1  a precondition failed, or a service did not recover
+  2  a server could not be queried`;
 
 /** The plan and result of a restart. */
 export interface RestartReport extends RestartPlan {

@@ -8,8 +8,10 @@ import { logProgress } from "../output/output.js";
 
 const details = `
 Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
-skipped. It applies no configuration changes; use pulumi up for those, and pulumi up --refresh to recreate a missing
-container. For a hibernated network use ./consortium wake, which also verifies block heights.
+skipped. To start a hibernated network, use ./consortium wake, which also verifies block heights.
+
+The command does not apply configuration changes. To apply them, run pulumi up. To recreate a missing container, run
+pulumi up --refresh.
 ${selectionHelp}
 
 Examples:
@@ -17,7 +19,10 @@ Examples:
   ./consortium start --stack prod node4
   ./consortium start --stack prod --dry-run
 
-Exit status: 0 ready, 1 a service did not start or is missing, 2 a server could not be queried.`;
+Exit status:
+  0  all selected services are ready
+  1  a service did not start, or its container is missing
+  2  a server could not be queried`;
 
 /** The result of `start`. */
 export interface StartReport {
@@ -33,7 +38,7 @@ export const start: CliCommand = {
   name: "start",
   summary: "Start stopped services",
   description:
-    "Start stopped services in dependency order. Each phase must be ready before the next one starts.",
+    "Start stopped services in dependency order, waiting for each group of services to become ready.",
   details,
   needs: "connections",
   configure: (command) => command.argument(...servicesArgument),

@@ -8,16 +8,19 @@ import { operationsOf } from "../target.js";
 import type { StatsReport } from "../target-operations.js";
 
 const details = `
-Shows CPU, memory and disk I/O per service with its limits, and load, memory and network traffic per server. Network
-traffic is not available per service, because most use host networking. Disk I/O is counted since the container started,
-network traffic since the server booted.
+For each service, shows CPU usage, memory usage, resource limits and total disk I/O since the container started.
+For each server, shows load, memory usage and total network traffic since the server booted.
+
+Network traffic is not available per service, because most services use host networking.
 ${selectionHelp}
 
 Examples:
   ./consortium stats --stack prod
   ./consortium stats --stack prod 'role:peer' --json | jq '.services[] | {service, memoryBytes}'
 
-Exit status: 0 success, 2 a server could not be queried.`;
+Exit status:
+  0  success
+  2  a server could not be queried`;
 
 export const stats: CliCommand = {
   name: "stats",

@@ -17,19 +17,25 @@ import { statusText } from "../output/status-text.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Queries all servers in parallel for container health, quorum leaders and replication, block heights and hashes, disks
-and certificates, and calls each smart contract's check. The health rules are the same as in pulumi up.
-Unreachable servers are reported as such.
+Queries all servers in parallel and checks container health, quorum leaders, replication, block heights, block hashes,
+disks and certificates. Also runs each smart contract's health check query. The health criteria are the same as in
+pulumi up. The report lists any unreachable servers.
 
-Works without Pulumi. If the stack outputs are readable, user certificates are checked too. Smart contracts and services
-that require client authentication need a certificate from the secret outputs. Without it the report lists the skipped
-checks, and the exit status is not 0.
+The command works without Pulumi, but some checks need the stack outputs:
 
-For a hibernated network the report shows when and by whom it was hibernated.
+  - User certificates are checked only if the stack outputs are readable.
+  - Checks of smart contracts, and of services that require client authentication, use a client certificate from the
+    secret outputs. If that certificate is unavailable, these checks are skipped and the exit status is non-zero.
 
-Warnings do not affect the exit status: disk usage from 85 %, a certificate that expires within 30 days, a restart in the
-last 10 minutes. Failures are disk usage from 95 %, memory usage above 90 %, an expired certificate and any unavailable
-service. Findings raise alarms, whose causes and remedies are listed in docs/reference/alarms.md.
+If the network is hibernated, the report shows who hibernated it and when.
+
+Problems have two severity levels. Warnings do not affect the exit status.
+
+  warning   disk usage is 85% or more, a certificate expires within 30 days, or a container restarted in the last
+            10 minutes
+  failure   disk usage is 95% or more, memory usage is above 90%, a certificate has expired, or a service is unavailable
+
+Problems are reported with an alarm name. For the causes and remedies of each alarm, see docs/reference/alarms.md.
 ${selectionHelp}
 
 Examples:
@@ -37,7 +43,11 @@ Examples:
   ./consortium status --stack prod 'role:peer' 'server:o?'
   ./consortium status --stack prod --json | jq '.findings'
 
-Exit status: 0 healthy, 1 unhealthy, 2 a check was skipped, 3 hibernated with no other problem.`;
+Exit status:
+  0  the network is healthy
+  1  the network is unhealthy
+  2  no failure was found, but a check was skipped
+  3  the network is hibernated and has no other problem`;
 
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;

@@ -15,11 +15,16 @@ import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Stops containers in reverse start order, each with its own stop timeout. Sidecars stop with their member. Containers and
-data are retained, and stay stopped even after a server reboot until you run ./consortium start.
-Without --force it refuses if a quorum would lose its majority, its minimum of in-sync replicas or its last member, or
-an organisation its last node that runs a smart contract. To stop the whole network use ./consortium hibernate, which
-saves block heights for wake to verify.
+Stops containers in reverse start order, using each service's stop timeout. A sidecar stops together with its service.
+Containers and data are retained. The containers stay stopped until you run ./consortium start, even after a reboot.
+
+Unless you pass --force, the command fails if stopping the services would leave:
+
+  - a quorum without a majority, with too few in-sync replicas, or with no running member
+  - an organisation with no node that runs one of its smart contracts
+
+To stop the whole network, use ./consortium hibernate. It saves the block heights so that ./consortium wake can verify
+them.
 ${selectionHelp}
 
 Examples:
@@ -27,7 +32,10 @@ Examples:
   ./consortium stop --stack prod node4
   ./consortium stop --stack prod 'server:p1' --force --yes
 
-Exit status: 0 stopped, 1 refused or not all services stopped, 2 a server could not be queried.`;
+Exit status:
+  0  all selected services are stopped
+  1  a precondition failed, or a service could not be stopped
+  2  a server could not be queried`;
 
 /** The selected running services, the impact of stopping them, and the result. */
 export interface StopReport {
@@ -47,8 +55,8 @@ export const stop: CliCommand<{ readonly force?: true }> = {
   configure: (command) =>
     command
       .argument("<services...>", "service names or patterns")
-      .option("--force", "stop even if a quorum becomes unavailable"),
-  dryRun: "show the services and the impact without stopping them",
+      .option("--force", "stop the services even if a quorum would become unavailable"),
+  dryRun: "show which services would stop and the effect on each quorum",
   json: "print the impact and result as JSON; progress goes to stderr",
   async run({ place, context, options, show }, patterns: readonly string[]) {
     const services = withMembers(selectServices(context.plan, patterns), context.plan.services);

@@ -167,7 +167,7 @@ test("an accepted warning is not shown again", async () => {
   expect([output.includes("kafka-plaintext"), status]).toEqual([false, 0]);
 });
 
-test("an unused accept entry is a warning, not an error", async () => {
+test("an unused `consortium:accept` entry is a warning, not an error", async () => {
   const file = stackFile(stackWith({ accept: ["kafka-plaintext"] }));
   expect(await findingsOf(file)).toMatchObject([
     { path: "accept[0]", rule: "accept-unused", severity: "warning" },

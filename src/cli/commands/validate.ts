@@ -14,16 +14,20 @@ import type { CliCommand } from "../command.js";
 import { operationsOf } from "../target.js";
 
 const details = `
-Contacts no server, reads no secrets and does not run Pulumi. A vendor package that the stack file references must be on
-this machine; its image archives are read only by pulumi preview and up. All findings are reported at once, each with
-its path, actual value, allowed values and remedy. Warnings do not fail validation; to suppress one, add its ID to
-consortium:accept.
+The command does not contact any server, read secrets or run Pulumi. If the stack file references a vendor package,
+the package must be on this machine. Its image archives are not read until you run pulumi preview or pulumi up.
+
+All errors and warnings are reported together, each with its path, actual value, allowed values and remedy. Warnings do
+not fail validation. To suppress a warning, add its ID to consortium:accept.
 
 Examples:
   ./consortium validate Pulumi.prod.yaml
   ./consortium validate Pulumi.prod.yaml --json | jq -r '.[] | select(.severity == "error") | .path'
 
-Exit status: 0 valid, 1 errors, 2 the file cannot be read.`;
+Exit status:
+  0  the stack file is valid
+  1  the stack file has errors
+  2  the stack file could not be read`;
 
 /** The output and exit status of `validate`. */
 export interface Verdict {

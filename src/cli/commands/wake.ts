@@ -12,19 +12,31 @@ import { logProgress } from "../output/output.js";
 import { type Paint, plain, table } from "../output/table.js";
 
 const details = `
-Starts all containers in the same order and with the same readiness checks as pulumi up, then compares each ledger with
-the height that ./consortium hibernate recorded. If none is lower, the hibernation record is removed. Otherwise the
-lower ledgers are listed, and the record is retained unless you pass --force.
-Nodes that would fork the chain are not started, even with --force: docs/guides/recover-quorum.md.
+Starts all containers in the same order and with the same readiness checks as pulumi up. Then compares each ledger's
+block height with the height that ./consortium hibernate recorded. If every ledger has reached its recorded height,
+hibernation ends. Otherwise, the command lists the ledgers that are behind, and the network stays marked as hibernated
+unless you pass --force.
 
---json prints {stack, since, started, heights, awake, failed}. After a refusal, since is unset, started is empty and
-failed has the reason. With --dry-run, services lists the services to start.
+Nodes that would fork the chain are never started, even with --force. See docs/guides/recover-quorum.md.
+
+The --json output has these fields:
+
+  stack      the stack name
+  since      when the network was hibernated (omitted if it was not hibernated)
+  started    the services that this run started
+  heights    the recorded and current height of each ledger
+  awake      whether the network was started and verified successfully
+  failed     the error message, if the command failed
+  services   the services that would be started (only with --dry-run)
 
 Examples:
   ./consortium wake --stack prod
   ./consortium wake --stack prod --json
 
-Exit status: 0 awake, 1 a service is not ready or (without --force) a height is lower, 2 a server could not be queried.`;
+Exit status:
+  0  the network is running
+  1  a service is not ready, or a ledger is below its recorded height and you did not pass --force
+  2  a server could not be queried`;
 
 /** A ledger whose height does not increase for this long is not catching up. */
 const catchUpSeconds = 30;
@@ -52,7 +64,7 @@ export const wake: CliCommand<WakeOptions> = {
   details,
   needs: "connections",
   configure: (command) =>
-    command.option("--force", "accept lower heights, e.g. after restoring a backup, and remove the record"),
+    command.option("--force", "end hibernation even if a ledger is below its recorded height"),
   dryRun: "show the services to start without starting them",
   json: "print the result as JSON; progress goes to stderr",
   async run({ place: { stack }, context, options, paint }) {
@@ -85,8 +97,8 @@ export const wake: CliCommand<WakeOptions> = {
 function absentText(absent: readonly PlannedService[]): string {
   const names = absent.map(({ name }) => name).join(", ");
   return (
-    `cannot start missing containers: ${names}. Starting the other services. Afterwards, skip verification of the missing ones ` +
-    "with ./consortium wake --force, and recreate them from their data with pulumi up --refresh\n"
+    `cannot start missing containers: ${names}. Starting the other services. Afterwards, skip verification of the missing containers ` +
+    "with ./consortium wake --force. Then run pulumi up --refresh to recreate them with their existing data\n"
   );
 }
 

@@ -6,7 +6,7 @@ import { chaincodesToCall, probeChaincodes } from "./call-chaincodes.js";
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "test" });
 const place = { stack: "test", label: "test", folder: "/nowhere", file: "/nowhere/Pulumi.test.yaml" };
 
-test("each chaincode's check is called on each peer of its channel", () => {
+test("each chaincode's health check is called on each peer of its channel", () => {
   const check = { function: "query", args: ["A"] };
   expect(chaincodesToCall(plan)).toEqual(
     ["bar.org5.example.com", "foo27.org5.example.com", "peer0.org1.example.com"].map((peer) => ({

@@ -71,7 +71,7 @@ export function revokeIdentity(
   return { report, change };
 }
 
-/** A key's first certificate is issued within seconds. After a longer gap, the oldest known one may be a renewal. */
+/** A key's first certificate is issued within seconds. A longer gap suggests that earlier ones are missing. */
 const issuingMs = 5 * 60_000;
 
 /** Plans a revocation. @param keyPrefix fingerprint prefix of the key to revoke; empty for all keys */
@@ -115,7 +115,7 @@ export function planRevocation(
         .map(({ notBefore }) => notBefore)
         .sort();
       return Date.parse(oldest) - Date.parse(since) > issuingMs
-        ? `the key dates from ${since.slice(0, 10)}, its oldest known certificate from ${oldest.slice(0, 10)}. Earlier certificates are NOT revoked. To include them, repeat this command with --key ${fingerprint.slice(0, 19)} --from PATH (docs/guides/revocation.md)`
+        ? `the key was created on ${since.slice(0, 10)}, but its oldest known certificate was issued on ${oldest.slice(0, 10)}. Earlier certificates are NOT revoked. To include them, repeat this command with --key ${fingerprint.slice(0, 19)} --from PATH (docs/guides/revocation.md)`
         : [];
     });
   const inUse = latestKey(issued, identity)?.fingerprint ?? "";

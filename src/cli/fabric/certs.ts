@@ -7,37 +7,44 @@ import { type CertificateInventory, readInventory } from "./certs-inventory.js";
 import { revokeIdentity } from "./certs-revoke.js";
 
 const listDetails = `
-Reads the state and contacts no server. Status:
+Reads the certificates from the Pulumi state, without contacting any server. Each has one of these statuses:
 
   valid        in use
   superseded   renewed or removed from the stack, but still accepted by the network
   expired      past its expiry date
-  pending      recorded as revoked, but may still be accepted; run pulumi up
-  revoked      in the CRL of every channel and local MSP
+  pending      revoked in the stack file, but the network might accept it until you run pulumi up
+  revoked      listed in the certificate revocation list (CRL) of every channel and local MSP
 
 Examples:
   ./consortium certs list --stack prod
   ./consortium certs list --stack prod --json
 
-Exit status: 0 success, 2 the state could not be read.`;
+Exit status:
+  0  success
+  2  the Pulumi state could not be read`;
 
 const revokeDetails = `
-Adds the identity's keys to fabric.revoked in the stack file. The next pulumi up puts every certificate of these keys into
-the organisation's CRL, in all channels and in the local MSPs of its nodes, which restart one at a time.
-After that the revocation is permanent, even if you delete the entry.
+Adds the identity's keys to fabric.revoked in the stack file. The next pulumi up adds every certificate issued for
+these keys to the organisation's certificate revocation list (CRL). It updates the CRL in all channels and in the local
+MSP of each of the organisation's nodes, and restarts those nodes one at a time. After that update, the revocation is
+permanent, even if you delete the entry from fabric.revoked.
 
-An identity that stays in the stack file gets a new key. To remove a user, also delete it from users before pulumi up.
+If the identity remains in the stack file, it gets a new key. To remove a user instead, delete the user from the
+organisation's users in the stack file before you run pulumi up.
 
 Examples:
   ./consortium certs revoke Eve@org1.example.com --stack prod --dry-run
   ./consortium certs revoke peer0.org1.example.com --stack prod --yes
   ./consortium certs revoke Eve@org1.example.com --stack prod --from old-cert.pem
 
-Exit status: 0 recorded, 1 refused, 2 the state or a file could not be read.`;
+Exit status:
+  0  the revocation was recorded in the stack file
+  1  a precondition failed
+  2  the Pulumi state or a file could not be read`;
 
 const fromOption = [
   "--from <paths...>",
-  "files or directories with earlier certificates: PEM files or state backups",
+  "PEM files, state backups or directories to search for superseded certificates",
 ] as const;
 
 const list: CliCommand<{ readonly from?: readonly string[] }> = {
@@ -88,7 +95,7 @@ export const certs: ParentCommand = {
   summary: "List and revoke certificates",
   description: "List and revoke the certificates of a Fabric network.",
   details:
-    "\nExamples:\n  ./consortium certs list\n  ./consortium certs revoke Eve@org1.example.com\n\nExit status: 0 done, 1 refused, 2 the state could not be read.",
+    "\nExamples:\n  ./consortium certs list\n  ./consortium certs revoke Eve@org1.example.com\n\nExit status:\n  0  success\n  1  a precondition failed\n  2  the Pulumi state could not be read",
   subcommands: [list, revoke],
 };
 

@@ -99,7 +99,7 @@ test("each missing host key has a comment with the command that prints it", asyn
   expect(text).toContain("# hostKey: ssh-ed25519 AAAA…   from: ssh-keyscan -t ed25519 10.0.1.11");
 });
 
-test("an inventory is referenced, not copied, and gives a valid file", async () => {
+test("with an inventory, the stack file is valid and references the inventory instead of copying it", async () => {
   const hosts = join(directory, "hosts.yaml");
   writeFileSync(join(directory, "Pulumi.yaml"), "name: x\n");
   const key = newKey().public.trim();

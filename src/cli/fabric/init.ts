@@ -15,26 +15,32 @@ import { table } from "../output/table.js";
 import { collectAnswers, type InitOptions, openTerminalPrompt } from "./init-answers.js";
 
 const details = `
-Distributes the services of a Fabric network over the servers and states each server's minimum size. The default is
-Raft with 3 orderers, or 5 in the production tier with at least 5 servers. Missing options are prompted for; with --yes
-or without a terminal the defaults in brackets apply. No server is contacted unless you pass --scan.
+Assigns the Fabric services to servers and reports the minimum size of each server. By default, the network uses Raft
+with 3 orderers. In the production tier, it has 5 orderers if there are at least 5 servers.
 
-  --topology kafka                  Kafka ordering (removed in Fabric 3); adds 3 ZooKeeper servers and 4 brokers
+The command prompts for options that you omit. With --yes, or without a terminal, it uses the defaults shown in
+brackets. It does not contact any server unless you pass --scan.
 
-  --servers 4                       4 servers with placeholder addresses from the documentation range
+  --topology kafka                  use Kafka ordering (removed in Fabric 3), with 3 ZooKeeper servers and 4 brokers
+
+  --servers 4                       4 servers with placeholder IP addresses (RFC 5737)
   --servers 10.0.1.11,10.0.1.12     servers with these addresses
-  --servers hosts.yaml              an inventory: a map of servers with host keys and sizes, e.g. the lab's
+  --servers hosts.yaml              an inventory file that lists each server with its host key and size
 
-The stack file is invalid until it has each server's host key. --scan fetches the keys with ssh-keyscan and prints
-their fingerprints. Verify each one on its server: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
+The stack file is not valid until it contains each server's SSH host key. With --scan, the command fetches the keys
+using ssh-keyscan and prints their fingerprints. To verify a fingerprint, run this on the server:
+
+  ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
 
 Examples:
   ./consortium init
   ./consortium init --out Pulumi.demo.yaml --servers 10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14 --scan
   ./consortium init --out Pulumi.prod.yaml --tier production --organizations Org1:2,Org5=org5.example.org --servers 8
 
-Exit status: 0 written, 1 written with errors (inventory too small, or --scan got no host key from a server),
-2 nothing was written.`;
+Exit status:
+  0  the stack file was written
+  1  the stack file was written but has errors (the inventory is too small, or --scan could not fetch a host key)
+  2  nothing was written`;
 
 export const init: CliCommand<InitOptions> = {
   name: "init",
@@ -50,11 +56,11 @@ export const init: CliCommand<InitOptions> = {
           .default("raft"),
       )
       .option("--out <file>", "output file, named Pulumi.<stack>.yaml")
-      .option("--tier <tier>", "trial, economy or production [trial]")
-      .option("--data <policy>", "keep or delete the data on destroy [delete in trial, else keep]")
+      .option("--tier <tier>", "resource sizes: trial, economy or production [trial]")
+      .option("--data <policy>", "keep or delete data on destroy [delete for the trial tier, otherwise keep]")
       .option("--domain <domain>", "domain of the ordering service [example.com]")
       .option("--organizations <list>", "comma-separated NAME, NAME:PEERS or NAME=DOMAIN:PEERS [Org1,Org2]")
-      .option("--servers <servers>", "a count, comma-separated addresses or an inventory file")
+      .option("--servers <servers>", "number of servers, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")
       .option("--force", "overwrite an existing file"),

@@ -32,13 +32,22 @@ import { runPhases } from "./migration/run-phases.js";
 import { unprotectKafka } from "./migration/unprotect-kafka.js";
 
 const details = `
-Migrates from Kafka to Raft or, with Fabric 3.1, from Raft to BFT. Channels, blocks, certificates and addresses are
-preserved; ordering is unavailable for several minutes. After an interruption, run the same command to resume. --back
-rolls back until the channels are reopened. Afterwards, edit the stack file as instructed and run pulumi up.
+Migrates the ordering service from Kafka to Raft, or from Raft to BFT. Migration to BFT requires Fabric 3.1. Channels,
+blocks, certificates and addresses are preserved. The ordering service is unavailable for several minutes.
+
+If the migration is interrupted, run the same command again to resume. You can roll back with --back until the channels
+leave maintenance mode. When the migration is complete, edit the stack file as instructed and run pulumi up.
 The phases are described in docs/guides/migrate-raft.md.
 
---json prints {stack, way, phases, obstacles, done, failed, next}. phases lists the remaining phases, next the required
-changes to the stack file.
+The --json output has these fields:
+
+  stack       the stack name
+  way         the direction of the migration
+  phases      the phases that remained when the command started
+  obstacles   the preconditions that failed
+  done        the phases that this run completed
+  failed      the error message, if a phase failed
+  next        the changes that you must make to the stack file afterwards
 
 Examples:
   ./consortium migrate raft --stack prod --dry-run
@@ -46,7 +55,10 @@ Examples:
   ./consortium migrate raft --stack prod --back
   ./consortium migrate bft --stack prod
 
-Exit status: 0 done, 1 refused or incomplete, 2 a server or the stack outputs could not be queried.`;
+Exit status:
+  0  success
+  1  a precondition failed, or the migration is incomplete
+  2  a server or the stack outputs could not be queried`;
 
 /** The remaining phases, obstacles and completed phases of a migration. */
 export interface MigrateReport {
@@ -69,8 +81,8 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
   configure: (command) =>
     command
       .addArgument(new Argument("<consensus>", "target consensus type").choices(["raft", "bft"]))
-      .option("--back", "roll back to the previous consensus type; possible until the channels are reopened"),
-  dryRun: "show the phases and obstacles without changing anything",
+      .option("--back", "roll back the migration (possible until the channels leave maintenance mode)"),
+  dryRun: "show the phases and any failed preconditions without changing anything",
   json: "print the report as JSON; progress goes to stderr",
   async run({ place, context, options, show }, consensus: "raft" | "bft") {
     requireServerTarget(

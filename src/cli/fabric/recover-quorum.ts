@@ -8,18 +8,27 @@ import type { Change, CliCommand } from "../command.js";
 import { logProgress } from "../output/output.js";
 
 const details = `
-Use this when a majority of Raft orderers have lost their data. It compares the surviving orderer with every peer and
-orderer, stops all orderers, copies the survivor's volume to the others and runs pulumi up --refresh. It refuses if
-another node has blocks that the survivor lacks. Never restart the replaced machines: they hold the same keys.
+Use this command when a majority of the Raft orderers have lost their data. It does the following:
 
-After an interruption, run the same command again. If Pulumi was killed, run ./consortium repair first.
+  1. Compares the surviving orderer's ledger with the ledgers of all other orderers and peers. The command fails if
+     another node has blocks that the surviving orderer lacks.
+  2. Stops all orderers.
+  3. Copies the surviving orderer's volume to the other orderers.
+  4. Runs pulumi up --refresh.
+
+If you replaced a failed server, never start the old server again. It has the same orderer keys as its replacement.
+
+If the command is interrupted, run it again. If Pulumi was killed, run ./consortium repair first.
 See docs/guides/recover-quorum.md.
 
 Examples:
   ./consortium recover-quorum --from orderer0.example.com --stack prod --dry-run
   ./consortium recover-quorum --from orderer0.example.com --stack prod
 
-Exit status: 0 recovered, 1 refused, 2 invalid usage or a step failed.`;
+Exit status:
+  0  the quorum was recovered
+  1  a precondition failed
+  2  invalid usage, or a recovery step failed`;
 
 interface Options {
   readonly from: string;
@@ -46,10 +55,10 @@ export const recoverQuorum: CliCommand<Options> = {
   needs: "connections",
   configure: (command) =>
     command
-      .requiredOption("--from <orderer>", "the orderer whose data is copied")
+      .requiredOption("--from <orderer>", "the surviving orderer to copy the data from")
       .option(
         "--ignore-peer <peer...>",
-        "do not compare with these peers; blocks that only they have are lost",
+        "skip these peers in the comparison (blocks that exist only on these peers are lost)",
       ),
   dryRun: "compare the ledgers and show the steps without changing anything",
   json: "print the result as JSON; progress goes to stderr",

@@ -11,13 +11,16 @@ import { readOperations } from "./operations.js";
 
 const details = `
 Writes the connection profile, one user's certificate and key, the peer and orderer CA certificates, and a README with
-a sample program. Only you can read the key file. Reads the stack outputs and contacts no server.
+a sample program. The key file is readable only by you. The command reads the stack outputs and does not contact any
+server.
 
 Examples:
   ./consortium sdk Org1 --stack prod --out ~/shop
   ./consortium sdk Org1 --stack prod --user Auditor --out ~/audit
 
-Exit status: 0 written, 2 the outputs could not be read or the directory is not empty.`;
+Exit status:
+  0  the files were written
+  2  the stack outputs could not be read, or the output directory is not empty`;
 
 /** Parsed command-line options. */
 interface SdkOptions {
@@ -37,7 +40,7 @@ export const sdk: CliCommand<SdkOptions> = {
     command
       .argument("<organization>", "the application's organisation")
       .requiredOption("--out <folder>", "output directory; must be new or empty")
-      .option("--user <name>", "user of the organisation (default: the first other than Admin)"),
+      .option("--user <name>", "user to export (default: the organisation's first user other than Admin)"),
   dryRun: "list the files without writing them",
   json: "print the result as JSON {folder, organization, user, files}",
   async run({ place, options }, organization: string) {

@@ -6,15 +6,21 @@ import type { CliCommand } from "../command.js";
 import { table } from "../output/table.js";
 
 const details = `
-Queries two accounts of the classic example chaincode on each of the stack's peers in the channel and compares them.
-Each organisation is queried through its own server as its own user. With --write it first submits a transfer through
-the first organisation's peer and waits until all other peers return the same values.
+Queries two account balances on each of the stack's peers in the channel and compares the results. The chaincode must
+be compatible with Fabric's example02. Each query runs through one of the organisation's servers, with a client
+identity of that organisation.
+
+With --write, the command first submits a transfer between the two accounts through a peer of the first organisation.
+It then waits until all peers return the new balances.
 
 Examples:
   ./consortium verify --stack dev
   ./consortium verify --stack dev --write --amount 1 --json
 
-Exit status: 0 all peers agree, 1 they disagree, 2 they could not be queried.`;
+Exit status:
+  0  all peers returned the same values
+  1  the peers returned different or unexpected values
+  2  the peers could not be queried`;
 
 /** Parsed command-line options. */
 export interface VerifyOptions {

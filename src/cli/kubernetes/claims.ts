@@ -10,7 +10,7 @@ import type { StatusFinding } from "../../topology/status/report.js";
 
 const podsOf = (services: readonly PlannedService[]) => [...new Set(services.map(({ server }) => server))];
 
-/** Checks claims before a command terminates pods. @throws ClusterError when a service's claim is being deleted */
+/** Checks the PVCs before a command terminates pods. @throws ClusterError when a service's PVC is being deleted */
 export async function requireClaims(
   { cluster }: ClusterPlan,
   services: readonly PlannedService[],
@@ -18,7 +18,7 @@ export async function requireClaims(
   await refuseTerminatingClaims(cluster.target, podsOf(services));
 }
 
-/** Returns a `status` finding for each claim that is being deleted. */
+/** Returns a `status` finding for each PVC that is being deleted. */
 export async function claimFindings(
   { cluster }: ClusterPlan,
   services: readonly PlannedService[],

@@ -80,7 +80,7 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
         name,
         "absent",
         "a workload with the stack's label",
-        "pulumi up adopts it if it is planned; otherwise delete it",
+        "pulumi up adopts this workload if the stack file defines it; otherwise delete it",
       );
   return {
     drift,

@@ -9,8 +9,9 @@ import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { Replacement } from "../operations/replacement.js";
 
 /**
- * Prepares a member's pod for a rebuild. The StatefulSet is deleted first, or the old pod would start with its old keys
- * once the loss is accepted. Sidecar claims are deleted too: they hold only derived data and pin the pod to their node.
+ * Prepares a member's pod for a rebuild. Deletes the StatefulSet first. Otherwise the pod would restart with its old
+ * keys as soon as the data loss is accepted. Also deletes the sidecars' PVCs, which hold only derived data and would
+ * pin the pod to its current node.
  */
 export async function resetPodMember(
   plan: ClusterPlan,

@@ -59,7 +59,7 @@ function step(name: string, kind: string, spec: object): StateResource {
 
 const stateOf = (...resources: StateResource[]): StateExport => ({ deployment: { resources } });
 
-test("a desired container has its inputs' settings, its provider's server and its file hashes", () => {
+test("a desired container's settings, server and file hashes are derived from the state", () => {
   const uploads = secretOf([
     { file: "/etc/key", content: "PEM" },
     { file: "/etc/block", contentBase64: "UEVN" },

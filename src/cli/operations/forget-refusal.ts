@@ -2,11 +2,11 @@ import type { SshTarget } from "../../runtime/ssh/index.js";
 
 /** The result of probing a server's last known address. */
 export type ServerProbeResult =
-  /** No response, while another server of the stack responds. */
+  /** The address does not respond, but another server of the stack does. */
   | { readonly kind: "nothing" }
-  /** A machine with another host key. */
+  /** A machine with a different host key responds. */
   | { readonly kind: "another machine" }
-  /** The server itself, whether the login worked or not. */
+  /** The original server responds, whether or not the login succeeds. */
   | { readonly kind: "the server" }
   /** Inconclusive, e.g. because no server responds. */
   | { readonly kind: "unknown"; readonly reason: string };

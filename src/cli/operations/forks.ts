@@ -10,7 +10,8 @@ export interface Replica {
 }
 
 /**
- * Compares each replica's last block with the same block of the longest replica. Equal hashes mean at most a lag.
+ * Compares each replica's last block with the same block of the longest replica. If the hashes match, the replica may
+ * be behind but has not forked.
  * @param ledger its name in messages, e.g. `channel mychannel`
  */
 export async function findForks(ledger: string, replicas: readonly Replica[]): Promise<StatusFinding[]> {

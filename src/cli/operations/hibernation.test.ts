@@ -52,13 +52,13 @@ test("a network without ledgers reports that there are no heights", () => {
   expect(wakeText(report)).toBe("stack wefe is awake: no heights were recorded, so none were verified\n");
 });
 
-test("wake does not blame the heights when a service failed to start", () => {
+test("wake does not report a height mismatch when a service failed to start", () => {
   expect(wakeText({ stack: "prod", started: [], heights: [], awake: false, failed: "p1 exited" })).toBe(
     "p1 exited\nstack prod is not awake because of the error above\n",
   );
 });
 
-test("wake reports a ledger that is lower than at hibernation", () => {
+test("wake reports a ledger that is below its recorded height", () => {
   const text = wakeText({
     stack: "prod",
     since: "2026-01-02T00:00:00.000Z",

@@ -36,7 +36,7 @@ export async function queryHeights(context: CommandContext): Promise<HeightsBySe
 
 /** The combined hibernation records of the servers. */
 export interface HibernationState {
-  /** The network that the servers are claimed for. */
+  /** The network ID in the servers' ownership records. */
   readonly network: string;
   /** The latest record of that network; undefined when it is awake. */
   readonly record?: Hibernation;

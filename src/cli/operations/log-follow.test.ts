@@ -59,7 +59,7 @@ test("out-of-order lines of the other stream are yielded while connected", async
   expect(lines).toEqual(["out", "err"]);
 });
 
-test("a disconnect is reported once, and again only after new lines", async () => {
+test("repeated disconnects are reported only once until new lines arrive", async () => {
   const { breaks } = await follow(
     [[line(1, "a")], [], [new Error("unreachable")], [line(2, "b"), new Error("gone")], []],
     "2025-06-01T10:00:00.000000000Z",

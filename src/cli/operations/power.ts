@@ -70,7 +70,7 @@ async function stopOne(service: PlannedService, context: CommandContext): Promis
 
 /** How services are started. */
 export interface StartOptions {
-  /** Heights at hibernation, with which stored data is compared before it is used. Default none. */
+  /** The heights recorded at hibernation. Stored data is checked against them before use. Default: none. */
   readonly heights?: Readonly<Record<string, Heights>>;
   /** The retry instruction shown after a failure. */
   readonly again: string;

@@ -78,7 +78,7 @@ test.each<{
   expect(decidePurge(network, containers, volumes, [])).toEqual(decision);
 });
 
-test("only Docker networks of the state's network are removed", () => {
+test("only Docker networks labelled with the state's network ID are removed", () => {
   const bridges = [found("prod-wefe", "ours"), found("prod-wefe", "theirs", "s2")];
   expect(decidePurge("ours", [], [], bridges)).toEqual({
     kind: "purge",

@@ -7,15 +7,15 @@ export type PurgeDecision =
   | {
       readonly kind: "purge";
       readonly volumes: readonly Labelled[];
-      /** Docker networks of the state's own network. */
+      /** Docker networks labelled with the network ID in the state. */
       readonly bridges: readonly Labelled[];
       /** Volumes with the same stack name but another network ID. They must not be removed. */
       readonly others: readonly Labelled[];
     };
 
 /**
- * Decides whether a stack's volumes and Docker networks may be removed: not while a container of the stack exists
- * anywhere, and only those labelled with the state's network ID.
+ * Decides whether a stack's volumes and Docker networks may be removed. Nothing is removed while a container of the
+ * stack exists. Only objects labelled with the network ID in the state are removed.
  * @param inState containers or workloads in the state; a server's report that nothing is running is not sufficient
  */
 export function decidePurge(

@@ -76,7 +76,7 @@ describe("a member is not replaced", () => {
   });
 });
 
-test("an orderer lacks the channels in which it has no vote", () => {
+test("a channel is reported as not joined if the orderer has no vote in it", () => {
   const { quorum, health } = orderers("LFf");
   expect(["orderer2", "orderer3"].map((name) => missingLedgers(quorum, health, name))).toEqual([
     [],

@@ -38,7 +38,7 @@ export function planReplacement(found: FoundMember): Replacement {
   // If members replicate from each other, an empty one must not join a majority that lacks the data.
   const harmless =
     (health.rules.refillsExternally || survivorsRefill(found)) && isBroken(quorum, name, health);
-  // The same update renews the other members first, and this one has no vote until they add it.
+  // The same update renews the other members' certificates first. This member cannot vote until they add it back.
   const renewed =
     data === "gone" && health.rules.afterLoss === "let in by the others" && awaitsRenewal(health, name);
   const refusals =

@@ -61,7 +61,9 @@ test("the restart aborts at the first member that does not recover", async () =>
   const { ended, back } = await restart("role:zookeeper");
   expect(back).toEqual([]);
   expect(servers.told).toEqual(["restart zookeeper2"]);
-  expect(ended).toContain("zookeeper cannot continue after zookeeper2: timed out: no progress for 300 s");
+  expect(ended).toContain(
+    "zookeeper: the rolling update cannot continue after zookeeper2: timed out: no progress for 300 s",
+  );
   expect(ended).toContain("then run ./consortium restart again.");
 });
 
@@ -102,7 +104,7 @@ test("offline work runs while the peer is stopped, and the peer starts even if i
   expect(servers.told).toEqual([`stop ${peer}`, "work", `start ${peer}`]);
 });
 
-test("the restart plan has the order with reasons, and any refusals", async () => {
+test("the restart plan lists the order, the reason for each position and any failed preconditions", async () => {
   servers.elect("LFs");
   const backWhen = "one leader that all others follow";
   expect(await planRestart(waves("role:zookeeper"), servers.context)).toEqual({

@@ -8,9 +8,15 @@ export const servicesArgument = ["[services...]", "service names or patterns (de
 
 /** Help on selectors, shared by all commands that take services. */
 export const selectionHelp = `
-Select services by name or with a selector: role:peer, server:k1, org:Org5. The wildcards * and ? are supported;
-quote them in the shell. Multiple patterns select every service that matches any of them. org: matches the owner of a
-service: an organisation, an agency, a member's name or "union". The ordering organisation owns all ordering components.`;
+Select services by name or with a selector:
+
+  role:peer   services with this role
+  server:k1   services on this server
+  org:Org5    services owned by this organisation, agency or consortium member
+
+The ordering organisation owns all components of the ordering service. Use org:union for the union's services.
+Patterns can contain the wildcards * and ?, which you must quote in the shell. If you pass several patterns, a service
+is selected if it matches any of them.`;
 
 const kinds = ["role", "server", "org"] as const;
 

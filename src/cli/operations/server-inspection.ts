@@ -78,7 +78,7 @@ export function inspectionScript(
     `(\n${readHibernation(stack, root)})`,
     showMigration(stack, root),
     showMemory,
-    // A boot counts as a reboot of the services only if it happened after the server was claimed.
+    // Report a reboot only if it happened after the stack was first deployed to this server.
     `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(storedPaths(stack, root).owner)} 2>/dev/null) &&`,
     '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
     `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=${labelKey.stack}=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
@@ -92,7 +92,7 @@ export function inspectionScript(
 const containerFormat =
   'container {"name":{{json .Name}},"state":{{json .State}},"restarts":{{.RestartCount}},"image":{{json .Image}},"labels":{{json .Config.Labels}}}';
 
-/** Returns the services' certificate files: material files that are world-readable. */
+/** Returns the services' certificate files, which are the world-readable files among their crypto material. */
 export function certificateFiles(services: readonly PlannedService[]) {
   return services.flatMap(({ container, files }) =>
     files.flatMap(({ path, mode, source }) =>
@@ -200,8 +200,8 @@ function containerOf(
 const purposes: Readonly<Record<string, string>> = { "msp/cert": "identity", "tls/cert": "tls" };
 
 /**
- * Parses the first certificate of a PEM file and names it as in the stack outputs: a CA certificate by the CA's name, a
- * node certificate by the node's name and its purpose. Other network types define their own names.
+ * Parses the first certificate of a PEM file. Its name matches the stack outputs: the CA name for a CA certificate, or
+ * the node name and purpose for a node certificate. Other network types define their own names.
  */
 function certificatesIn(container: string, material: string, pem: string): ObservedCertificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];

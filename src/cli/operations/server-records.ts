@@ -7,7 +7,7 @@ import type { CommandContext } from "./command-context.js";
 
 /** A stack's network ID and that network's records. */
 export interface NetworkRecords<Record> {
-  /** The network that the servers are claimed for. */
+  /** The network ID in the servers' ownership records. */
   readonly network: string;
   readonly records: readonly Record[];
 }

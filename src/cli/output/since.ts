@@ -21,7 +21,7 @@ export function parseSince(text: string, now: Date): Date | undefined {
 export function sinceOption(): Option {
   return new Option(
     "--since <time>",
-    "show entries since a duration ago (10m, 24h, 7d) or a UTC date",
+    "show entries newer than a duration (10m, 24h, 7d) or a UTC date",
   ).argParser((text) => {
     const moment = parseSince(text, new Date());
     if (!moment)

@@ -9,7 +9,7 @@ function memoryOf(summary: string, server: string): string | undefined {
   return new RegExp(`^ {2}${server} .*?(\\S+ GiB of \\S+ GiB) `, "m").exec(summary)?.[1];
 }
 
-test("the system reserve is added to a server's memory unless its tier rows include it", async () => {
+test("the system reserve is added to a server's memory unless the tier's sizes already include it", async () => {
   const fabric = serverSummary(planNetwork(settingsOf(referenceStack()), { stack: "test" }));
   expect(memoryOf(fabric, "k1")).toBe("1.3 GiB of 32 GiB");
   const { plan } = await planOf(wefeStack());

@@ -6,16 +6,25 @@ import { readWefePackage } from "./wefe-package-read.js";
 import { packageText } from "./wefe-package-text.js";
 
 const details = `
-Needs no stack or server. Lists the services in the Compose files with their images, ports and data, the networks, any
-unsupported settings with file and line, and the checksums to pin in the stack file or in a package.checksums file.
-With --images it also lists the images in each archive. Writes only a checksum cache, so large files are hashed once.
+Reads a vendor package offline, without a stack, and lists:
+
+  - the services in the Compose files, with their images, ports and data
+  - the Docker networks
+  - any unsupported settings, with the file name and line number
+  - the checksums to pin in the stack file or in the file that package.checksums references
+  - the images in each archive, if you pass --images
+
+The command writes nothing except a checksum cache, so that large files are hashed only once.
 
 Examples:
   ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar
   ./consortium wefe-package vendor/wefe-deploy --images vendor/x86_64/allImages.tar vendor/aarch64/allImages.tar
   ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --json | jq '.services[] | {name, image}'
 
-Exit status: 0 no errors, 1 errors, 2 the package cannot be read.`;
+Exit status:
+  0  the package has no errors
+  1  the package has errors
+  2  the package could not be read`;
 
 export const wefePackage: CliCommand<{ readonly images?: readonly string[] }> = {
   name: "wefe-package",

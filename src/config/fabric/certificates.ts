@@ -39,7 +39,9 @@ export const revocation = z.strictObject({
       z.string().regex(/^[1-9a-f][0-9a-f]{0,39}$/, "lower-case hexadecimal digits without leading zeros"),
     )
     .min(1)
-    .meta({ description: "Serial numbers of the key's certificates known at the time of revocation." }),
+    .meta({
+      description: "Serial numbers of the certificates that were known to use this key when it was revoked.",
+    }),
 });
 
 export type Revocation = z.output<typeof revocation>;

@@ -31,7 +31,7 @@ export const collection = z.strictObject({
       examples: [{ signaturePolicy: "OR('Org1MSP.peer')" }],
     }),
   maxPeerCount: z.int().min(0).max(int32).optional().meta({
-    description: "Maximum number of other peers to which an endorser distributes the data. Default: 1.",
+    description: "Maximum number of other peers that receive the data from an endorser. Default: 1.",
   }),
   memberOnlyRead: z
     .boolean()

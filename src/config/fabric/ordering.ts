@@ -55,9 +55,13 @@ const kafka = z.strictObject({
     .min(1)
     .max(maxReplicas)
     .default(3)
-    .meta({ description: "Replication factor of each channel's topic (N in M < N < K)." }),
+    .meta({
+      description:
+        "Replication factor of each channel's topic (N in Fabric's Kafka sizing rule M < N < K, where K is the number of brokers).",
+    }),
   minInSync: z.int().min(1).max(maxReplicas).default(2).meta({
-    description: "Minimum number of in-sync replicas that must acknowledge a block (M in M < N < K).",
+    description:
+      "Minimum number of in-sync replicas that must acknowledge a block (M in Fabric's Kafka sizing rule M < N < K). Must be less than the replication factor.",
   }),
   kafkaProperties: z
     .record(
@@ -101,7 +105,7 @@ const raftOptions = z
       .meta({ description: "Duration of a tick, the unit of `electionTick` and `heartbeatTick`." }),
     electionTick: z.int().min(2).max(uint32).default(10).meta({
       description:
-        "Ticks without a message from the leader before an election starts. Must exceed `heartbeatTick`; 10 times its value is recommended.",
+        "Number of ticks that a follower waits for the leader before it starts an election. Must exceed `heartbeatTick`. The recommended value is 10 times `heartbeatTick`.",
     }),
     heartbeatTick: z
       .int()
@@ -137,13 +141,19 @@ const bftOptions = z
       .meta({ description: "Time before an orderer forwards a pending transaction to the leader." }),
     requestComplainTimeout: milliseconds
       .prefault("20s")
-      .meta({ description: "Time after forwarding before the orderer requests a view change." }),
+      .meta({
+        description:
+          "Time that an orderer waits after forwarding a transaction before it requests a view change.",
+      }),
     requestAutoRemoveTimeout: milliseconds
       .prefault("3m")
-      .meta({ description: "Time after the view change request before the orderer drops the transaction." }),
+      .meta({
+        description:
+          "Time that an orderer waits after requesting a view change before it drops the transaction.",
+      }),
     requestPoolSize: z.int().min(1).max(uint32).default(100_000).meta({
       description:
-        "Maximum number of pending transactions per orderer. At least twice `batch.maxMessageCount`.",
+        "Maximum number of pending transactions per orderer. Must be at least twice `batch.maxMessageCount`.",
     }),
     viewChangeResendInterval: milliseconds
       .prefault("5s")
@@ -154,7 +164,10 @@ const bftOptions = z
     // Fabric's default is one minute, but clients time out after 30 s.
     leaderHeartbeatTimeout: milliseconds
       .prefault("10s")
-      .meta({ description: "Time without a message from the leader before a view change is requested." }),
+      .meta({
+        description:
+          "Time that an orderer waits for a message from the leader before it requests a view change.",
+      }),
     leaderHeartbeatCount: z
       .int()
       .min(1)

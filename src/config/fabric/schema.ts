@@ -16,7 +16,7 @@ const organization = z.strictObject({
   peers: z.record(name, placedNodeSchema).default({}).meta({ description: "Peers by name." }),
   orderers: z.record(name, placedNodeSchema).default({}).meta({
     description:
-      "Orderers run by this organisation, by name, in addition to those of the ordering organisation.",
+      "Orderers that this organisation runs, by name. They are added to the orderers of the ordering organisation.",
   }),
   anchors: z
     .array(name)
@@ -74,7 +74,8 @@ export const chaincode = z.strictObject({
     .optional()
     .meta({ description: "Function invoked once after the first commit, e.g. to set initial values." }),
   check: call.optional().meta({
-    description: "Read-only query that must return the same result on every organisation's peers after `up`.",
+    description:
+      "Health check query. It must be read-only and must return the same result on every organisation's peers after `pulumi up`.",
   }),
   collections: z.array(collection).default([]).meta({
     description: "Private data collections, in the format of Fabric's collections file.",
@@ -109,7 +110,7 @@ export const chaincode = z.strictObject({
     }),
   port: port.max(65_534).optional().meta({
     description:
-      "Loopback port on each peer's server. Successive `sequence` values alternate between this port and the next. Default: a separate port for each version, image and environment.",
+      "Loopback port of the chaincode on each peer's server. Each time `sequence` is incremented, the chaincode switches between this port and this port + 1. Default: a separate port for each version, image and environment.",
   }),
 });
 
@@ -128,7 +129,7 @@ export const channel = z.strictObject({
     .default({})
     .meta({
       description:
-        "Overrides for the channel policies: `ANY`, `ALL` or `MAJORITY` of the organisations' policies, or a signature policy. Default: `MAJORITY Admins`, `MAJORITY Endorsement` (also for `LifecycleEndorsement`), `ANY Readers`, `ANY Writers`.",
+        "Overrides for the channel policies. Each value is an implicit meta policy (`ANY`, `ALL` or `MAJORITY`, followed by a policy name) or a signature policy. Default: `MAJORITY Admins`, `MAJORITY Endorsement` (also for `LifecycleEndorsement`), `ANY Readers`, `ANY Writers`.",
       examples: [{ Endorsement: "ANY Endorsement" }],
     }),
   acls: z

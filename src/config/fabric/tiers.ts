@@ -70,7 +70,8 @@ export const fabricTiers = {
       cpus: 0.5,
       memoryMiB: 768,
       diskMiB: 25 * GiB,
-      source: "estimate: with the peer and its chaincode, half a Huawei BCS peer (2 vCPUs, 4 GB)",
+      source:
+        "estimate: CouchDB, the peer and its chaincode together use half of a Huawei BCS peer (2 vCPUs, 4 GB)",
     },
     peer: {
       cpus: 1.5,
@@ -99,13 +100,13 @@ export const fabricTiers = {
       heapMiB: 2 * GiB,
       diskMiB: 200 * GiB,
       source:
-        "Fabric kafka.rst: -Xmx1G or more for 10 MiB messages; twice the heap for page cache; a year at 1 tx/s",
+        "Fabric kafka.rst: -Xmx1G or more for 10 MiB messages; twice the heap for page cache; disk for one year at 1 tx/s",
     },
     orderer: {
       cpus: 1,
       memoryMiB: 2 * GiB,
       diskMiB: 200 * GiB,
-      source: "Fabric deployment guide: 1 CPU, 2 GB; a year at 1 tx/s",
+      source: "Fabric deployment guide: 1 CPU, 2 GB; disk for one year at 1 tx/s",
     },
     couchdb: {
       cpus: 0.5,
@@ -117,7 +118,7 @@ export const fabricTiers = {
       cpus: 3,
       memoryMiB: 6 * GiB,
       diskMiB: 200 * GiB,
-      source: "Fabric deployment guide: three times an orderer; a year at 1 tx/s",
+      source: "Fabric deployment guide: three times an orderer; disk for one year at 1 tx/s",
     },
     chaincode: {
       cpus: 0.5,

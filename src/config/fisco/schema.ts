@@ -8,7 +8,7 @@ const logLevel = z.enum(["trace", "debug", "info", "warning", "error", "fatal"])
 
 const nodePort = (what: string, first: number) =>
   port.optional().meta({
-    description: `${what} Default: ${first} plus the offset of an explicit \`p2pPort\` from 30300, or the next free port on the server.`,
+    description: `${what} Default: ${first}, or the next free port on the server. If \`p2pPort\` is set, the default is ${first} + (\`p2pPort\` - 30300).`,
   });
 
 /** `node0: SERVER` is short for `node0: { server: SERVER }`. */
@@ -82,18 +82,19 @@ export const fisco = z.strictObject({
     .strictObject({
       server: name.meta({ description: "Server that runs the console." }),
       agency: name.meta({
-        description: "Agency that issues the console's SDK certificate and whose nodes it connects to.",
+        description:
+          "Agency that issues the console's SDK certificate. The console connects to this agency's nodes.",
       }),
     })
     .optional()
     .meta({ description: "The FISCO BCOS console, available to users logged in to its server." }),
   acceptNoFaultTolerance: z.boolean().default(false).meta({
     description:
-      "Allow a topology in which the failure of one node, server or zone halts the chain, such as WeFe's default of 2 nodes on one server.",
+      "Allow a single point of failure: a node, server or zone whose failure halts the chain. WeFe's default of 2 nodes on one server requires this setting.",
   }),
   sdkCertificate: z.enum(["rsa", "ec"]).default("rsa").meta({
     description:
-      "Key type of the SDK channel: `rsa`, or `ec` (secp256k1, as before 2.9), which recent Java versions do not support.",
+      "Key type of the SDK channel: `rsa` or `ec`. `ec` (secp256k1) was the default before FISCO BCOS 2.9, and recent Java versions do not support it.",
   }),
   certificates: z
     .strictObject({

@@ -32,7 +32,7 @@ export const fiscoTiers = {
       memoryMiB: 4 * GiB,
       diskMiB: 50 * GiB,
       source:
-        "FISCO BCOS hardware_requirements.md: half the recommended memory; CPUs and disk sized so that 2 nodes use half of WeFe's economy host, where they get less memory (wefe.md)",
+        "FISCO BCOS hardware_requirements.md: half the recommended memory; CPUs and disk are sized so that 2 nodes use half of a WeFe economy server. On a WeFe union server, nodes get less memory (see wefe.md)",
     },
     "fisco-console": {
       cpus: 0.25,
@@ -47,7 +47,7 @@ export const fiscoTiers = {
       memoryMiB: 8 * GiB,
       diskMiB: 100 * GiB,
       source:
-        "FISCO BCOS hardware_requirements.md: the recommended memory and half the cores, so that 2 nodes use half of WeFe's production host, where they get less memory (wefe.md)",
+        "FISCO BCOS hardware_requirements.md: the recommended memory and half the cores, so that 2 nodes use half of a WeFe production server. On a WeFe union server, nodes get less memory (see wefe.md)",
     },
     "fisco-console": {
       cpus: 0.5,

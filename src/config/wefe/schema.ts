@@ -21,7 +21,7 @@ const archive = z.strictObject({
   sha256: sha256.optional().meta({
     ...sha256.meta(),
     description:
-      "SHA-256 checksum of the archive. A mismatch is an error. Default: its entry in `checksums`.",
+      "SHA-256 checksum of the archive. A mismatch is an error. Default: the matching entry in the `checksums` file.",
   }),
 });
 
@@ -49,7 +49,7 @@ const wefePackage = z.strictObject({
   sha256: sha256.optional().meta({
     ...sha256.meta(),
     description:
-      "SHA-256 checksum of the tar file or directory listing, as printed by `./consortium wefe-package PATH`. A mismatch is an error. Default: its entry in `checksums`.",
+      "SHA-256 checksum of the tar file or directory listing, as printed by `./consortium wefe-package PATH`. A mismatch is an error. Default: the matching entry in the `checksums` file.",
   }),
   checksums: z
     .string()
@@ -57,7 +57,7 @@ const wefePackage = z.strictObject({
     .optional()
     .meta({
       description:
-        "Checksum file in `sha256sum` format, relative to the project directory. Its entries are relative to its own directory and pin the package and archives that have no `sha256`.",
+        "Checksum file in `sha256sum` format, relative to the project directory. Paths in the file are relative to the file's directory. The file is used for the vendor package and for each image archive unless `sha256` is set for them.",
       examples: ["vendor/SHA256SUMS"],
     }),
   images: z
@@ -105,11 +105,11 @@ const union = z
       .prefault({})
       .meta({ description: "Existing middleware to use instead of deploying it." }),
   })
-  .meta({ description: "The union: either its server or the URL of an existing union." });
+  .meta({ description: "The WeFe union. Set `server` to deploy one, or `url` to use an existing union." });
 
 /** One member. */
 const member = z.strictObject({
-  server: name.meta({ description: "Server that runs the member. Members cannot share a server." }),
+  server: name.meta({ description: "Server that runs the WeFe member. Members cannot share a server." }),
   tier,
   optional: z
     .array(z.enum(["serving", "fusion", "flsql", "visualfl"]))
@@ -150,7 +150,7 @@ export const wefe = z.strictObject({
     .default("fisco")
     .meta({ description: "Blockchain used by the union. `huawei` is not supported and fails validation." }),
   union,
-  members: z.record(name, member).default({}).meta({ description: "Members by name." }),
+  members: z.record(name, member).default({}).meta({ description: "WeFe members by name." }),
 });
 
 /** Federation settings with defaults applied. */

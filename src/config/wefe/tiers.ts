@@ -1,6 +1,6 @@
 import type { CommonTier } from "../enums.js";
 
-/** One side of a federation. WeFe's hardware table has a row for each. */
+/** A side of a federation: the union or a member. WeFe's hardware table has a row for each side. */
 export type WefeSide = "union" | "member";
 
 /** The minimum server hardware for one side (WeFe deployment manual, section 1). */

@@ -7,13 +7,13 @@ import type { AuxiliaryContainer, ContainerState } from "./container-state.js";
 /** Docker's socket on every server. */
 export const dockerSocket = "/var/run/docker.sock";
 
-/** Log lines of a failing service that its gate shows. */
+/** Number of log lines that a gate shows for a failing service. */
 const logLines = 15;
 
-/** Log lines to read for that excerpt. A Go panic ends with a long stack trace. */
+/** Number of log lines to read for the excerpt. A Go panic ends with a long stack trace. */
 export const readLines = 400;
 
-/** Lines of a failed health check that its gate shows. A usage error can print a whole help text. */
+/** Number of output lines that a gate shows for a failed health check. A usage error can print a whole help text. */
 const healthLines = 3;
 
 interface Inspected {
@@ -57,7 +57,7 @@ async function inspect(connection: Connection, name: string): Promise<Inspected 
   return JSON.parse(body) as Inspected;
 }
 
-/** Returns the containers of a role that serve this container's service. @throws Error if Docker does not respond */
+/** Returns this service's auxiliary containers with the given role. @throws Error if Docker does not respond */
 export async function listAuxiliaryContainers(
   connection: Connection,
   name: string,

@@ -15,7 +15,7 @@ export interface TerminatingClaim {
   readonly remedy: string;
 }
 
-/** Returns these workloads' claims that are being deleted. */
+/** Returns the terminating PersistentVolumeClaims of these workloads. */
 export function terminatingAmong(
   claims: readonly V1PersistentVolumeClaim[],
   cluster: ClusterTarget,
@@ -55,7 +55,7 @@ export function describeTerminating({ name, pod, remedy }: TerminatingClaim): st
   return `PersistentVolumeClaim ${name} is being deleted, and its data will be lost when pod ${pod}-0 terminates. To keep the data: ${remedy}`;
 }
 
-/** @throws ClusterError with the remedy if deleting one of these workloads' pods would also delete a claim */
+/** @throws ClusterError with the remedy if deleting one of these workloads' pods would also delete a PVC */
 export async function refuseTerminatingClaims(
   cluster: ClusterTarget,
   pods: readonly string[],

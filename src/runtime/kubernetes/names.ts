@@ -10,7 +10,7 @@ export function objectName(name: string): string {
 /** Annotation of a pod: the hash of everything that defines it. */
 export const specAnnotation = labelKey.spec;
 
-/** The ConfigMap for the claim, markers and leases, which servers store in files. Pulumi does not manage it. */
+/** The ConfigMap that holds the ownership record, volume markers and leases. Pulumi does not manage it. */
 export const recordsName = "consortium-records";
 
 /** Returns the key of the record that marks a volume as having held data. */
@@ -19,5 +19,5 @@ export const filledKey = (claim: string): string => `filled.${claim}`;
 /** Returns the name of the init container that prepares a container's directories. */
 export const initContainerName = (container: string): string => `prepare-${container}`;
 
-/** Its exit status when a volume that has held data is empty. */
+/** The init container's exit status when a volume that has held data is empty. */
 export const emptiedStatus = 3;

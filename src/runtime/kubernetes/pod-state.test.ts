@@ -68,7 +68,7 @@ test("an outdated pod counts as running with its old hash in a StatefulSet, and 
   expect(stateIn({ workload: workloadOf("Deployment"), pod }, "peer").status).toBe("waiting");
 });
 
-test("a stopped member has the hash that it would start with, and one without a workload is absent", () => {
+test("a stopped member reports the hash of its pod template, and a member without a workload is absent", () => {
   expect(stateIn({ workload: workloadOf("StatefulSet", 0) }, "peer")).toMatchObject({
     status: "exited",
     spec: "new",

@@ -5,7 +5,7 @@ import { ClusterError, ignoring } from "./errors.js";
 import { recordsName } from "./names.js";
 import { pathOf } from "./paths.js";
 
-/** A namespace's records about its network, by key. `network` is the id of the network that claimed it. */
+/** The records stored in a namespace, by key. `network` is the id of the network that owns the namespace. */
 export type Records = Readonly<Record<string, string | undefined>>;
 
 /** Returns the error message for a namespace without records of this network. */
@@ -13,7 +13,7 @@ export function noRecords({ namespace, context }: ClusterTarget): string {
   return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} for this network. The first pulumi up creates it; if it was deleted, see "Lost records" in docs/networks/kubernetes.md`;
 }
 
-/** Returns the records, or undefined if no network has claimed the namespace. @throws ClusterError */
+/** Returns the records, or undefined if no network owns the namespace. @throws ClusterError */
 export async function readRecords(cluster: ClusterTarget): Promise<Records | undefined> {
   return (
     await (await connectApi(cluster)).get<V1ConfigMap>(pathOf(cluster.namespace, "ConfigMap", recordsName))

@@ -29,13 +29,13 @@ interface MountedClaim {
 /** Attaching a cloud disk can take minutes. */
 const startSeconds = 180;
 const obstacleSeconds = 30;
-/** A helper pod that a killed command leaves behind releases its volume after this time. */
+/** Maximum lifetime of a helper pod. If a killed command leaves the pod behind, it then releases its volume. */
 const lifetimeSeconds = { read: 900, write: 86_400 };
 const resources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "1", memory: "128Mi" } };
 
 /**
- * Returns a function that runs scripts where a claim is mounted: in its running container, or else in a helper pod.
- * Undefined when the claim has no volume.
+ * Returns a function that runs scripts with a PVC mounted: in the running container that uses it, or else in a helper
+ * pod. Returns undefined if the PVC has no volume.
  * @param defer registers the deletion of the helper pod
  * @throws ClusterError
  */
@@ -64,7 +64,7 @@ export async function openClaim(
   const path = pathOf(namespace, "Pod", name);
   await deleteAndWait(api, path);
   defer(() => deleteAndWait(api, path));
-  // A new volume is provisioned where its first pod runs, so the helper must spread as the member does.
+  // A new volume is provisioned where its first pod runs, so the helper needs the member's scheduling constraints.
   const spreads = access === "write" || !claim.spec?.volumeName;
   const quorum = spreads ? metadata?.labels?.[labelKey.quorum] : undefined;
   await api.send("POST", pathOf(namespace, "Pod"), {
@@ -101,13 +101,13 @@ export async function openClaim(
       if (statusIn(helper, container)?.state?.running) return true;
       const obstacle = helper && waitingReasonOf(helper);
       if (elapsedMs <= (obstacle ? obstacleSeconds : startSeconds) * 1000) return false;
-      throw new ClusterError(`helper pod ${name} does not start: ${obstacle?.says ?? helper?.status?.phase}`);
+      throw new ClusterError(`helper pod ${name} did not start: ${obstacle?.says ?? helper?.status?.phase}`);
     },
   );
   return execIn({ ...server, name });
 }
 
-/** Returns another StatefulSet's template, preferably of the same role, for a claim whose own one is missing. */
+/** Returns the pod template of another StatefulSet, preferably of the same role, if a PVC's StatefulSet is missing. */
 async function siblingTemplate({ server, container }: MountedClaim): Promise<PodTemplate> {
   const api = await connectApi(server.cluster);
   const ours = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(

@@ -35,8 +35,8 @@ export interface BrokerServer {
 }
 
 /**
- * Shares a pool's connections with other processes of the same user. Logins use the pool's agent. A client names the
- * server and its pinned key, as for a direct connection.
+ * Starts the SSH broker, which shares a pool's connections with other processes of the same user. Logins use the pool's
+ * agent. A client specifies the server and its pinned key, as for a direct connection.
  */
 export async function serveBroker(pool: SshPool): Promise<BrokerServer> {
   const directory = await mkdtemp(join(tmpdir(), "consortium-ssh-"));

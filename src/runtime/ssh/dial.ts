@@ -4,7 +4,7 @@ import { type DialPolicy, SshPool } from "./pool.js";
 import type { SshTarget } from "./target.js";
 import type { Connection } from "./types.js";
 
-/** The environment variable that names a broker's socket. */
+/** The environment variable that holds the path of the SSH broker's socket. */
 export const brokerVariable = "CONSORTIUM_SSH_BROKER";
 
 /**

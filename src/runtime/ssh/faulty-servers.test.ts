@@ -98,7 +98,7 @@ test("a connection to an unresponsive socket closes as soon as it is destroyed",
   expect(socket.closed).toBe(true);
 });
 
-describe("a server that floods", () => {
+describe("a server that sends endless output", () => {
   test("fails the command that collects its output", async () => {
     const connection = newPool().link((await serverWith("flood")).target);
     await expect(connection.exec("true")).rejects.toMatchObject({

@@ -1,7 +1,7 @@
 import type { Writable } from "node:stream";
 import { ByteQueue } from "../bytes.js";
 
-/** Kind and length before each frame. */
+/** Size of the header (kind and length) before each frame. */
 const headBytes = 5;
 
 /** Kinds of frames on a broker connection that runs a command. */

@@ -81,7 +81,7 @@ export class SshPool {
   async #dial(target: SshTarget, options: ConnectionOptions, closed: () => void): Promise<SshConnection> {
     const attempts = options.attempts ?? 10;
     const deadline = Date.now() + (options.deadlineSeconds ?? 60) * 1000;
-    // Connect to the jump host first, or every attempt here would repeat all of its attempts.
+    // Connect to the jump host first. Otherwise, each attempt here would repeat all of the jump host's retries.
     if (target.jump !== undefined) await this.connection(target.jump, jumpOptions(options));
     for (let attempt = 1, waitMs = 100; ; attempt += 1, waitMs = Math.min(waitMs * 1.5, 5000)) {
       if (this.#stop.signal.aborted)

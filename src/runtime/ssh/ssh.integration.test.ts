@@ -72,14 +72,14 @@ describe.each(servers)("on $server", ({ start }) => {
       });
     });
 
-    test("standard input arrives and ends", async () => {
+    test("forwards stdin and sends EOF", async () => {
       expect((await connection.exec("cat; echo END", { stdin: "grüße\n" })).stdout).toBe("grüße\nEND\n");
       expect((await connection.exec("wc -c", { stdin: new Uint8Array(3) })).stdout.trim()).toBe("3");
       expect((await connection.exec("cat", { stdin: Readable.from(["a", "b"]) })).stdout).toBe("ab");
       expect((await connection.exec("cat")).stdout).toBe("");
     });
 
-    test("4 MiB go in and come out unchanged", async () => {
+    test("round-trips 4 MiB through stdin and stdout", async () => {
       const { code, stdout } = await connection.exec("cat", { stdin: "0123456789abcdef".repeat(256 * 1024) });
       expect(code).toBe(0);
       expect(stdout.length).toBe(4 * 1024 * 1024);
@@ -119,7 +119,7 @@ describe.each(servers)("on $server", ({ start }) => {
       echo.close();
     });
 
-    test("a closed TCP port is an error that names it", async () => {
+    test("the error for a refused TCP connection includes the port", async () => {
       const removed = createServer();
       const port = await listening(removed, { host: "127.0.0.1", port: 0 });
       await new Promise((resolve) => removed.close(resolve));
@@ -146,7 +146,7 @@ describe.each(servers)("on $server", ({ start }) => {
     });
   });
 
-  test("the tests above used one login for direct connections and one for the broker", () => {
+  test("the preceding tests reused one SSH connection per mode (direct, broker)", () => {
     expect(server.logins()).toBe(2);
   });
 
@@ -201,7 +201,7 @@ describe.each(servers)("on $server", ({ start }) => {
     );
   });
 
-  test("the error for an unauthorised key names that key", async () => {
+  test("the error for an unauthorised key identifies the key", async () => {
     const otherAgent = await startAgent();
     process.env.SSH_AUTH_SOCK = otherAgent.socket;
     await expect(dial(server.target)).rejects.toThrow(
@@ -210,7 +210,7 @@ describe.each(servers)("on $server", ({ start }) => {
     await otherAgent.close();
   });
 
-  test("dial uses the broker that CONSORTIUM_SSH_BROKER names", async () => {
+  test("dial connects through the socket in CONSORTIUM_SSH_BROKER", async () => {
     process.env.CONSORTIUM_SSH_BROKER = broker.path;
     process.env.SSH_AUTH_SOCK = agent.socket;
     const first = await dial(server.target);

@@ -11,10 +11,10 @@ export interface ExecResult {
 }
 
 export interface ExecOptions {
-  /** Standard input. Without it the command reads end-of-file immediately. */
+  /** Standard input. If omitted, the command reads end-of-file immediately. */
   readonly stdin?: string | Uint8Array | Readable;
   /**
-   * Environment variables, sent as SSH requests. The server silently drops those that its `AcceptEnv` does not name.
+   * Environment variables, sent as SSH requests. The server silently drops variables not listed in its `AcceptEnv`.
    */
   readonly env?: Readonly<Record<string, string>>;
   /**

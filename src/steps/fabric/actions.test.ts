@@ -75,12 +75,12 @@ test.each([
   {
     committed: definition(3),
     wanted: definition(5),
-    reason: "sequence 5 leaves a gap: committed is 3; set sequence to 4",
+    reason: "sequence 5 leaves a gap: the committed sequence is 3; set sequence to 4",
   },
   {
     committed: undefined,
     wanted: definition(2),
-    reason: "sequence 2 leaves a gap: committed is none; set sequence to 1",
+    reason: "sequence 2 leaves a gap: the committed sequence is none; set sequence to 1",
   },
 ])("approval and commit are both rejected: $reason", ({ committed, wanted, reason }) => {
   const refusal = { action: "refuse", reason };

@@ -94,8 +94,8 @@ export class ChannelOrderers {
           await this.#adminPortOf(orderer).join(newest);
         }
       }
-      if (missing.length > 0) return { instead: "they are joining" };
-      // A new orderer gets no blocks until its organisation is a member. It is awaited when it becomes a consenter.
+      if (missing.length > 0) return { instead: "some orderers are still joining the channel" };
+      // Do not wait for a new orderer yet: it receives no blocks until its organisation is in the channel.
       const behind = observed.filter(
         ({ state }) => state?.consensusRelation === "consenter" && state.status !== "active",
       );

@@ -148,7 +148,7 @@ export class ChannelReader {
     return pollUntil(this.#deadline, `the orderers to agree on the ${what} of ${this.#channel}`, attempt);
   }
 
-  /** Returns an undisputed block from enough orderers, or all but one consenter. New orderers serve no blocks yet. */
+  /** Returns a block if no orderer disputes it and enough orderers (or all consenters except one) delivered it. */
   #withoutWitnesses(delivered: readonly DeliveredBlock[]): DeliveredBlock | undefined {
     const [first] = delivered;
     if (!first || delivered.some(({ hash }) => hash !== first.hash)) return undefined;
@@ -209,8 +209,8 @@ export class ChannelReader {
 
   /** @throws Error when the block is not a configuration block of this channel */
   #delivered(client: OrdererClient, block: Uint8Array): DeliveredBlock {
-    if (configOf(block).channel !== this.#channel) throw new Error("a block of another channel");
-    if (!hasValidDataHash(block)) throw new Error("a block whose data does not match its hash");
+    if (configOf(block).channel !== this.#channel) throw new Error("the block belongs to another channel");
+    if (!hasValidDataHash(block)) throw new Error("the block's data does not match its hash");
     return { client, block, ...readBlock(block) };
   }
 

@@ -299,7 +299,7 @@ describe("against real orderers", () => {
     expect((await channel.config()).number).toBe(2);
   });
 
-  test("a sole orderer scales to three, which then accept an update while one is down", {
+  test("after scaling from one orderer to three, an update succeeds while one orderer is down", {
     timeout: 150_000,
   }, async () => {
     const channel = await created();

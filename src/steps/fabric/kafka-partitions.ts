@@ -63,8 +63,8 @@ async function waitForStableReplicas(quorum: WatchedQuorum, runtime: Runtime): P
   };
   await waitOrExplain(
     {
-      title: "the partition replicas have not settled",
-      goal: "the partition replicas have settled",
+      title: "some partition replicas are out of sync or being reassigned",
+      goal: "all partition replicas are assigned and in sync",
       deadlineSeconds: quorum.deadlineSeconds,
       probe: async () => ({ unmet: await probe(), restarts: {} }),
       watched: quorum.members,

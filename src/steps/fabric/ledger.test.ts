@@ -48,7 +48,7 @@ test("a peer that is still rebuilding its state database listens but does not se
   expect(await requested).toEqual({ serves: false, heights: {}, problem: "no TLS handshake within 5 s" });
 });
 
-test("a peer that completes the TLS handshake serves and reports its heights", async () => {
+test("a peer counts as serving and reports its heights once it completes the TLS handshake", async () => {
   const key = newPrivateKey("ECDSA", "P256", 0);
   const certificate = await createSelfSigned(
     key,

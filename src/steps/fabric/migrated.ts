@@ -6,7 +6,7 @@ import type { Step } from "../step.js";
 import { type MigrationRecord, migrationRecord } from "./migration-record.js";
 import type { MigratedSpec } from "./specs.js";
 
-/** Verifies from the servers' records that the consensus was migrated, and prints the genesis settings' transition. */
+/** Checks the migration record on each server, and returns the transition to record in the genesis settings. */
 export const migrated: Step<MigratedSpec> = {
   run: ({ stack, servers, way, transition }) =>
     ConnectionPool.during(async (connections) => {
@@ -26,8 +26,8 @@ export const migrated: Step<MigratedSpec> = {
       const { record } = agreed;
       if (record?.way === way && record.phase === "done") return { ...transition, at: record.since };
       throw new Error(
-        `${stack} has not been migrated ${way} yet${record ? `, its migration is in phase ${record.phase}` : ""}; nothing was changed.\n` +
-          `Next: revert the stack file, run ./consortium ${targets[way].command}, then edit the stack file as instructed.`,
+        `${stack} has not been migrated ${way} yet${record ? ` (the migration is in phase ${record.phase})` : ""}; nothing was changed.\n` +
+          `Next: revert your change to the stack file and run ./consortium ${targets[way].command}. That command prints the changes to make afterwards.`,
       );
     }),
 };

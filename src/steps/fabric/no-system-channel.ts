@@ -107,7 +107,7 @@ async function requireConsenterInAllChannels({ orderer, admin, others }: Orderer
   for (const channel of others)
     if ((await admin.channel(channel))?.consensusRelation !== "consenter")
       throw new Error(
-        `${orderer.name} is not a consenter of ${channel}, and would lose its blocks with the system channel. ` +
+        `${orderer.name} is not a consenter of ${channel}, and would lose that channel's blocks when the system channel is removed. ` +
           "Add it as a consenter manually, or remove the orderer from the stack",
       );
 }

@@ -17,7 +17,7 @@ import { OrdererClient } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
-  /** The same orderers, which report their channels. */
+  /** The same orderers as gate members, used to list their channels. */
   readonly quorum: WatchedQuorum;
   /** Channels in the stack file. Their own updates cover only the organisations listed for them. */
   readonly managed: readonly string[];

@@ -129,7 +129,7 @@ export interface PinnedChannel {
 /** `managed`: records the parts of a channel that the stack manages. Result: `Managed`. */
 export interface ManagedSpec {
   readonly kind: "system" | "application";
-  /** The desired channel, as it would be created today. */
+  /** The desired channel configuration, derived from the current stack file. */
   readonly wanted: Genesis;
   /** The settings applied by a release that recorded no revisions. */
   readonly baseline?: Revisions | undefined;
@@ -154,7 +154,7 @@ export interface ConfigureChannelSecrets {
   readonly sender: SigningIdentity;
   /** Administrators who sign updates, for every organisation whose keys the stack holds. */
   readonly admins: readonly SigningIdentity[];
-  /** Enrollment certificates of peers and orderers, which no update may invalidate. */
+  /** Enrollment certificates of peers and orderers. An update must not invalidate them. */
   readonly nodes?: readonly Identity[];
   /** Clients for the admin ports by organisation. */
   readonly clients: Readonly<Record<string, TlsClient>>;
@@ -205,8 +205,8 @@ export interface ChannelSpec {
 }
 
 /**
- * Peers that lost their ledger, with the date on which they served again. Steps do not read it: a change makes them
- * run again and restore what the peer lacks.
+ * The recovery date of each peer that lost its ledger. Steps do not read this field. Changing it makes them run
+ * again and restore the peer's channels and chaincodes.
  */
 type RebuiltPeers = Readonly<Record<string, string>>;
 
@@ -221,7 +221,7 @@ export interface JoinSpec extends PinnedChannel {
 export interface AnchorsSpec extends PinnedChannel {
   readonly place: AdminContext;
   readonly anchors: readonly Anchor[];
-  /** Number of times that they were changed in the stack file. Default: 0. */
+  /** Number of times that the anchor peers were changed in the stack file. Default: 0. */
   readonly revision?: number;
 }
 
@@ -253,8 +253,8 @@ export interface CommitSpec {
   readonly channel: string;
   readonly chaincode: ChaincodeDefinition;
   /**
-   * All organisations of the channel; the acting one comes first and its first peer is queried. One peer of each
-   * endorses.
+   * All organisations of the channel. The acting organisation comes first, and its first peer is queried. One peer of
+   * each organisation endorses the commit.
    */
   readonly organizations: readonly OrganizationPeers[];
 }

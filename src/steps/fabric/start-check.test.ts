@@ -35,13 +35,13 @@ test.each<[string, Stored[], Stored[], string]>([
   expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
 });
 
-test("after a crash, blocks in a follower's write-ahead log count", async () => {
+test("after a crash, blocks in a follower's write-ahead log count as present", async () => {
   const { spec, open, write } = storedNetwork([current, old, old], [current]);
   write("o1/etcdraft/wal/mychannel/1.wal", blockFile(current));
   expect(await startRefusal(spec, open)).toBeUndefined();
 });
 
-test("a stale majority cannot be started one at a time, but the survivor can be started", async () => {
+test("a majority of stale orderers cannot be started even one at a time, but the up-to-date orderer can", async () => {
   const { spec, open } = storedNetwork([current, old, old], [current]);
   expect(await startRefusal({ ...spec, starting: ["o1"] }, open)).toContain("would fork");
   expect(await startRefusal({ ...spec, starting: ["o0"] }, open)).toBeUndefined();
@@ -75,7 +75,7 @@ test.each([
   expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
 });
 
-test("data older than the hibernation needs wake --force", async () => {
+test("wake requires --force if the data predates the hibernation", async () => {
   const { spec, open } = storedNetwork([old, old, old], [old]);
   expect(await startRefusal({ ...spec, recorded: { o0: { mychannel: 6 } } }, open)).toMatch(
     /height 3, and 6 .*wake --force/s,

@@ -21,7 +21,7 @@ export interface StartCheckSpec extends LedgerVolumes {
   readonly recorded?: HeightsByService;
 }
 
-/** Refuses to start orderers that could cut new blocks under numbers that a peer has already committed. */
+/** Prevents a fork: fails if the orderers could reuse block numbers that a peer has already committed. */
 export const startCheck: Step<StartCheckSpec> = { run: checkStart };
 
 /** See {@link startCheck}. @throws Error that names the blocks and the remedy */
@@ -65,7 +65,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
     return refusal(
       "their ledgers cannot be compared with the peers'",
       unreadable.map(({ name, problem }) => `${name}: ${problem}`),
-      "fix that and run the command again.",
+      "fix the problem and run the command again.",
     );
   for (const { name, problem } of peers)
     if (problem) process.stderr.write(`warning: the orderers were not compared with ${name}: ${problem}\n`);
@@ -83,7 +83,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
       ],
       survivor && stale.every(hasRaftLog)
         ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
-        : 'restore newer data of the ordering service, or see "A peer is ahead" in docs/guides/recover-quorum.md.',
+        : 'restore a newer backup of the ordering service, or see "A peer is ahead" in docs/guides/recover-quorum.md.',
     );
   }
 
@@ -118,7 +118,7 @@ export async function staleQuorums(
   open: OpenVolume,
 ): Promise<StaleOrderer[]> {
   const found: StaleOrderer[] = [];
-  // A peer that cannot be read may have every block that an orderer has.
+  // Assume that an unreadable peer has all of the orderers' blocks.
   const witnesses = peers.some(({ problem }) => problem) ? [...peers, ...orderers] : peers;
   for (const channel of new Set(witnesses.flatMap(({ ledgers }) => [...ledgers.keys()]))) {
     const stale = (

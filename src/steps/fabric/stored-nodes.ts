@@ -60,7 +60,7 @@ export interface Gap {
 }
 
 /**
- * Returns the blocks of another node that an orderer lacks. Undefined if none, or if either is not in the channel.
+ * Returns the blocks that another node has and the orderer lacks, if both nodes are in the channel.
  *
  * A block in the write-ahead log counts as present: after a crash, followers may have acknowledged blocks that are not
  * in their ledgers yet. A block without a valid orderer signature is ignored, so that one peer cannot block the start.

@@ -7,7 +7,7 @@ import { queryPeerHeight } from "./peers.js";
 import type { OperatedChaincode, OperatedOrganization, Operations } from "./specs.js";
 import { firstPeers, type Target, targetsIn } from "./targets.js";
 
-/** The target of a verification: one chaincode in one channel, with the two accounts of Fabric's classic example. */
+/** The target of a verification: one chaincode in one channel, and the two accounts of the sample transfer. */
 export interface Verification {
   readonly operations: Operations;
   readonly channel: string;

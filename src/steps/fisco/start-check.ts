@@ -166,7 +166,7 @@ class ProbedNode {
           return { ...node(), height: 0, empty: true };
         if (this.#status === "absent" && !this.#source)
           throw new Error(
-            "its container does not exist. Run pulumi up --refresh, after ./consortium wake --force if hibernated",
+            "its container does not exist. If the network is hibernated, run ./consortium wake --force first. Then run pulumi up --refresh",
           );
         if (this.#status === "restarting") {
           this.#crashLooping = true;

@@ -63,7 +63,7 @@ test("a server stores nothing before the quorum is bootstrapped", () => {
   expect(parseStoredState(run(readScript(quorum, [], root)))).toEqual({ volumes: {}, accepted: [] });
 });
 
-test("a marker is read back unchanged, is readable only by root and leaves no temporary file", () => {
+test("a bootstrap marker is read back unchanged, is readable only by root and leaves no temporary file", () => {
   run(writeScript(quorum, stamp, root));
   expect(parseStoredState(run(readScript(quorum, [], root))).stamp).toEqual(stamp);
   expect(readdirSync(bootstrapped)).toEqual(["kafka.json"]);
@@ -80,7 +80,7 @@ test("a migration is in progress from its first phase until it is done", () => {
   expect(migrating()).toBeUndefined();
 });
 
-test("volumes are absent, empty or hold data", () => {
+test("each volume is reported as absent, empty or holding data", () => {
   mkdirSync(join(root, "volumes/empty"), { recursive: true });
   mkdirSync(join(root, "volumes/full/version-2"), { recursive: true });
   expect(parseStoredState(run(readScript(quorum, ["none", "empty", "full"], root))).volumes).toEqual({
@@ -90,24 +90,24 @@ test("volumes are absent, empty or hold data", () => {
   });
 });
 
-test("an accepted loss is reported, and cleared when the quorum is healthy again", () => {
+test("an accepted data loss is reported, and cleared when the quorum is healthy again", () => {
   writeFileSync(join(bootstrapped, "kafka.accept-empty-kafka2"), "");
   expect(parseStoredState(run(readScript(quorum, [], root))).accepted).toEqual(["kafka2"]);
   run(writeScript(quorum, stamp, root));
   expect(parseStoredState(run(readScript(quorum, [], root))).accepted).toEqual([]);
 });
 
-test("another quorum's marker is left unchanged", () => {
+test("another quorum's bootstrap marker is left unchanged", () => {
   writeFileSync(join(bootstrapped, "zookeeper.json"), "{}\n");
   run(writeScript(quorum, stamp, root));
   expect(readFileSync(join(bootstrapped, "zookeeper.json"), "utf8")).toBe("{}\n");
 });
 
-test("a marker lists every member with its server and volumes", () => {
+test("a bootstrap marker lists every member with its server and volumes", () => {
   expect(buildBootstrapMarker(quorum, [], new Date("2026-01-02T03:04:05Z"))).toEqual(stamp);
 });
 
-test("an already bootstrapped quorum keeps its date", () => {
+test("an already bootstrapped quorum keeps its bootstrap date", () => {
   const later = new Date("2026-05-05T00:00:00Z");
   expect(
     buildBootstrapMarker(quorum, [stamp, { ...stamp, since: "2026-03-03T00:00:00.000Z" }], later).since,

@@ -106,7 +106,7 @@ export function parseStoredState(printed: string): StoredQuorumState {
   };
 }
 
-/** Returns a script that writes the marker atomically and clears acceptances of empty volumes. */
+/** Returns a script that writes the bootstrap marker atomically and revokes any consent to start with empty volumes. */
 export function writeScript(quorum: GateQuorum, stamp: BootstrapMarker, root = ""): string {
   const kept = `${directory(quorum.stack, root)}/${quorum.name}`;
   return [
@@ -120,7 +120,7 @@ export function writeScript(quorum: GateQuorum, stamp: BootstrapMarker, root = "
 }
 
 /**
- * Builds the marker of a healthy quorum. An already bootstrapped quorum keeps its date.
+ * Builds the bootstrap marker of a healthy quorum. An existing bootstrap date is preserved.
  * @param accepted members that the operator has allowed to start with an empty volume
  */
 export function buildBootstrapMarker(

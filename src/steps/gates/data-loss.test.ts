@@ -78,7 +78,7 @@ test.each([
   expect(lost()).toEqual([]);
 });
 
-test("an acceptance applies once: after the service is ready again, the next loss is reported", () => {
+test("accepting a data loss applies only once, so a later loss is reported again", () => {
   simulateReadyService();
   rmSync(join(volume("prod-mysql-data"), "ibdata1"));
   writeFileSync(join(filled, "prod-mysql-data.accept-empty"), "");
@@ -89,7 +89,7 @@ test("an acceptance applies once: after the service is ready again, the next los
   expect(lost()).toHaveLength(1);
 });
 
-test("another network's marker is ignored", () => {
+test("another network's volume marker is ignored", () => {
   simulateReadyService();
   rmSync(volume("prod-mysql-data"), { recursive: true });
   expect(lost({ ...data, network: "beef" })).toEqual([]);
@@ -108,7 +108,7 @@ test("the error names the server and volumes, with both remedies for each", () =
     "Services on m1 have lost their data; no container was created on the affected volumes.",
     "  prod-mysql-data is empty",
     expect.stringContaining("If there is a backup, restore it into the volume."),
-    "    To accept that, on m1: sudo touch /var/lib/consortium/prod/filled/prod-mysql-data.accept-empty",
+    "    To accept the data loss, run on m1: sudo touch /var/lib/consortium/prod/filled/prod-mysql-data.accept-empty",
     "Then run pulumi up again.",
   ]);
 });

@@ -94,7 +94,7 @@ export function lostText(
     ...lost.flatMap(({ volume, is }) => [
       `  ${volume} is ${is}`,
       `    If there is a backup, restore it into the volume. If the data is lost, start the service with an empty volume.`,
-      `    To accept that, on ${server.name}: sudo touch ${acceptanceFile(data, volume)}`,
+      `    To accept the data loss, run on ${server.name}: sudo touch ${acceptanceFile(data, volume)}`,
     ]),
     "Then run pulumi up again.",
   ].join("\n");

@@ -36,7 +36,7 @@ test("a record with special characters is read back unchanged, and only its owne
   expect(statSync(join(folder, "hibernation.json")).mode & 0o777).toBe(0o600);
 });
 
-test("a server that is claimed and awake has no record", () => {
+test("a provisioned server that is not hibernated has no hibernation record", () => {
   writeFileSync(join(root, "var/lib/consortium/prod/owner"), "3f9a\n");
   expect(parseHibernation(run(readHibernation("prod", root)))).toEqual({ network: "3f9a" });
   expect(parseHibernation("")).toEqual({});

@@ -12,10 +12,10 @@ export interface Hibernation {
   readonly heights: Readonly<Record<string, Heights>>;
 }
 
-/** The network that claims a server, and the server's record, if any. */
+/** The ID of the network that owns a server, and the server's hibernation record, if any. */
 export type HibernationFound = RecordFound<Hibernation>;
 
-/** The record and its scripts. */
+/** Scripts that read, write and remove the hibernation record. */
 export const {
   file: hibernationFile,
   read: readHibernation,

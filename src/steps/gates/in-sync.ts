@@ -62,11 +62,11 @@ export async function waitUntilRecovered(
   let target: Heights | undefined;
   await waitForQuorum(
     {
-      title: `${quorum.name} cannot continue after ${member}`,
-      goal: `${quorum.name} can continue after ${member}`,
+      title: `${quorum.name}: the rolling update cannot continue after ${member}`,
+      goal: `the rolling update of ${quorum.name} can continue after ${member}`,
       quorum,
       evaluate: (health) => {
-        // Fix the target at the start of the wait; otherwise new blocks would raise it indefinitely.
+        // Record the target height once, at the start. Otherwise new blocks would raise it indefinitely.
         target ??= highest(before, heightsOfOthers(health, member));
         // An up-to-date member will not be replaced, so the quorum need not tolerate its loss.
         const changing = changingMembers(quorum, health);

@@ -28,7 +28,7 @@ export function eventsFile({ stack, root = "" }: LeaseLocation): string {
   return storedPaths(stack, root).events;
 }
 
-/** Returns a script prelude that takes an exclusive file lock. On an unprepared server the script exits early. */
+/** Returns a script prelude that takes an exclusive file lock. It exits early on an unprovisioned server. */
 function lockPrelude({ stack, root = "" }: LeaseLocation, quorums: readonly string[]): string[] {
   return [
     "set -eu",

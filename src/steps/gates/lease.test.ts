@@ -66,7 +66,7 @@ const command = (name: string, ...quorums: Lease["quorums"]) =>
 const hold = (lease: Lease, work: () => Promise<unknown> = async () => {}) =>
   withLease(lease, connections, "give back", work);
 
-test("a second operator is refused with the holder and start time, and the first keeps the lease", async () => {
+test("a second operator cannot acquire the lease, and the error names the holder and start time", async () => {
   await hold(command("restart", kafka), async () => {
     const work = vi.fn();
     await expect(hold(command("stop", kafka), work)).rejects.toThrow(
@@ -98,7 +98,7 @@ test("a lease for several quorums is acquired for all of them or none", async ()
   });
 });
 
-test("the gates of one pulumi up pass on their lease, and the last releases it", async () => {
+test("the gates of one pulumi up share a lease, and the last gate releases it", async () => {
   await withLease(createUpLease(kafka), connections, "pass on", async () => {});
   await expect(hold(command("stop", kafka))).rejects.toThrow("pulumi up by");
   await withLease(createUpLease(kafka), connections, "give back", async () => {});
@@ -145,7 +145,7 @@ test("a server that cannot write a lease is reported but does not block, as its 
   expect(output.join("")).toMatch(/^s1: acquiring the lease failed with exit status \d+/);
 });
 
-test("an unreachable server and an unprepared server do not block the lease", async () => {
+test("an unreachable or unprovisioned server does not block the lease", async () => {
   unreachable.add("s1");
   await rm(join(base, "s2/var"), { recursive: true });
   const work = vi.fn(async () => {});
@@ -192,7 +192,7 @@ test("an expiry in the far future is capped at one period", async () => {
   );
 });
 
-test("without a majority of the servers only start gets the lease", async () => {
+test("only the start command can acquire the lease without a majority of the servers", async () => {
   unreachable = new Set(["s1", "s2"]);
   await expect(hold(command("restart", orderers))).rejects.toThrow("only 1 of 3 servers granted the lease");
   await hold(command("start", orderers));

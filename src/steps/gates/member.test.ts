@@ -12,7 +12,7 @@ function watched(name: string) {
   return watchedQuorum(plan, quorum);
 }
 
-test("brokers are probed by ID on their client port, with the minimum of in-sync replicas", () => {
+test("a Kafka gate has each broker's ID and client port, and the minimum number of in-sync replicas", () => {
   const { kind, minInSync, members } = watched("kafka");
   expect([kind, minInSync]).toEqual(["kafka", 2]);
   expect(members.map(({ name, id, port, server }) => [name, id, port, server.name])).toEqual([
@@ -41,7 +41,7 @@ test.each([
   expect(watched(quorum).members[0]?.volumes).toEqual(volumes);
 });
 
-test("gates of a chain inspect only the ledger volume, because the log volume may be empty", () => {
+test("FISCO BCOS gates inspect only the ledger volume, because the log volume may be empty", () => {
   const [node] = planOf(fiscoSettingsOf(fourNodes)).services;
   if (!node) throw new Error("no node");
   const server = {

@@ -43,7 +43,7 @@ export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedServic
   return stepServer(server);
 }
 
-/** Converts a planned quorum to the form that gates watch. */
+/** Converts a planned quorum to the input of a gate. */
 export function watchedQuorum(plan: Plan, { name, kind, members, minInSync }: PlannedQuorum): WatchedQuorum {
   return {
     name,

@@ -18,8 +18,8 @@ export async function observe(
 const confirmationMs = 20_000;
 
 /**
- * Observes a quorum to decide whether these members may stop. A member that is down may always stop, so one that the
- * quorum needs counts as down only after it has failed every probe for {@link confirmationMs}.
+ * Probes a quorum to decide whether these members can be stopped. Stopping a member that is down is always allowed.
+ * A member that the quorum needs therefore counts as down only after failing every probe for {@link confirmationMs}.
  */
 export function observeBeforeStop(
   quorum: Quorum,

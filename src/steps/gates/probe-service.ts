@@ -32,7 +32,11 @@ export async function probeService(
       };
     if (status === "exited" && isPod(server))
       return {
-        unmet: [missing(`it was stopped: ./consortium start ${name}, or wake`)],
+        unmet: [
+          missing(
+            `it was stopped: run ./consortium start ${name}, or ./consortium wake if the network is hibernated`,
+          ),
+        ],
         restarts: observed,
         deadlineSeconds: 0,
       };

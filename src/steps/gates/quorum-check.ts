@@ -39,7 +39,7 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
     }),
 };
 
-/** Uses the old endpoint of a member whose port or server changes. On the new one it would count as down. */
+/** Uses a member's old endpoint if its port or server is changing, because nothing listens on the new one yet. */
 async function atOldEndpoint(quorum: GateQuorum, old: GateMember, runtime: Runtime): Promise<GateQuorum> {
   const health = await observe({ ...quorum, members: [old] }, runtime).catch(() => undefined);
   if (!health || !isUp(old, health)) return quorum;

@@ -48,7 +48,7 @@ describe("data loss in a bootstrapped quorum", () => {
   test.each(["empty", "absent"] as const)("is reported with a remedy when a volume is %s", (state) => {
     const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "data", 2: state, 3: "data" }), rules);
     expect(refuse).toThrow("kafka2 on k2: no data in prod-kafka2-data");
-    expect(refuse).toThrow("To accept that: ./consortium replace kafka2 --stack prod");
+    expect(refuse).toThrow("To accept the data loss, run: ./consortium replace kafka2 --stack prod");
     expect(refuse).not.toThrow("kafka1");
   });
 
@@ -68,7 +68,7 @@ describe("data loss in a bootstrapped quorum", () => {
     ).not.toThrow();
   });
 
-  test("is detected on a reinstalled server through the other servers' markers", () => {
+  test("is detected on a reinstalled server through the bootstrap markers on the other servers", () => {
     const found = kept(all, { 1: "data", 2: "data" });
     found.kept.set("k3", { volumes: { "prod-kafka3-data": "empty" }, accepted: [] });
     expect(() => refuseDataLoss(quorum, found, rules)).toThrow("kafka3 on k3");
@@ -86,9 +86,9 @@ describe("a member that the quorum must readmit", () => {
     expect(refuse({ 1: "absent", 2: "absent", 3: "data" })).toThrow("Only 1 of 3 members have their data");
   });
 
-  test("is reported without suggesting a backup, which would lack its later acknowledgements", () => {
+  test("gets no advice to restore a backup, because a backup lacks the latest acknowledged writes", () => {
     const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "data", 2: "absent", 3: "data" }), letIn);
-    expect(refuse).toThrow("let the member start empty: it gets new keys.");
+    expect(refuse).toThrow("start the member with an empty volume: it gets new keys.");
     expect(refuse).not.toThrow("backup");
   });
 
@@ -96,7 +96,7 @@ describe("a member that the quorum must readmit", () => {
     expect(() => refuseConcurrentChanges([], ["kafka1", "kafka2"])).not.toThrow();
     expect(() => refuseConcurrentChanges(["kafka2"], ["kafka2"])).not.toThrow();
     expect(() => refuseConcurrentChanges(["kafka2"], ["kafka1", "kafka2"])).toThrow(
-      "no other member may change, but kafka1 would.",
+      "no other member may change. This update would also change kafka1.",
     );
   });
 });
@@ -157,6 +157,6 @@ test.each([
   { had: ["kafka1", "kafka2", "kafka3", "kafka4"], refused: true },
 ])("brokers $had become kafka1 to kafka3: refused $refused", ({ had, refused }) => {
   const check = () => requireAppendOnlyMembers(quorum, kept(markerFor(...had), { 1: "data" }));
-  if (refused) expect(check).toThrow("give a new one a higher id");
+  if (refused) expect(check).toThrow("give each new member a higher id");
   else expect(check).not.toThrow();
 });

@@ -21,7 +21,7 @@ import { WaitError, waitUntil } from "./wait.js";
 /** A member that does not serve for this long, without progress, counts as down. */
 const settleSeconds = 20;
 
-/** Checks that the members that differ from their specification may be replaced in order. See {@link ReadySpec}. */
+/** Checks that the outdated quorum members can be replaced safely, one at a time. See {@link ReadySpec}. */
 export const ready: Step<ReadySpec, GateSecrets> = {
   run: (spec, secrets) =>
     ConnectionPool.during(async (connections) => {
@@ -57,8 +57,8 @@ export const ready: Step<ReadySpec, GateSecrets> = {
 };
 
 /**
- * Prepares the broken members of a resumed update for replacement out of turn. Running ones are stopped: one that
- * recovered in the meantime could be counted towards the quorum just before its own deletion.
+ * Prepares broken members for out-of-order replacement when an update is resumed. Stops those that are still running.
+ * Otherwise a member could recover and be counted towards the quorum just before it is deleted.
  * @returns their names
  */
 async function stopBroken(
@@ -83,7 +83,7 @@ async function stopBroken(
 }
 
 /**
- * Waits until the members that will change may be replaced.
+ * Waits until the outdated members can be replaced safely.
  * @param alone members that must be the only ones to change in this run
  * @param joining members that are new to the quorum
  * @param leaving members that were removed from the stack file
@@ -163,7 +163,7 @@ function startingMembers(quorum: GateQuorum, health: Health) {
 }
 
 /**
- * Refuses to change a network during a migration, including between two runs of the migration command.
+ * Fails if a migration is in progress, even if the migration command is not running at the moment.
  * @throws Error with the remedy.
  */
 export function refuseMigrating(quorum: GateQuorum, { kept }: StoredStateByServer): void {
@@ -176,14 +176,14 @@ export function refuseMigrating(quorum: GateQuorum, { kept }: StoredStateByServe
 }
 
 /**
- * Refuses to change other members in a run that starts a member empty: that member cannot vote until the run ends.
+ * Fails if an update starts one member with an empty volume and also changes other members.
  * @throws Error with the remedy.
  */
 export function refuseConcurrentChanges(empty: readonly string[], changing: readonly string[]): void {
   const others = changing.filter((name) => !empty.includes(name));
   if (empty.length === 0 || others.length === 0) return;
   throw new Error(
-    `${empty.join(", ")} starts with an empty volume and cannot vote until this run ends, so no other member may change, but ${others.join(", ")} would.\n` +
+    `${empty.join(", ")} starts with an empty volume and cannot vote until this run ends, so no other member may change. This update would also change ${others.join(", ")}.\n` +
       `Next: ./consortium replace ${empty[0]}   It rebuilds that member first, then applies the other changes.`,
   );
 }
@@ -198,7 +198,7 @@ export function requireAppendOnlyMembers(quorum: GateQuorum, found: StoredStateB
   if (had.every((name) => first.includes(name))) return;
   throw new Error(
     `${quorum.name}: none of ${had.join(", ")} can be removed, and a new member must come after them; no member was changed.\n` +
-      "In the stack file keep each of them with its id, and give a new one a higher id.",
+      "In the stack file, keep the existing members and their ids, and give each new member a higher id.",
   );
 }
 
@@ -256,14 +256,15 @@ export function refuseDataLoss(
     const tooMany = !refillsExternally && noMajority && lost.length > (maxEmpty?.(size) ?? 0);
     if (blocked || (tooMany && size > 1))
       return [
-        `Only ${left} of ${size} members have their data, which is too few to rebuild the others. Do not restore backups of them: that can fork the chain.`,
+        `Only ${left} of ${size} members have their data, which is too few to rebuild the others. Do not restore the other members from backups, because that can fork the chain.`,
         `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/guides/recover-quorum.md"}`,
       ];
     return [
       // Several restored members could outvote those with newer data.
-      `${afterLoss === undefined && lost.length === 1 ? `${backup} ` : ""}If the data is lost, let the member start empty: ${refill}`,
+      `${afterLoss === undefined && lost.length === 1 ? `${backup} ` : ""}If the data is lost, start the member with an empty volume: ${refill}`,
       ...refused.map(
-        ({ member }) => `To accept that: ./consortium replace ${member.name} --stack ${quorum.stack}`,
+        ({ member }) =>
+          `To accept the data loss, run: ./consortium replace ${member.name} --stack ${quorum.stack}`,
       ),
     ];
   };

@@ -1,7 +1,7 @@
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 
-/** The network that claims a server, and the server's record, if any. */
+/** The ID of the network that owns a server, and the record stored on that server, if any. */
 export interface RecordFound<Record> {
   readonly network?: string;
   readonly record?: Record;

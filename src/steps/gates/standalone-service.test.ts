@@ -58,7 +58,7 @@ test("a service gets the same checks as in pulumi up, so a running container is 
   expect(await missing(console, "no connection\n")).toEqual(["./console.sh getBlockNumber: no connection"]);
 });
 
-test("a health check that the package disables is not awaited", async () => {
+test("a health check that the vendor package disables is not awaited", async () => {
   expect(await missing(service({ ports: [], ready: [], healthcheck: disabled }))).toEqual([]);
 });
 

@@ -38,7 +38,7 @@ export function isBootstrapping(found: StoredStateByServer): boolean {
 }
 
 /**
- * Refuses to change a hibernated network. Its members are down intentionally. Replacing one would start it alone,
+ * Fails if the network is hibernated. Its services are stopped intentionally. Replacing one would start it alone,
  * before its recorded height is verified.
  * @throws Error with the remedy.
  */

@@ -26,7 +26,7 @@ async function written(probes: number): Promise<string> {
   return output.mock.calls.map(([text]) => String(text)).join("");
 }
 
-test("a wait prints its progress and ends with its goal, because Pulumi shows the last line", async () => {
+test("a wait prints its progress and then a success message, because Pulumi shows the last line", async () => {
   expect(await written(2)).toBe(
     "waiting until kafka is healthy, after 0 s: kafka1: starts\nkafka is healthy, after 0 s\n",
   );

@@ -90,7 +90,7 @@ describe("waiting", () => {
     expect(waited.seconds).toBeGreaterThanOrEqual(6);
   });
 
-  test("restarts before the gate do not count", async () => {
+  test("restarts before the wait began are ignored", async () => {
     expect((await wait(() => ({ unmet: [], restarts: { k1: 7 } }))).seconds).toBe(0);
   });
 
@@ -109,7 +109,7 @@ describe("waiting", () => {
       (s) => ({ unmet: unmet("starts"), restarts: { k1: Math.min(5, Math.floor(s)) } }),
       300,
     );
-    expect(waited.end).toBe("k1 was restarted 5 times since the gate started");
+    expect(waited.end).toBe("k1 was restarted 5 times while waiting for it to become ready");
     expect(waited.seconds).toBeLessThanOrEqual(43);
   });
 

@@ -108,5 +108,5 @@ export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: 
 }
 
 function restarted(times: number): string {
-  return `was restarted ${times} time${times === 1 ? "" : "s"} since the gate started`;
+  return `was restarted ${times} time${times === 1 ? "" : "s"} while waiting for it to become ready`;
 }

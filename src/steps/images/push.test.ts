@@ -107,7 +107,7 @@ test("layers of an existing image are mounted into the next image", async () => 
   });
 });
 
-test("a registry that does not mount gets the blob again", async () => {
+test("a blob is uploaded again if the registry does not support cross-repository mounts", async () => {
   double.mounts = false;
   const result = await push(clientOf(double), [
     await planned("kafka", kafka),
@@ -207,7 +207,7 @@ test("two images with the same name and different architectures are stored separ
   expect(await push(clientOf(double), archives)).toMatchObject({ pushed: [], bytes: 0 });
 });
 
-test("an archive with several images that no longer has a planned image is rejected", async () => {
+test("a multi-image archive is rejected if a planned image was removed from it", async () => {
   const archive = join(directory, "lost.tar");
   await writeManyImages(archive, [
     { ...kafka, tags: [] },
@@ -230,14 +230,14 @@ describe("authentication", () => {
   test("a certificate from another CA is rejected", async () => {
     const other = await registryDouble();
     const client = clientOf({ ...double, caCertificate: other.caCertificate });
-    await expect(client.check()).rejects.toThrow(/its certificate is not this stack's/);
+    await expect(client.check()).rejects.toThrow(/its certificate is not valid for this stack/);
     expect(double.requests).toEqual([]);
     await other.close();
   });
 
   test("a certificate for another address is rejected", async () => {
     await expect(clientOf(double, "10.0.0.9").check()).rejects.toThrow(
-      /its certificate is not this stack's \(.*10\.0\.0\.9/,
+      /its certificate is not valid for this stack \(.*10\.0\.0\.9/,
     );
     expect(double.requests).toEqual([]);
   });

@@ -160,7 +160,7 @@ export class RegistryClient {
     const { host, username } = this.#options;
     if (status === 401)
       return new RegistryError(
-        `registry ${host}: rejects the login of ${username}. Its password file is from another run: pulumi up replaces it`,
+        `registry ${host}: rejects the login of ${username}. The registry's password file is outdated. Run pulumi up to replace it`,
         false,
       );
     const output = body.trim().slice(0, 300);
@@ -178,7 +178,7 @@ export class RegistryClient {
     const certificate = /^(UNABLE_TO|CERT_|SELF_SIGNED|DEPTH_ZERO|ERR_TLS_CERT)/.test(code);
     if (certificate)
       return new RegistryError(
-        `registry ${host}: its certificate is not this stack's (${message}). Another service uses this port, or the registry still runs with an old certificate`,
+        `registry ${host}: its certificate is not valid for this stack (${message}). Another service uses this port, or the registry still runs with an old certificate`,
         false,
         { cause: error },
       );

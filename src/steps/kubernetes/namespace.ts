@@ -20,7 +20,7 @@ export interface NamespaceSpec {
   readonly createNamespace: boolean;
 }
 
-/** Claims a namespace for a network. @throws Error when another network claimed it first */
+/** Records the network as the owner of a namespace. @throws Error if another network already owns it */
 export const claimNamespace: Step<NamespaceSpec> = {
   async run({ cluster, stack, network }) {
     const records = {
@@ -32,12 +32,12 @@ export const claimNamespace: Step<NamespaceSpec> = {
       .catch(ignoring(409));
     if ((await readRecords(cluster))?.network !== network)
       throw new Error(
-        `another network has claimed namespace ${cluster.namespace}. Set a different cluster.namespace`,
+        `namespace ${cluster.namespace} belongs to another network. Set a different cluster.namespace`,
       );
   },
 };
 
-/** Managed object kinds, in deletion order. All but the last two remain only after a killed run. */
+/** Managed kinds, in deletion order. Includes kinds that Pulumi deletes, to clean up after an interrupted update. */
 const managedKinds: readonly ObjectKind[] = [
   "Deployment",
   "StatefulSet",

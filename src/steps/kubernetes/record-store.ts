@@ -5,7 +5,7 @@ import type { RecordReplica, RecordStore } from "../records/record-store.js";
 import { planAcquire, planRelease } from "./lease.js";
 import { readStoredStateInCluster, writeMarkerInCluster } from "./stored-state.js";
 
-/** Returns the store that uses a namespace's ConfigMap. */
+/** Returns a record store that is backed by a ConfigMap in the namespace. */
 export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
   return {
     async acquireLease({ quorums, holder }, seconds) {

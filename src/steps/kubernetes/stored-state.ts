@@ -47,7 +47,7 @@ export async function readStoredStateInCluster(
 
 /**
  * Returns the state of a member's volumes. Only its pod can inspect them. Until it has, a claim backed by a volume or
- * a snapshot is assumed to hold data: it may have been restored, and if not, the pod refuses to start.
+ * a snapshot is assumed to hold data: it may have been restored, and if it was not, the pod fails to start.
  */
 export function volumesOf(
   { volumes, container }: Pick<GateMember, "volumes" | "container">,

@@ -11,26 +11,28 @@ export const checks = {
   ssh: {
     passes: "the login succeeds, the server presents its pinned host key, and the connection is stable",
   },
-  system: { passes: "Debian or Ubuntu" },
+  system: { passes: "the server runs Debian or Ubuntu" },
   architecture: { passes: "the CPU matches `servers.NAME.arch`" },
   "processor level": {
     passes: "if `servers.NAME.arch` names an ARM level, every CPU has that level or a later one",
   },
-  processors: { passes: "at least `servers.NAME.cpus`" },
-  memory: { passes: "at least `servers.NAME.memory`, with a 7 % tolerance for firmware" },
+  processors: { passes: "the server has at least `servers.NAME.cpus` CPUs" },
+  memory: { passes: "the server has at least `servers.NAME.memory`, with a 7 % tolerance for firmware" },
   "disk size": { passes: "Docker's data file system is at least `servers.NAME.disk`, with a 7 % tolerance" },
   "disk free": {
     passes:
-      "enough space for the tier's data; 15 % free if the stack already has data there, or if the requirement is for the whole disk",
+      "the disk has the free space that the tier requires. If the server already holds the stack's data or runs a vendor package, 15 % of the disk must be free instead",
     warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
   },
   clock: {
-    passes: "within 1 s of this machine's clock, because certificates are valid from their creation",
-    warns: "1 to 5 s off (fails above 5 s)",
+    passes: "the server's clock is within 1 s of the local clock (a slow clock rejects new certificates)",
+    warns: "the clocks differ by 1 to 5 s (fails above 5 s)",
   },
-  login: { passes: "root, which needs no further privileges; for other users see `sudo` and `docker group`" },
+  login: {
+    passes: "the SSH user is root. For other users, the `sudo` and `docker group` checks apply instead",
+  },
   sudo: { passes: "the user may run a shell with `sudo -n`" },
-  "docker group": { passes: "the user is a member, which is equivalent to root" },
+  "docker group": { passes: "the user is in the `docker` group, which grants root-equivalent access" },
   "ssh TCP forwarding": { passes: "sshd forwards TCP connections" },
   "ssh socket forwarding": {
     passes: "sshd forwards Unix sockets (checked if its configuration is readable)",
@@ -40,50 +42,57 @@ export const checks = {
     warns: "Docker Engine is not installed, and apt has no package lists to check",
   },
   "docker API": { passes: "if Docker Engine is running, its API responds to the SSH user" },
-  claim: { passes: "no other Pulumi state has claimed the server for a stack of this name" },
+  claim: { passes: "the server is not owned by a stack with the same name in another Pulumi state" },
   port: {
     passes: "each planned port is free, or used by that service's own container",
     warns: "`ss` is not installed on the server",
   },
-  container: { passes: "no unmanaged container has a planned name" },
+  container: { passes: "the planned container names are not used by unmanaged containers" },
   volume: {
     passes:
-      "no unmanaged volume or volume of another network has a planned name, and frozen values match the data",
+      "the planned volume names are not used by unmanaged volumes or by another network, and immutable settings match the existing data",
   },
   "docker network": {
     passes:
       "a planned bridge network overlaps no route or other Docker network, and its name is free or owned by this stack",
   },
-  reach: { passes: "the servers that its services connect to are reachable on their SSH port" },
+  reach: { passes: "the server can reach the SSH port of every server that its services connect to" },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
 /** All cluster preflight checks by name. */
 export const clusterChecks = {
   context: {
     passes:
-      "the context is in the kubeconfig and its API server responds; a changed context contains the same network",
+      "the context is in the kubeconfig and its API server responds. If the context has changed, the new cluster must contain the same network",
   },
-  kubernetes: { passes: "version 1.34, which is tested", warns: "any other version from 1.30 on" },
+  kubernetes: {
+    passes: "the cluster runs the tested version, 1.34",
+    warns: "the cluster runs another version, 1.30 or later",
+  },
   namespace: {
     passes:
-      "it exists or will be created, and holds no other network and no unmanaged object with a planned name",
+      "the namespace exists or will be created, no other network owns it, and the planned names are not used by unmanaged objects",
   },
   rights: { passes: "the operator has the RBAC permissions that the Pulumi program and the commands need" },
   admission: { passes: "pod security, limit ranges and policies admit a pod of each role, in a dry run" },
   nodes: {
-    passes: "one for each member of the largest quorum",
-    warns: "their total capacity is too small, or listing them is forbidden",
+    passes: "the cluster has one node for each member of the largest quorum",
+    warns: "the total node capacity is too small, or listing nodes is forbidden",
   },
   "storage class": {
-    passes: "it exists, and provisions volumes or has enough available ones",
-    warns: "its driver is not registered, or listing classes is forbidden",
+    passes:
+      "the storage class exists, and either provisions volumes dynamically or has enough available volumes",
+    warns: "the CSI driver is not registered, or listing storage classes is forbidden",
   },
-  "volume size": { passes: "no volume would shrink, or grow where its class does not allow it" },
+  "volume size": {
+    passes: "no volume would shrink, and a volume grows only if its storage class allows expansion",
+  },
   "volume claim": { passes: "no PersistentVolumeClaim is being deleted" },
-  quota: { passes: "it has enough capacity for the pods and claims" },
+  quota: { passes: "each ResourceQuota has enough capacity for the pods and PersistentVolumeClaims" },
   gateway: {
-    passes: "for `TLSRoute`: it has a TLS passthrough listener for the stack's namespace",
-    warns: "reading it is forbidden",
+    passes:
+      "if the stack uses `TLSRoute`, the Gateway has a TLS passthrough listener for the stack's namespace",
+    warns: "reading the Gateway is forbidden",
   },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 

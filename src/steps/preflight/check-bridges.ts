@@ -49,7 +49,7 @@ function nameTaken({ network }: DockerNetwork): PreflightRow {
         "docker network",
         `belongs to network ${network}`,
         "absent or owned by this stack",
-        "use the state that created it, remove it from the server first, or rename this stack",
+        "use the Pulumi state that created that network, remove that network from the server first, or rename this stack",
       );
 }
 

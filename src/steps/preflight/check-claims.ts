@@ -17,16 +17,16 @@ export function checkClaims(spec: PreflightSpec, facts: Facts): PreflightRow[] {
 }
 
 const otherState =
-  "use the state that created that network, remove it from the server first, or rename this stack";
+  "use the Pulumi state that created that network, remove that network from the server first, or rename this stack";
 
 function checkOwner({ stack, network }: PreflightSpec, { owner }: Facts): PreflightRow {
   const desired =
     network === undefined
-      ? "unclaimed: this stack has no network yet"
-      : `unclaimed or claimed by this stack (${network})`;
-  if (owner === undefined) return pass("claim", "unclaimed", desired);
+      ? "no owner: this stack has no network yet"
+      : `no owner, or owned by this stack (${network})`;
+  if (owner === undefined) return pass("claim", "no owner", desired);
   return owner === network
-    ? pass("claim", "claimed by this stack", desired)
+    ? pass("claim", "owned by this stack", desired)
     : fail("claim", `stack ${stack} belongs to another state (network ${owner})`, desired, otherState);
 }
 

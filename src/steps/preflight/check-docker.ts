@@ -18,7 +18,7 @@ export function checkDocker(spec: PreflightSpec, facts: Facts, connection: Conne
 /** Checks the privileges of a user other than root. */
 function checkPrivileges({ user, root, groups }: Facts): PreflightRow[] {
   if (user === "root") return [pass("login", "root", "root, or sudo and the docker group")];
-  // Running a shell or Docker as root grants everything, so a list of commands would only look narrower.
+  // A root shell or Docker access grants full control, so limiting sudo to certain commands adds no security.
   // A directory user's name has a domain; sudoers(5) requires a backslash before its special characters.
   const sudoers = `${user.replaceAll(/[\\@]/g, "\\$&")} ALL=(root) NOPASSWD: ALL`;
   return [
@@ -96,7 +96,12 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
   if (compareVersions(version, minimum) < 0)
     return fail("engine", found, desired, `upgrade it to ${minimum} or later`);
   if (below !== undefined && compareVersions(version, below) >= 0)
-    return fail("engine", found, desired, `install an engine below ${below} and hold it`);
+    return fail(
+      "engine",
+      found,
+      desired,
+      `install a Docker Engine version below ${below} and pin it with apt-mark hold`,
+    );
   return pass("engine", found, desired);
 }
 

@@ -101,7 +101,7 @@ function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[
           sizeWanted,
           `correct servers.${spec.server.name}.disk, or set dataRoot to a bigger file system`,
         );
-  // A package's requirement is the size of the whole disk, which is never completely free.
+  // A vendor package specifies the total disk size, not the free space.
   const ofWhole = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);
   return [size, ofWhole ? freeBesideData(totalMiB, freeMiB) : freeForData(spec, freeMiB)];
 }

@@ -54,7 +54,7 @@ describe("machine", () => {
       says: [],
     },
     {
-      title: "WeFe with its data behind a symbolic link",
+      title: "WeFe with a symbolic link in its data path",
       facts: { dataRoot: { named: "/data/docker", real: "/mnt/disk/docker" } },
       spec: { vendorPackage: "wefe" },
       says: ["fail data-root: /data/docker is /mnt/disk/docker"],
@@ -420,7 +420,7 @@ describe("before the first up, when the stack has no network yet", () => {
       .map(({ check, subject, found }) => `${subject ? `${check} ${subject}` : check}: ${found}`);
 
   test.each<{ title: string; known: Partial<Facts>; says: readonly string[] }>([
-    { title: "an unclaimed server", known: {}, says: [] },
+    { title: "a server without an ownership record", known: {}, says: [] },
     {
       title: "a claimed server",
       known: { owner: "beef" },

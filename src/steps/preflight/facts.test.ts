@@ -41,7 +41,7 @@ complete
 `;
 
 describe("the script's output", () => {
-  test("is parsed fact by fact", () => {
+  test("is parsed into a Facts object", () => {
     expect(parseFacts(printed)).toEqual({
       user: "deploy",
       root: true,
@@ -98,7 +98,7 @@ describe("the script's output", () => {
     });
   });
 
-  test("is rejected when truncated, with its last line", () => {
+  test("is rejected when truncated, and the error quotes the last line", () => {
     expect(() => parseFacts("user deploy\nos debian 12\n")).toThrow("ended early after: os debian 12");
   });
 });

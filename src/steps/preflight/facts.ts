@@ -36,7 +36,7 @@ export interface Facts {
   }[];
   /** IPv4 routes, including the default route; read if bridge networks are planned. */
   readonly routes: readonly Route[];
-  /** Network ID of the owner claim. */
+  /** Network ID in the server's ownership record. */
   readonly owner?: string;
   /** Options of its sshd, lower case. */
   readonly sshd: Readonly<Record<string, string>>;

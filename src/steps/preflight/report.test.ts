@@ -33,7 +33,7 @@ test("the table shows every server's rows, the worst first", () => {
   ]);
 });
 
-test("open reports omit passed rows", () => {
+test("filtered reports omit the checks that passed", () => {
   const reports = [
     { server: "k1", rows: [passedRow, warningRow] },
     { server: "k2", rows: [passedRow] },

@@ -5,7 +5,7 @@ import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { planOf, wefeStack } from "../../topology/wefe/testing/stack.js";
 import { preflightSpec } from "./specs.js";
 
-test("a server is checked for its own services and for the servers they dial, and for nothing else", () => {
+test("a server's spec lists only its own services and the servers that they connect to", () => {
   const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });
   const server = plan.servers.find(({ name }) => name === "k1");
   if (!server) throw new Error("no server k1");
@@ -63,7 +63,7 @@ test("bridge networks and the ARM level appear only in the spec of their own ser
   ]);
 });
 
-test("wefe-flow is checked on a member's server, but not on the union's server", async () => {
+test("wefe-flow is checked on a WeFe member's server, but not on the WeFe union's server", async () => {
   const { plan } = await planOf(wefeStack());
   expect(plan.servers.map((server) => [server.name, preflightSpec(plan, server, "3f9a").wefeFlow])).toEqual([
     ["m1", true],

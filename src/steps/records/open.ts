@@ -5,7 +5,7 @@ import type { GateQuorum } from "../specs.js";
 import type { RecordLocation, RecordStore } from "./record-store.js";
 import { serverRecordStore } from "./servers.js";
 
-/** Returns the store at a location. It connects on first use. */
+/** Returns the record store for the given servers or namespace. The store connects on first use. */
 export function openRecordStore(
   { stack, servers, cluster }: RecordLocation,
   connections: ConnectionPool,
@@ -13,7 +13,7 @@ export function openRecordStore(
   return cluster ? namespaceRecordStore(cluster) : serverRecordStore(stack, servers, connections);
 }
 
-/** Returns the store on these members' servers, or in their namespace. */
+/** Returns the record store for the servers or the namespace of these quorum members. */
 export function recordStoreOf(
   { stack, members }: Pick<GateQuorum, "stack" | "members">,
   connections: ConnectionPool,

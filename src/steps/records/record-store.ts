@@ -8,7 +8,7 @@ import type { AcquireResult, Holder } from "../gates/lease-scripts.js";
 import type { RecordFound } from "../gates/server-record.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
 
-/** What a network stores outside the Pulumi state: files on its servers, or one ConfigMap in its namespace. */
+/** A network's records outside the Pulumi state: files on its servers, or one ConfigMap in its namespace. */
 export interface RecordStore {
   /**
    * Acquires or renews a lease for `seconds`, and logs an event for a new one.
@@ -22,7 +22,7 @@ export interface RecordStore {
   readEvents(): Promise<ServerOutput>;
   /** @throws Error when the records belong to another network, or a server rejects the login */
   readQuorumState(quorum: GateQuorum): Promise<StoredStateByServer>;
-  /** @throws Error unless the marker was written for every member */
+  /** @throws Error unless the bootstrap marker was written for every member */
   writeBootstrapMarker(quorum: GateQuorum, marker: BootstrapMarker): Promise<void>;
   /** Returns the replicas of a network-wide record: one for each server, in order, or one for the namespace. */
   replicas<Value>(record: RecordType): RecordReplica<Value>[];

@@ -25,7 +25,7 @@ import {
   type StoredStateByServer,
 } from "./record-store.js";
 
-/** Returns the store that uses files on these servers. A quorum's lease and marker are on its members' servers. */
+/** Returns a file-based record store. A quorum's lease and bootstrap marker are stored on its members' servers. */
 export function serverRecordStore(
   stack: string,
   servers: readonly Host[],
@@ -113,7 +113,7 @@ async function readQuorumState(
     if (stamp && stamp.network !== quorum.network)
       throw new Error(
         `${server}: the bootstrap marker of ${quorum.name} belongs to another network (${stamp.network}, expected ${quorum.network}). ` +
-          `Use the state that created that network, or remove it from this server first; data of two networks must not be mixed`,
+          `Use the Pulumi state that created that network, or remove that network from this server first. The data of two networks must not be mixed`,
       );
   return { kept, away: unreachable, hibernationFile: hibernationFile(quorum.stack) };
 }
@@ -126,8 +126,9 @@ interface Reply {
 }
 
 /**
- * Two majorities share a server, so only one operator gets the lease. Half is enough if the rest is unreachable (one of
- * two peers): the quorum check counts those members as down. `start` stops nothing, so one server is then enough.
+ * Any two majorities overlap, so only one operator can acquire the lease. Half of the servers is enough if the others
+ * are unreachable (e.g. one of two peers), because the quorum check counts their members as down. The `start` command
+ * stops no service, so it needs only one server.
  */
 function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]): void {
   for (const { name, members } of quorums) {

@@ -52,11 +52,11 @@ test("removal succeeds on a server with nothing left", () => {
   expect(run("")).toMatchObject({ code: 0, out: "" });
 });
 
-test("an unresponsive engine is a failure, not an empty server", () => {
+test("teardown fails if Docker Engine does not respond", () => {
   expect(run("exit 1")).toMatchObject({ code: 1, calls: [`ps -aq ${filters}`] });
 });
 
-test("a volume that cannot be removed is a failure", () => {
+test("teardown fails if a volume cannot be removed", () => {
   expect(run('case "$1 $2" in "volume ls") echo v ;; "volume rm") exit 1 ;; esac').code).toBe(1);
 });
 

@@ -22,8 +22,8 @@ export const vendorChecks = {
     passes: "on WeFe servers, the path of Docker's data-root has no symbolic link (WeFe documentation, 2.2)",
   },
   "system for wefe-flow": {
-    passes: "if wefe-flow runs on ARM, Ubuntu 22 or later (WeFe documentation, 7.11)",
-    warns: "an older Ubuntu, or Debian, which WeFe's documentation does not cover",
+    passes: "if wefe-flow runs on ARM, the server runs Ubuntu 22 or later (WeFe documentation, 7.11)",
+    warns: "the server runs Debian or an older Ubuntu version that WeFe's documentation does not cover",
   },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
@@ -39,7 +39,7 @@ export function checkVendor(
   ];
 }
 
-/** WeFe documentation, 2.2: Docker's data directory must not be behind a symbolic link, such as a linked /data. */
+/** WeFe documentation, 2.2: the path of Docker's data directory must not contain a symbolic link. */
 function checkDataRoot(server: string, { dataRoot }: Facts): PreflightRow[] {
   if (dataRoot === undefined) return [];
   const { named, real } = dataRoot;

@@ -37,7 +37,7 @@ function differences(
     return drift(
       `network ${network}`,
       found.network === "" ? "no network label" : `network ${found.network}`,
-      `created externally; on ${server}: docker network rm ${name}; then pulumi up --refresh`,
+      `it was created outside this stack; on ${server}, run docker network rm ${name}, then run pulumi up --refresh`,
     );
   if (found.subnet === subnet) return [];
   return drift(

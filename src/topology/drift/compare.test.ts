@@ -276,12 +276,12 @@ test("a service in a Docker network is compared by network, published ports and 
 describe("on the host itself", () => {
   test.each<{ title: string; changed: Partial<ActualServer>; drift: unknown }>([
     {
-      title: "the script never ran, or its marker was lost",
+      title: "the server preparation script never ran, or its marker file was lost",
       changed: { scripts: {} },
       drift: ["host", "preparation script", "marker 5c5c", "no marker"],
     },
     {
-      title: "another script ran last",
+      title: "a different server preparation script ran last",
       changed: { scripts: { prepare: "6d6d" } },
       drift: ["host", "preparation script", "marker 5c5c", "marker 6d6d"],
     },
@@ -336,7 +336,7 @@ test("an unwanted CPU limit requires a new container, because docker update igno
 });
 
 test.each([
-  ["prepare", "./consortium repair --stack prod reruns the preparation script"],
+  ["prepare", "./consortium repair --stack prod reruns the server preparation script"],
   [
     "placed-wefe",
     "pulumi up --replace '**::k1-wefe-files' uploads it again; then ./consortium restart --stack prod 'server:k1', because services read it at startup",

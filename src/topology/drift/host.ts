@@ -57,7 +57,7 @@ function volumeDrift(
 
 function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }: Desired): Drift[] {
   const { server } = host;
-  const again = `./consortium repair --stack ${stack} reruns the preparation script`;
+  const again = `./consortium repair --stack ${stack} reruns the server preparation script`;
   const drift = (name: string, expected: string, observed: string, remedy: string): Drift => ({
     server,
     kind: "host",
@@ -77,7 +77,7 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
             found.owner === undefined ? "none" : `network ${found.owner}`,
             found.owner === undefined
               ? again
-              : "another state has claimed this server: use only one of the two states",
+              : "another Pulumi state owns this server: manage the server from only one of the two states",
           ),
         ]),
     ...(host.script === undefined || script === host.script

@@ -33,7 +33,7 @@ export interface ContainerSettings {
   readonly command?: readonly string[];
   /** Absent if the image default is used. */
   readonly user?: string;
-  /** Host privileges by name, as returned by `formatPrivileges`. Known only from a state. */
+  /** Host privileges by name, as returned by `formatPrivileges`. Available only from the state. */
   readonly rights?: Readonly<Record<string, string>>;
   readonly env: Readonly<Record<string, string>>;
   /** Host entries: name → address. */
@@ -57,7 +57,7 @@ export interface ContainerSettings {
 export interface DesiredContainer {
   readonly server: string;
   readonly name: string;
-  /** Docker's id. Known only from a state. */
+  /** Docker's id. Available only from the state. */
   readonly id?: string;
   readonly settings: ContainerSettings;
   /** Settings that contain a secret. They are compared but not shown. */
@@ -69,7 +69,7 @@ export interface DesiredContainer {
 /** The expected result of preparing a server. */
 export interface DesiredHost {
   readonly server: string;
-  /** Hash that the preparation script writes to its marker. Known only from a state. */
+  /** Hash that the server preparation script writes to its marker file. Available only from the Pulumi state. */
   readonly script?: string;
   /** Quorums for which the server stores a bootstrap marker. */
   readonly formed: readonly string[];
@@ -78,7 +78,7 @@ export interface DesiredHost {
 /** The desired state of the servers. */
 export interface Desired {
   readonly stack: string;
-  /** Random network ID. Known only from a state. If set, volumes and markers are compared with it. */
+  /** Random network ID. Available only from the state. If set, volumes and markers are compared with it. */
   readonly network?: string;
   readonly containers: readonly DesiredContainer[];
   /** Images by reference. The id is known only from a state. */
@@ -101,7 +101,7 @@ export interface ActualContainer {
 
 /** A file written by a host script, with its recorded and current hash. */
 export interface TrackedFile {
-  /** The marker that lists the file, e.g. `prepare`. */
+  /** The marker file that lists this file, e.g. `prepare`. */
   readonly stamp: string;
   readonly path: string;
   /** sha256 in hex, as it was written. */
@@ -127,7 +127,7 @@ export interface ActualServer {
   readonly volumes: Readonly<Record<string, string>>;
   /** Docker networks by name: the expected ones and those with the stack's label. */
   readonly bridges: Readonly<Record<string, ActualBridge>>;
-  /** Id of the network that has claimed the server. */
+  /** The network ID in the server's ownership record. */
   readonly owner?: string;
   /** Hashes of the scripts that ran last, by marker name. */
   readonly scripts: Readonly<Record<string, string>>;

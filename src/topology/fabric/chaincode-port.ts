@@ -34,7 +34,7 @@ export function approvedBuilds(state: readonly Partial<StoredResource>[]): Recor
   );
 }
 
-/** Returns errors for new builds that would take over the port, and so the containers, of an approved build. */
+/** Returns errors for new builds that would reuse an approved build's port and therefore replace its containers. */
 export function replacedInPlace(
   chaincodes: readonly PlannedChaincode[],
   state: readonly StoredResource[],
@@ -77,7 +77,7 @@ export function uncheckedBuilds(
             spec.channel === channel &&
             spec.chaincode.name === name &&
             spec.build !== build &&
-            // Approvals of earlier releases have no `build`.
+            // Approvals stored by earlier releases have no `build` field.
             spec.packageId !== packageId,
         ),
     )

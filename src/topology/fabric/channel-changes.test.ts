@@ -53,14 +53,14 @@ test.each<{ edit: Partial<Genesis>; lines: string[] }>([
 test("a preview shows the revert of a failed change", () => {
   const failed = nextRevisions(revisions, settingsOf(channelRoot({ ...raftChannel, ...faster })));
   expect(previewUpdate({ ...history, revisions: failed }, raftChannel, "application", admins)).toEqual([
-    "Orderer/BatchTimeout/timeout: back to 2s, if an unfinished update changed it",
+    "Orderer/BatchTimeout/timeout: reset to 2s (an interrupted update may have changed it)",
   ]);
 });
 
 test.each([
   { title: "it is still in the stack", signers: ["Org1MSP", "Org5MSP", "OrdererMSP"], refused: false },
   { title: "its keys are deleted", signers: ["Org1MSP", "OrdererMSP"], refused: true },
-])("one of two organisations leaves, and $title: refused $refused", ({ signers, refused }) => {
+])("validates removing one of two organisations when $title (refused: $refused)", ({ signers, refused }) => {
   const now = { ...before, organizations: ["Org1MSP"] };
   expect(cannotSign(before, now, signers) !== undefined).toBe(refused);
 });
@@ -76,11 +76,14 @@ test.each([
   { from: "2.5", to: "3.1", consensus: "kafka", refused: "uses Kafka ordering" },
   { from: "2.5", to: "2.4", consensus: "etcdraft", refused: 'Restore version: "2.5"' },
   { from: "3.1", to: "2.5", consensus: "etcdraft", refused: 'Restore version: "3.1"' },
-])("Fabric $from on $consensus to $to: refused $refused", ({ from, to, consensus, refused }) => {
-  const output = cannotChangeVersion({ ...before, version: from, consensus }, { ...before, version: to });
-  if (refused === undefined) expect(output).toBeUndefined();
-  else expect(output).toContain(refused);
-});
+])(
+  "validates changing Fabric $from to $to on $consensus (refused: $refused)",
+  ({ from, to, consensus, refused }) => {
+    const output = cannotChangeVersion({ ...before, version: from, consensus }, { ...before, version: to });
+    if (refused === undefined) expect(output).toBeUndefined();
+    else expect(output).toContain(refused);
+  },
+);
 
 test.each([
   { brokers: ["k1:9092", "k2:9092", "k3:9092"], consensus: "kafka", refused: false },
@@ -88,7 +91,10 @@ test.each([
   { brokers: ["k0:9092", "k1:9092", "k2:9092"], consensus: "kafka", refused: true },
   { brokers: ["k1:9092"], consensus: "kafka", refused: true },
   { brokers: [], consensus: "etcdraft", refused: false },
-])("brokers k1 and k2 become $brokers on $consensus: refused $refused", ({ refused, ...now }) => {
-  const onKafka = { ...before, consensus: "kafka", brokers: ["k1:9092", "k2:9092"] };
-  expect(cannotChangeBrokers(onKafka, { ...onKafka, ...now }) !== undefined).toBe(refused);
-});
+])(
+  "validates changing brokers k1 and k2 to $brokers on $consensus (refused: $refused)",
+  ({ refused, ...now }) => {
+    const onKafka = { ...before, consensus: "kafka", brokers: ["k1:9092", "k2:9092"] };
+    expect(cannotChangeBrokers(onKafka, { ...onKafka, ...now }) !== undefined).toBe(refused);
+  },
+);

@@ -24,7 +24,7 @@ export interface ChannelFacts {
   readonly organizations: readonly string[];
   /** MSP ids of the organisations that run its orderers. */
   readonly ordering: readonly string[];
-  /** `name:port` of its brokers in order of id. None unless it is on Kafka. */
+  /** `name:port` of the channel's brokers, sorted by id. Empty unless the channel uses Kafka. */
   readonly brokers: readonly string[];
   readonly version: string;
   /** The consensus type. */
@@ -48,9 +48,9 @@ export function channelFacts({ organizations, ordering, version, agreement }: Ge
 export interface ChannelHistory {
   /** The input of the last successful update. */
   readonly wanted: Genesis;
-  /** Its result. */
+  /** The result of the last successful update. */
   readonly applied: Applied;
-  /** As of the last attempted update. */
+  /** The revisions at the last attempted update. */
   readonly revisions: Revisions;
 }
 
@@ -76,7 +76,9 @@ export function previewUpdate(
   });
   const reverted = pending
     .filter((name) => was[name] === written[name] && !name.includes("/CRL/"))
-    .map((name) => `${name}: back to ${written[name] ?? "none"}, if an unfinished update changed it`);
+    .map(
+      (name) => `${name}: reset to ${written[name] ?? "none"} (an interrupted update may have changed it)`,
+    );
   const unknownCrls = [...now.organizations, ...now.ordering.organizations]
     .filter(({ crls }) => crls?.includes(unknownCertificate))
     .map(({ mspId }) => `MSP/${mspId}/CRL: ${unknownKey}`);
@@ -84,7 +86,7 @@ export function previewUpdate(
   const signers = changes.flatMap(({ from, to }) => {
     const update = configUpdate(now.channel, from, to);
     const chosen = minimalSigners(Object.values(update ? signersOf(update, from) : {}), candidates);
-    return chosen?.map(({ mspId }) => mspId) ?? ["one whose key this stack does not hold"];
+    return chosen?.map(({ mspId }) => mspId) ?? ["an external admin (private key not managed by this stack)"];
   });
   return [
     ...changed,
@@ -112,7 +114,7 @@ export function cannotChangeBrokers(before: ChannelFacts, now: ChannelFacts): st
   const [had, has] = [names(before), names(now)];
   if (!usesBrokers({ type: now.consensus }) || had.every((name, index) => has[index] === name))
     return undefined;
-  return `its brokers are ${had.join(", ")} in order of id, and cannot become ${has.join(", ")}. In fabric.ordering.kafka keep each of them with its id, and give a new one a higher id`;
+  return `the channel's brokers are ${had.join(", ")} (sorted by id) and cannot become ${has.join(", ")}. In fabric.ordering.kafka, keep each of them with its id, and give a new one a higher id`;
 }
 
 /**

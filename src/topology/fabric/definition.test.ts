@@ -22,7 +22,10 @@ test.each([
     refused: "sequence 3 is committed with different content (version, policy); raise sequence to 4",
   },
   { change: { sequence: 2 }, refused: "sequence 2 is lower than the committed 3; raise sequence to 4" },
-  { change: { sequence: 5 }, refused: "sequence 5 leaves a gap: committed is 3; set sequence to 4" },
+  {
+    change: { sequence: 5 },
+    refused: "sequence 5 leaves a gap: the committed sequence is 3; set sequence to 4",
+  },
   { change: { sequence: 4, collections: [prices, { ...prices, name: "more" }] }, refused: undefined },
   {
     change: { sequence: 4, collections: [] },
@@ -32,7 +35,7 @@ test.each([
     change: { sequence: 4, collections: [{ ...prices, blockToLive: 5 }] },
     refused: "blockToLive of collection prices is immutable; restore 100",
   },
-])("after sequence 3, $change: $refused", ({ change, refused }) => {
+])("validates the change $change after sequence 3 (refused: $refused)", ({ change, refused }) => {
   expect(cannotFollow(desiredDefinition({ ...committed, ...change }), desiredDefinition(committed))).toBe(
     refused,
   );

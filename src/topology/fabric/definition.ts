@@ -21,8 +21,8 @@ export type NormalPolicy = SignatureTree | { readonly channel: string };
 export const defaultPolicy = "/Channel/Application/Endorsement";
 
 /**
- * Returns whether Fabric enforces `init`. Only the first definition does: repeating it for a later one could overwrite
- * the data.
+ * Returns whether Fabric enforces `init`. This applies only to the first definition, because a later `init` could
+ * overwrite the data.
  */
 export function initRequired(chaincode: Pick<DefinedChaincode, "init" | "sequence">): boolean {
   return chaincode.init !== undefined && chaincode.sequence === 1;
@@ -75,7 +75,7 @@ export function normalCollection(written: Readonly<Record<string, unknown>>) {
   };
 }
 
-/** Returns why a definition cannot succeed the committed one, with a remedy, or undefined if it can. */
+/** Returns why a definition cannot replace the committed one, with a remedy, or undefined if it can. */
 export function cannotFollow(desired: Definition, committed: Definition | undefined): string | undefined {
   const now = committed?.sequence ?? 0;
   if (desired.sequence < now)
@@ -86,7 +86,7 @@ export function cannotFollow(desired: Definition, committed: Definition | undefi
       `raise sequence to ${now + 1}`
     );
   if (desired.sequence > now + 1)
-    return `sequence ${desired.sequence} leaves a gap: committed is ${now || "none"}; set sequence to ${now + 1}`;
+    return `sequence ${desired.sequence} leaves a gap: the committed sequence is ${now || "none"}; set sequence to ${now + 1}`;
   return committed && lostCollection(desired, committed);
 }
 

@@ -10,11 +10,14 @@ test.each([
   { fabric: "2.5.15", chaincode: "docker-built" as const, below: undefined },
   { fabric: "3.1.3", chaincode: "docker-built" as const, below: "29" },
   { fabric: "3.1.4", chaincode: "docker-built" as const, below: undefined },
-])("Fabric $fabric with chaincode as $chaincode: engine below $below", ({ fabric, chaincode, below }) => {
-  const range = engineRange(fabric, chaincode);
-  expect(range.minimum).toBe("20.10");
-  expect(range.below).toBe(below);
-});
+])(
+  "Fabric $fabric with $chaincode chaincode has the upper Docker Engine bound $below",
+  ({ fabric, chaincode, below }) => {
+    const range = engineRange(fabric, chaincode);
+    expect(range.minimum).toBe("20.10");
+    expect(range.below).toBe(below);
+  },
+);
 
 test("a stack without Fabric requires only the minimum engine version", () => {
   expect(enginesOf({ networks: {} } as Plan)).toEqual({
@@ -29,6 +32,6 @@ test.each([
   { a: "19.03.15", b: "20.10", sign: -1 },
   { a: "9.0", b: "20.10", sign: -1 },
   { a: "29.0.1", b: "29", sign: 1 },
-])("$a against $b: $sign", ({ a, b, sign }) => {
+])("comparing version $a with $b returns $sign", ({ a, b, sign }) => {
   expect(Math.sign(compareVersions(a, b))).toBe(sign);
 });

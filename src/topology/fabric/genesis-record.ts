@@ -14,11 +14,11 @@ export interface FabricGenesisSettings {
   readonly ground?: string;
   /** The consensus type. Absent on Kafka. */
   readonly consensus?: "etcdraft" | "BFT";
-  /** Kafka only, like all values up to `kafka`. */
+  /** Set only on Kafka, as are the following fields up to `kafka`. */
   readonly systemChannel?: string;
   readonly batch: OrderingPlan["batch"];
   readonly ordererMspId?: string;
-  /** Transport between orderers, brokers and ZooKeeper. Absent in records that predate the TLS option: plain. */
+  /** Transport between orderers, brokers and ZooKeeper. Older records omit it, which means plaintext. */
   readonly messaging?: "plain" | "mutual TLS";
   /** Stateful members of the ordering service: each one's server and id. */
   readonly zookeeper: Readonly<Record<string, string>>;

@@ -8,8 +8,8 @@ import { hasFabric } from "./with-fabric.js";
 export const genesisSettingsRule = {
   id: "founded",
   severity: "error",
-  holds: "the genesis settings that a network's data depends on do not change",
-  source: "own: the genesis block, ids and ledgers are created once",
+  holds: "the genesis settings of a running network must not change",
+  source: "project rule: the genesis block, ids and ledgers are created once",
 } as const satisfies RuleDescription;
 
 /** A type of network member, and the changes allowed while the network runs. */

@@ -103,7 +103,8 @@ export function channelRenames(
         ...channelIdentity(channel),
         path: formatPath(["fabric", "channels", channel]),
         within: [],
-        reason: "another name creates a permanent, empty channel and deletes this one's chaincode containers",
+        reason:
+          "renaming it creates a permanent, empty channel and deletes the old channel's chaincode containers",
         instead: inTwoUpdates("channel"),
       },
       ...chaincodes.map(({ name }) => ({
@@ -111,7 +112,7 @@ export function channelRenames(
         path: formatPath(["fabric", "channels", channel, "chaincodes", name]),
         within: [],
         reason:
-          "another name commits a permanent definition with an empty state and deletes this one's containers",
+          "renaming it commits a permanent definition with an empty state and deletes the old chaincode's containers",
         instead: inTwoUpdates("chaincode"),
       })),
     ]),

@@ -90,8 +90,9 @@ function unmanagedMembers(state: State, channel: string): [mspId: string, domain
 export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readonly state: State }> = {
   id: "organization-in-channel",
   severity: "error",
-  holds: "an organisation is removed from all channels before it leaves the stack",
-  source: "own: without its CA key, its certificates can never be revoked",
+  holds: "an organisation must be removed from all channels before it is removed from the stack",
+  source:
+    "project rule: removal deletes the organisation's CA key, which is needed to revoke its certificates",
   check({ plan, state }, at) {
     const { organizations, ordering } = plan.networks.fabric;
     const staying = [...organizations, ...ordering.organizations].map(({ domain }) => domain);
@@ -104,14 +105,14 @@ export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readon
             message: `${mspId} was removed, but is still a member of channel ${channel}, where its users would stay valid`,
             found: `no organisation with MSP id ${mspId}`,
             allowed: "every organisation that is a member of a channel",
-            remedy: `restore the organisation, list ${channel} with it under channels, and run pulumi up. Then remove it from that channel and run pulumi up. After that, remove both`,
+            remedy: `restore the organisation, list it as a member of ${channel} under channels, and run pulumi up. Then remove it from that channel and run pulumi up again. Finally, remove the organisation and the channel from the stack file`,
           }),
         ),
     );
   },
 };
 
-/** Compares the stack file's organisations with the members of channels that left it. */
+/** Checks that the stack file still lists the organisations of channels that were removed from it. */
 export function checkFormerChannels(plan: PlanWithFabric, state: State): readonly Finding[] {
   return runRules([organizationInChannel], { plan, state }, ["fabric"]);
 }

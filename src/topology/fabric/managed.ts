@@ -2,12 +2,12 @@ import { sha256 } from "../sha256.js";
 import { consenterSetting, organizationGroups, type Scope, type Settings } from "./blocks/index.js";
 
 /**
- * `COUNT:CHECKSUM` for every current or former setting of the stack file: its change count and latest value. The count
- * makes reverting a failed change a change too, since the channel may already have applied the failed one.
+ * Maps each current or former stack file setting to `COUNT:CHECKSUM` (change count, checksum of the latest value). The
+ * count ensures that reverting a failed change triggers an update, since the channel may have applied that change.
  */
 export type Revisions = Readonly<Record<string, string>>;
 
-/** Everything that the stack has ever added to a channel. Nothing else is removed from it. */
+/** Everything that the stack has ever added to a channel. The stack removes only these items. */
 export interface Managed {
   /** MSP ids. */
   readonly organizations: readonly string[];

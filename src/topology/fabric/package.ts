@@ -20,7 +20,7 @@ export interface ServicePackage {
 
 /** A chaincode package, ready to install. */
 export interface ChaincodePackage {
-  /** `label:sha256(bytes)`. It is known before anything runs, and the chaincode's server uses it as its id. */
+  /** The package ID, `label:sha256(bytes)`. It is computed offline. The chaincode server uses it as its CCID. */
   readonly id: string;
   /** The package (tgz). */
   readonly bytes: Uint8Array;
@@ -32,7 +32,7 @@ const json = (value: unknown) => Buffer.from(`${JSON.stringify(value)}\n`);
  * Packages the address of a chaincode server (Fabric's `ccaas` builder). The same input gives the same bytes on every
  * machine, so every organisation installs the same package and gets the same id. Each peer fills in the host from its
  * `CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG={"chaincodeHost": …}`, so one package serves the peers on all servers.
- * @throws Error on a label that Fabric refuses.
+ * @throws Error if the label is not valid in Fabric
  */
 export function chaincodePackage({
   label,

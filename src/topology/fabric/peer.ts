@@ -58,8 +58,8 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
 }
 
 /**
- * Returns the number of the loopback address at which a peer dials its chaincodes. It derives from the peer's port, so
- * adding a peer renumbers no other: a peer keeps the address from the time a chaincode was installed. The default
+ * Returns the index of the loopback address that a peer uses for its chaincodes. It derives from the peer's port and
+ * must be stable, because a peer stores the address when a chaincode is installed. The default
  * ports, 1000 apart, give 1, 2, 3 …
  */
 function addressNumber(grpc: number): number {

@@ -3,7 +3,7 @@ import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fab
 import type { Lifetime } from "../model/lifetime.js";
 import type { PolicyOverrides } from "./blocks/index.js";
 
-/** The public data of an organisation, sufficient unless the stack signs for it. A foreign one has only this. */
+/** The public data of an organisation. For an external organisation, the stack has only this data. */
 export interface PlannedOrganization {
   readonly name: string;
   readonly mspId: string;
@@ -34,9 +34,9 @@ export interface PlannedChaincode {
   readonly port: number;
   /** Digest of its image, version and environment. */
   readonly build: string;
-  /** The short ID of its image under the image's name; empty if the ID does not identify it. */
+  /** The short ID of the chaincode's image, by image name. Empty if the ID does not identify the image. */
   readonly imageIds: Readonly<Record<string, string>>;
-  /** `label:sha256(package)`, known before anything runs. */
+  /** The package ID, `label:sha256(package)`. It is computed offline. */
   readonly packageId: string;
   /** The package itself (tgz, reproducible), base64. */
   readonly packageBase64: string;
@@ -54,7 +54,7 @@ export interface PlannedChannel {
   readonly chaincodes: readonly PlannedChaincode[];
 }
 
-/** A certificate with which its holder connects to one of the messaging clusters. */
+/** A client certificate for the Kafka cluster or the ZooKeeper ensemble. */
 export interface PlannedCertificate {
   readonly cluster: MessagingCluster;
   /** Name of a service, or `operator` for gates and day-2 commands. */
@@ -94,7 +94,7 @@ export interface BftPlan {
 export interface OrderingPlan {
   /** The organisations that run orderers. */
   readonly organizations: readonly PlannedOrganization[];
-  /** Where clients, peers and other orderers dial each orderer, by its service's name. */
+  /** The endpoint of each orderer, by service name. Clients, peers and other orderers all use it. */
   readonly endpoints: Readonly<Record<string, { readonly host: string; readonly port: number }>>;
   readonly consensus: KafkaPlan | RaftPlan | BftPlan;
   readonly batch: {

@@ -7,7 +7,7 @@ test.each([
   // 3.0 removed the variable together with the system channel, and its peers fetch every block from the orderers.
   { version: "3.1", bootstrap: undefined, gossip: "false" },
 ])(
-  "on Raft, Fabric $version: bootstrap method $bootstrap, gossip of blocks $gossip",
+  "Fabric $version on Raft sets the bootstrap method to $bootstrap and block gossip to $gossip",
   ({ version, bootstrap, gossip }) => {
     const { services } = planNetwork(
       settingsWith({ "fabric.version": version, "fabric.ordering.type": "etcdraft" }),

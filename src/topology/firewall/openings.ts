@@ -29,7 +29,7 @@ export interface ServerFirewall {
   readonly address: string;
   /** The SSH port, used by the operator and probed by the preflight of other servers. */
   readonly ssh: Opening;
-  /** The network's ports, in ascending order. */
+  /** The stack's service ports, in ascending order. */
   readonly services: readonly Opening[];
 }
 

@@ -1,5 +1,5 @@
 /**
- * The policy for packets that the plan does not list. `accept` restricts the network's ports to their callers and
+ * The policy for packets that the plan does not list. `accept` restricts the stack's service ports to their callers and
  * leaves other ports unchanged. `drop` allows only the listed traffic.
  */
 export const policies = ["accept", "drop"] as const;
@@ -8,7 +8,7 @@ export type Policy = (typeof policies)[number];
 /** Description of each policy, for the header of a generated file. */
 export const policyText: Readonly<Record<Policy, string>> = {
   accept:
-    "Policy accept: the network's ports accept only the listed sources. Other ports, including SSH, are unchanged.",
+    "Policy accept: the stack's service ports allow traffic only from the listed sources. Other ports, including SSH, are unchanged.",
   drop: "Policy drop: all traffic not listed here is dropped, including traffic to other software on this server.",
 };
 

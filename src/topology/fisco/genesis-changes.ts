@@ -12,8 +12,9 @@ import {
 export const fiscoGenesisRule = {
   id: "fisco-founded",
   severity: "error",
-  holds: "a running chain's genesis settings do not change",
-  source: "FISCO-BCOS libledger/LedgerParam.cpp: the genesis mark, compared at every start; own",
+  holds: "the genesis settings of a running chain must not change",
+  source:
+    "FISCO-BCOS libledger/LedgerParam.cpp: a node verifies its genesis settings at every start; project rule",
 } as const satisfies RuleDescription;
 
 const genesisReason = "it is part of the genesis block, and a node does not start if that block changes";

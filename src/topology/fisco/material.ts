@@ -23,7 +23,7 @@ export function certificateName(id: string): string {
   return `fisco ${id}`;
 }
 
-/** The sources of a chain's material. They stay in the encrypted state, and CA keys never leave it. */
+/** The inputs for generating keys and certificates. They stay in the encrypted state, and CA keys never leave it. */
 export interface FiscoSources {
   readonly keys: KeySources;
   /** Start of every certificate's validity. */
@@ -52,7 +52,7 @@ export function nodeIds(
   return Object.fromEntries([...owner].map(([id, name]) => [name, id]));
 }
 
-/** Lists the names that {@link generateFiscoMaterial} returns, and whether each is secret. Needs no keys. */
+/** Lists the names that {@link generateFiscoMaterial} returns, and whether each is secret. Requires no keys. */
 export function materialNames(plan: Pick<FiscoPlan, "certificates" | "nodes">): {
   readonly name: string;
   readonly secret: boolean;

@@ -11,7 +11,7 @@ export interface NodeLog {
 
 /**
  * Renders a node's `config.ini`. Every value is explicit, so that nothing depends on a version's defaults.
- * @param dialled the nodes it dials
+ * @param dialled the nodes that this node connects to
  */
 export function nodeConfigFile(
   chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate">,

@@ -78,7 +78,7 @@ maxBlockingQueueSize = "102400"
 describe("a planned node", () => {
   const node0 = service(four, "node0");
 
-  test("config.ini", () => {
+  test("has the expected config.ini", () => {
     expect(fileOf(four, "node2", "/data/config.ini")).toBe(`[rpc]
 channel_listen_ip=10.0.0.1
 channel_listen_port=20200
@@ -141,7 +141,7 @@ flush=true
 `);
   });
 
-  test("2.9.0 omits the thread counts introduced in 2.9.1", () => {
+  test("on 2.9.0 omits the thread counts introduced in 2.9.1", () => {
     const older = planOf(settingsOf({ ...fourNodes, version: "2.9.0" }));
     const config = fileOf(older, "node0", "/data/config.ini");
     expect(value(config, "rpc", "channel_thread_count")).toBeUndefined();
@@ -227,7 +227,7 @@ flush=true
   });
 });
 
-test("an agency's applications get their own agency's nodes", () => {
+test("an agency's applications connect only to the nodes of that agency", () => {
   expect(four.fisco.sdks).toEqual([
     {
       agency: "bank",

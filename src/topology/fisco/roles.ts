@@ -1,9 +1,9 @@
 import type { RoleTraits } from "../model/role-traits.js";
 
-/** A node's default ports, used unless another service on its server has them. */
+/** A node's default ports, used unless another service on its server uses them. */
 export const nodePorts = { p2p: 30_300, channel: 20_200, rpc: 8545 } as const;
 
-/** The roles of a chain. They dial addresses, so they need no host entries. */
+/** The roles of a chain. Nodes connect by IP address, so they need no host entries. */
 export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
   "fisco-node": {
     title: "FISCO BCOS nodes",

@@ -34,7 +34,7 @@ export interface FiscoSdk {
   readonly agency: string;
   /** `address:port` of the agency's nodes' channel ports. */
   readonly peers: readonly string[];
-  /** Names of the material that becomes `ca.crt`, `sdk.crt` and `sdk.key`. */
+  /** Names of the generated contents of `ca.crt`, `sdk.crt` and `sdk.key`. */
   readonly material: { readonly ca: string; readonly certificate: string; readonly key: string };
 }
 
@@ -60,7 +60,7 @@ export interface GenesisSettings {
 }
 
 export interface FiscoPlan {
-  /** Version of the nodes, which is also `supported_version`; frozen. */
+  /** Version of the nodes, which is also `supported_version`. Immutable. */
   readonly version: string;
   readonly chainId: number;
   readonly groupId: number;

@@ -70,25 +70,25 @@ export const imageRules = [
   {
     id: "image-missing",
     severity: "error",
-    holds: "every image without a reference has an archive NAME.tar",
-    source: "own",
+    holds: "every image that is not pulled from your own registry must have an archive, NAME.tar",
+    source: "project rule",
   },
   {
     id: "image-archive",
     severity: "error",
-    holds: "each archive is a complete image in `docker save` format",
-    source: "own: archives are checked before any upload",
+    holds: "each archive must be a complete image in `docker save` format",
+    source: "project rule: archives are checked before any upload",
   },
   {
     id: "image-architecture",
     severity: "error",
-    holds: "each archived image matches the architecture of the servers that run it",
-    source: "own",
+    holds: "each archived image must match the architecture of the servers that run it",
+    source: "project rule",
   },
   {
     id: "image-registry",
     severity: "error",
-    holds: "the stack's registry has an IPv4 address",
+    holds: "the stack's registry must have an IPv4 address",
     source: "tested with Docker Engine 20.10: image references cannot contain IPv6 addresses",
   },
 ] as const satisfies readonly RuleDescription[];

@@ -39,6 +39,6 @@ test.each([
   { a: "mysql", b: "wefe/mysql", same: false },
   { a: "mysql", b: `mysql@${digest}`, same: false },
   { a: `mysql:8@${digest}`, b: `mysql@${digest}`, same: true },
-])("$a and $b: $same", ({ a, b, same }) => {
+])("$a and $b are the same image: $same", ({ a, b, same }) => {
   expect(sameImage(a, b)).toBe(same);
 });

@@ -23,7 +23,7 @@ const preferring = (weight: number, ...terms: Term[]) => ({
 
 /**
  * Returns a pod's affinity, so that a node failure affects at most one member of a quorum. Members run on separate
- * nodes. A pod that serves a member runs on that member's node; otherwise one node could host all chaincodes.
+ * nodes. A dependent pod, such as a chaincode, runs on its member's node. Otherwise one node could host all chaincodes.
  */
 export function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, labels }: PlannedPod) {
   const { [labelKey.quorum]: quorum = name, [labelKey.serves]: served } = labels;
@@ -37,7 +37,7 @@ export function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, l
       spread === "required"
         ? { ...requiring(otherNode), ...preferring(100, otherZone) }
         : preferring(100, otherNode, otherZone),
-    // A recreated member prefers the node of the pods that serve it.
+    // A recreated member prefers the node of its dependent pods.
     podAffinity: preferring(50, term(node, labelKey.serves, name)),
   };
 }

@@ -41,7 +41,7 @@ export function routeSpec(
 
 /**
  * Returns a pod's NetworkPolicy, which allows the callers in the plan's flows. It selects by role, so adding a member
- * changes no other policy. A pod that serves another accepts only that pod and has no egress.
+ * changes no other policy. A dependent pod (a chaincode) accepts traffic only from its parent and has no egress.
  */
 export function policySpec(pod: PlannedPod) {
   const pods = (key: string, value: string) => ({ podSelector: { matchLabels: { [key]: value } } });

@@ -4,7 +4,7 @@ import { readQuantity } from "./quantity.js";
 /** CPUs, bytes and counts, by ResourceQuota name. */
 export type Usage = Readonly<Record<string, number>>;
 
-/** Returns the quota usage of these pods and claims. */
+/** Returns the quota usage of these pods and PersistentVolumeClaims. */
 export function usageOf(pods: readonly V1PodSpec[], claims: readonly V1PersistentVolumeClaimSpec[]): Usage {
   const running = pods.flatMap(({ containers, initContainers = [] }) => [
     ...containers,

@@ -113,7 +113,7 @@ test.each([
   ["1.5Gi", 1_610_612_736],
   ["5M", 5e6],
   ["1e3", 1000],
-])("%s is %d", (text, figure) => {
+])("the quantity %s is parsed as %d", (text, figure) => {
   expect(readQuantity(text)).toBe(figure);
 });
 

@@ -4,6 +4,6 @@ import type { ClusterTarget, Pod } from "../../runtime/pod.js";
 /** The cluster that a stack runs on. */
 export interface PlannedCluster extends Omit<ClusterSettings, keyof ClusterTarget> {
   readonly target: ClusterTarget;
-  /** A service references its pod in `server`. */
+  /** The pods. The `server` field of a service holds the name of its pod. */
   readonly pods: readonly Pod[];
 }

@@ -155,7 +155,7 @@ export interface PlannedService {
   readonly container: string;
   /** The owning organisation, agency or federation member. Absent for shared services such as the registry. */
   readonly owner?: string;
-  /** The service that it is dedicated to, e.g. the peer of a state database. */
+  /** The parent service. For a state database, this is its peer. */
   readonly belongsTo?: string;
   /** Its numeric ID in its quorum, such as Kafka's `broker.id`. */
   readonly memberId?: number;
@@ -191,7 +191,7 @@ export interface PlannedService {
   /** Digest of the files uploaded to the server for it. A change replaces the container; a restart is not enough. */
   readonly placed?: string;
   /**
-   * Names of the material among those files. When its content changes (a renewed certificate), the container is
+   * Names of the keys and certificates among the uploaded files. If one of them changes, the container is
    * replaced.
    */
   readonly placedMaterial?: readonly string[];

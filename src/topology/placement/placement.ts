@@ -33,7 +33,7 @@ export interface Placement {
   hostEntries(dialled: readonly { readonly name: string; readonly server: string }[]): Record<string, string>;
 }
 
-/** Placement of guests: network-isolated processes that only one service connects to, such as chaincodes. */
+/** Placement of guests. A guest is an isolated process, such as a chaincode, that only one service connects to. */
 export interface Guests {
   /** Returns the base address of a service's guests. @param number distinguishes the services on one server */
   baseOf(server: string, number: number): string;

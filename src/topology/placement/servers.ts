@@ -5,7 +5,8 @@ export function onServers(servers: Readonly<Record<string, { readonly address: s
   const ownAddress = (number = 1) => `127.0.${number >> 8}.${number & 255}`;
   const addressOf = (server: string): string => {
     const address = servers[server]?.address;
-    if (address === undefined) throw new Error(`server ${server} is not in the settings`);
+    if (address === undefined)
+      throw new Error(`server ${server} is not defined in consortium:servers or the inventory`);
     return address;
   };
   return {

@@ -11,12 +11,12 @@ type Section = readonly [title: string, text: string];
 
 /** The parts of a rendered plan that depend on the deployment target. */
 interface TargetText {
-  /** What runs a service, and how the operator connects to it. */
+  /** Labels for the unit that runs a service and for the operator's connection to it. */
   readonly unit: "server" | "pod";
   readonly access: "ssh" | "API";
   /** Where the services run, e.g. `on 3 servers`. */
   readonly location: string;
-  /** What preflight checks. */
+  /** The name of the target that preflight checks. */
   readonly checked: string;
   /** Renders the first and the last sections of the network page. */
   sections(): { readonly first: Section; readonly last: readonly Section[] };

@@ -111,7 +111,7 @@ describe("orderers and peers are in sync once they reach the other members' earl
     { kind: "peer" as const, own: { ch: 8 }, says: "1: channel ch: height 8 of 9" },
     { kind: "peer" as const, own: { ch: 9 }, says: "yes" },
     { kind: "peer" as const, own: {}, says: "yes" },
-  ])("$kind at $own when others had sys 3, ch 9: $says", ({ kind, own, says }) => {
+  ])("$kind at heights $own with targets sys 3 and ch 9 returns: $says", ({ kind, own, says }) => {
     expect(format(notInSync(quorumOf(2), "1", ledgers(kind, own, {}), { sys: 3, ch: 9 }))).toBe(says);
   });
 
@@ -147,7 +147,7 @@ test("a replica that is catching up reports its progress to the gate", () => {
   );
 });
 
-describe("the gate after a member leaves the quorum check to the next member", () => {
+describe("the gate that follows an updated member does not run the next member's quorum check", () => {
   test.each([
     { now: "LFF", member: "1", says: "yes" },
     {
@@ -157,7 +157,7 @@ describe("the gate after a member leaves the quorum check to the next member", (
     },
     { now: "LFx", member: "2", says: "yes" },
     { now: "xLF", member: "3", says: "yes" },
-  ])("$now after $member: $says", ({ now, member, says }) => {
+  ])("in state $now, the gate after member $member returns: $says", ({ now, member, says }) => {
     expect(format(blockersAfter(member, now))).toBe(says);
   });
 });
@@ -168,7 +168,7 @@ describe("on a chain without fault tolerance, the gate between sealers only wait
     { now: "sm", member: "1", says: "1: is running but not ready (connection refused)" },
     { now: "aa", member: "2", says: "2: is connected to 0 of 1 other sealers that are up" },
     { now: "ammm", member: "1", says: "1: is connected to 0 of 3 other sealers that are up" },
-  ])("$now after $member: $says", ({ now, member, says }) => {
+  ])("in state $now, the gate after member $member returns: $says", ({ now, member, says }) => {
     const quorum = quorumOf(now.length);
     const order = { target: {}, after: plannedAfter(quorum, member) };
     expect(format(rolloutBlockers(quorum, member, sealers(now), order))).toBe(says);
@@ -180,7 +180,7 @@ describe("a rolling update does not wait if the next container is absent", () =>
     { now: "sxx", member: "1", says: "yes" },
     { now: "LFx", member: "2", says: "yes" },
     { now: "sLF", member: "1", says: "1: is running but not ready (connection refused)" },
-  ])("$now after $member: $says", ({ now, member, says }) => {
+  ])("in state $now, the gate after member $member returns: $says", ({ now, member, says }) => {
     expect(format(blockersAfter(member, now))).toBe(says);
   });
 });

@@ -16,8 +16,8 @@ export function notInSync(
 }
 
 /**
- * Returns the conditions that block a rolling update after a member. The quorum check for the next member is not
- * included: it runs immediately before that member stops.
+ * Returns the unmet conditions that prevent the rollout from continuing after this member is updated. The quorum check
+ * for the next member is not included, because it runs immediately before that member stops.
  */
 export function rolloutBlockers(
   quorum: Quorum,
@@ -27,7 +27,8 @@ export function rolloutBlockers(
 ): readonly UnmetCondition[] {
   const [next] = after;
   if (next === undefined) return notInSync(quorum, name, health, target);
-  // With several broken members, none may sync until all are replaced, and replacing them is harmless.
+  // Do not wait if the next member is already down. This member might not sync until that one is replaced, and
+  // replacing a broken member does not reduce availability.
   if (["absent", "exited", "restarting"].includes(health.members[next]?.container.status ?? "")) return [];
   // A renewed member rejects members with expired certificates, so it may not be ready until they are renewed too.
   const renewing = after.some((other) => health.members[other]?.expired) && isBroken(quorum, next, health);

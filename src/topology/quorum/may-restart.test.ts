@@ -29,7 +29,7 @@ describe("ZooKeeper keeps a majority while one member is down", () => {
     { now: "S", changing: "1", says: "ok, interrupted" },
     { now: "LF", changing: "12", says: "ok, interrupted" },
     { now: "Lx", changing: "1", says: "1 cannot be stopped now: 0 of 2 would be left, a majority is 2" },
-  ])("$now, replacing $changing: $says", ({ now, changing, says }) => {
+  ])("replacing members $changing in state $now returns: $says", ({ now, changing, says }) => {
     expect(verdict(now.length, ensemble(now), changing)).toBe(says);
   });
 });
@@ -74,7 +74,7 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
       says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
     },
     { now: "mmmb", changing: "4", says: "ok" },
-  ])("$now, replacing $changing: $says", ({ now, changing, says }) => {
+  ])("replacing members $changing in state $now returns: $says", ({ now, changing, says }) => {
     expect(verdict(now.length, sealers(now, 20), changing)).toBe(says);
   });
 
@@ -82,7 +82,7 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
     { now: "mmma", first: "4 (is connected to 0 other sealers, 2 required)" },
     { now: "mmmb", first: "4 (has height 9 of 20)" },
     { now: "mmmx", first: "4" },
-  ])("$now: restore first $first", ({ now, first }) => {
+  ])("in state $now, the remedy is to restore $first", ({ now, first }) => {
     expect(mayRestart(quorumOf(4), sealers(now, 20), ["1"])).toMatchObject({
       remedy: `restore first: ${first}`,
     });
@@ -157,9 +157,12 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
       says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
     },
     { up: "4", copies: [], changing: "4", says: "4 cannot be stopped now: no other broker is up" },
-  ])("up $up, $copies, replacing $changing: $says", ({ up, copies, changing, says }) => {
-    expect(verdict(4, brokers(4, up, ...copies), changing, 2)).toBe(says);
-  });
+  ])(
+    "replacing $changing with brokers $up up and replicas $copies returns: $says",
+    ({ up, copies, changing, says }) => {
+      expect(verdict(4, brokers(4, up, ...copies), changing, 2)).toBe(says);
+    },
+  );
 
   test("order matters: once a down broker is restarted first, its replicas count as in sync", () => {
     const health = brokers(4, "123", "ch: 124/12");
@@ -215,7 +218,7 @@ describe("orderers on Kafka and peers need another one up", () => {
       changing: "1",
       says: "1 cannot be stopped now: no other peer is up",
     },
-  ])("$kind $now, replacing $changing: $says", ({ kind, now, changing, says }) => {
+  ])("replacing $kind $changing in state $now returns: $says", ({ kind, now, changing, says }) => {
     expect(verdict(now.length, ledgers(kind, ...now), changing)).toBe(says);
   });
 });

@@ -81,7 +81,7 @@ export function lossWithout(quorum: Quorum, health: Health, name: string): Loss 
   return health.rules.lossWithout([name], { quorum, health, up, idle: idleMembers(quorum, health) });
 }
 
-/** Checks whether a member that the quorum depends on is running but failed this probe. It may only be slow. */
+/** Checks whether a required quorum member is running but failed this probe. Such a member might only be slow. */
 export function unconfirmedFailure(quorum: Quorum, health: Health, name: string): boolean {
   const member = quorum.members.find((one) => one.name === name);
   const { container, expired } = health.members[name] ?? {};
@@ -108,7 +108,7 @@ export function obstaclesToStopping(quorum: Quorum, health: Health, name: string
     : [{ member: "refused", condition: `${permission.refused}; ${permission.remedy}` }, ...down];
 }
 
-/** Returns why even a healthy quorum of this size is unavailable while a member is replaced, or undefined. */
+/** Returns an outage warning if a quorum of this size cannot stay available while one member is replaced. */
 export function unavoidableOutage(quorum: Quorum, rules: QuorumRules): string | undefined {
   const names = quorum.members.map(({ name }) => name);
   const walk = { quorum, health: { rules, members: {} }, up: new Set(names), idle: new Map() };

@@ -119,10 +119,10 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   /** Returns the impact of stopping these live members. */
   lossWithout(unreachable: readonly string[], walk: RestartSimulation<A>): Loss;
   /**
-   * Returns what the remaining members must take over before `name` is removed. `health` includes `name` if it is up.
+   * Returns the unmet conditions for removing member `name`. `health` includes that member if it is up.
    */
   obstaclesToRemoval?(quorum: Quorum, name: string, health: Health<A>): readonly UnmetCondition[];
-  /** Returns the impact of stopping services that serve its members, such as chaincodes. */
+  /** Returns the impact of stopping services that the members depend on, such as chaincodes. */
   lossWithoutGuests?(
     stopping: readonly PlannedService[],
     quorum: Quorum,

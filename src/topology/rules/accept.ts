@@ -1,7 +1,7 @@
 import { type Finding, hasErrors, type RuleDescription, suggestion } from "../../config/findings.js";
 import { type Rule, runRules } from "./rule.js";
 
-/** Returns the rule that `accept` lists only existing warnings. A misspelt ID would have no effect. */
+/** Returns the rule that `accept` must list only existing warnings. A misspelt ID would have no effect. */
 export function acceptRule(
   known: readonly Pick<RuleDescription, "id" | "severity">[],
 ): Rule<readonly string[]> {
@@ -9,8 +9,8 @@ export function acceptRule(
   return {
     id: "accept",
     severity: "error",
-    holds: "`accept` lists only the IDs of warnings; errors cannot be accepted",
-    source: "own: a stack with an error is never deployed",
+    holds: "`accept` must list only the IDs of warnings; errors cannot be accepted",
+    source: "project rule: a stack with an error is never deployed",
     check(accepted, at) {
       return accepted.flatMap((id, index) => {
         if (warnings.includes(id)) return [];
@@ -41,8 +41,8 @@ export interface Acceptance {
 export const acceptUnused: Rule<Acceptance> = {
   id: "accept-unused",
   severity: "warning",
-  holds: "each `accept` entry is unique and matches a warning that the stack produces",
-  source: "own: a stale entry would hide a future warning",
+  holds: "each `accept` entry must be unique and must match a warning that the stack produces",
+  source: "project rule: a stale entry would hide a future warning",
   check({ accepted, findings }, at) {
     return accepted.flatMap((id, index) => {
       const again = accepted.indexOf(id) !== index;

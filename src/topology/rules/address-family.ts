@@ -5,8 +5,8 @@ import type { Rule } from "./rule.js";
 export const addressFamily: Rule<LoadedSettings> = {
   id: "address-family",
   severity: "error",
-  holds: "server addresses are IPv4; IPv6 is not supported",
-  source: "own: services use `address:port` and are untested with IPv6",
+  holds: "server addresses must be IPv4; IPv6 is not supported",
+  source: "project rule: services use `address:port` and are untested with IPv6",
   check({ servers }, at) {
     return Object.entries(servers)
       .filter(([, { address }]) => address.includes(":"))

@@ -4,8 +4,8 @@ import { type Rule, repeated } from "./rule.js";
 export const addressTwice: Rule<LoadedSettings> = {
   id: "address-twice",
   severity: "error",
-  holds: "each server has a unique address",
-  source: "own: connections would reach the wrong machine",
+  holds: "each server must have a unique address",
+  source: "project rule: connections would reach the wrong machine",
   check({ servers }, at) {
     return repeated(Object.entries(servers), ([, { address }]) => address).flatMap(([first, ...others]) =>
       others.map(([name, { address }]) =>

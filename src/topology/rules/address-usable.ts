@@ -7,7 +7,7 @@ const unusable = /^(0\.|127\.|169\.254\.|22[4-9]\.|23\d\.|255\.255\.255\.255$|::
 export const addressUsable: Rule<LoadedSettings> = {
   id: "address-usable",
   severity: "error",
-  holds: "each server address is a unicast address that other servers can reach",
+  holds: "each server address must be a unicast address that other servers can reach",
   source: "RFC 6890: loopback, unspecified, link-local and multicast addresses",
   check({ servers }, at) {
     return Object.entries(servers)

@@ -11,9 +11,10 @@ export const bridgeSubnet: Rule<Plan> = {
   id: "bridge-subnet",
   severity: "error",
   holds:
-    "each Docker network has an IPv4 subnet that contains no server address and overlaps no other Docker network on its server",
+    "each Docker network must have an IPv4 subnet. The subnet must not contain a server address or overlap another Docker network on the same server",
   // WeFe deployment manual, section 7.12.
-  source: "own: a bridge network hides the addresses in its subnet from its server",
+  source:
+    "project rule: a server cannot reach remote addresses that are inside the subnet of a local bridge network",
   check({ bridges = [], servers, services }, at) {
     const hosts = servers.map((host) => ({ ...host, network: parseNetwork(host.address) }));
     // Most Docker networks have the same subnet.

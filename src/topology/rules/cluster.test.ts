@@ -23,7 +23,7 @@ test.each<[Record<string, unknown>, ...string[]]>([
     "fabric.ordering.orderers edition-limit",
   ],
   [{ tier: "enterprise", "fabric.ordering.orderers.fourth": "cluster" }],
-])("on a cluster %j gives %s", (changes, ...expected) => {
+])("on a cluster, the change %j reports %s", (changes, ...expected) => {
   expect(checkedOnCluster(changes).findings.map(({ path, rule }) => `${path} ${rule}`)).toEqual(expected);
 });
 

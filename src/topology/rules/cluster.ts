@@ -11,8 +11,8 @@ const longestName = 52;
 const serversOnly: Rule<LoadedSettings> = {
   id: "servers-only",
   severity: "error",
-  holds: "a stack on a cluster uses no feature that requires servers",
-  source: "own",
+  holds: "a stack on a cluster must not use features that require servers",
+  source: "project rule",
   check(settings, at) {
     if (!settings.cluster) return [];
     const about = { found: "a cluster", allowed: "servers" };
@@ -40,7 +40,7 @@ const serversOnly: Rule<LoadedSettings> = {
 const podName: Rule<LoadedSettings> = {
   id: "pod-name",
   severity: "error",
-  holds: `on a cluster, each node's full name starts with a letter, has at most ${longestName} characters, and stays unique when dots become hyphens`,
+  holds: `on a cluster, each node's full name must start with a letter, have at most ${longestName} characters, and stay unique when dots are replaced by hyphens`,
   source: "Kubernetes: Service names are RFC 1035 labels; the label controller-revision-hash of StatefulSets",
   check(settings, at) {
     if (!settings.cluster) return [];
@@ -62,7 +62,7 @@ const podName: Rule<LoadedSettings> = {
         return refuse(
           "the pod name is too long",
           `at most ${longestName} characters`,
-          `shorten its name or its domain by ${surplus}`,
+          `shorten its name or its domain by ${surplus} character${surplus === 1 ? "" : "s"}`,
         );
       if (!/^[a-z]/.test(pod.server))
         return refuse("invalid Service name", "a name that starts with a letter", "rename it");
@@ -76,8 +76,8 @@ const podName: Rule<LoadedSettings> = {
 const diskRole: Rule<LoadedSettings> = {
   id: "disk-role",
   severity: "error",
-  holds: "`cluster.disks` lists only roles that store data",
-  source: "own",
+  holds: "`cluster.disks` must list only roles that store data",
+  source: "project rule",
   check({ cluster }, at) {
     const known = networkTypes
       .filter(({ reassignServers: moved }) => moved)

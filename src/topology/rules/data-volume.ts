@@ -22,7 +22,7 @@ function holds(volume: PlannedVolume, path: string): boolean {
 export const dataVolume: Rule<Plan> = {
   id: "data-volume",
   severity: "error",
-  holds: "every data path of a service is on a volume, and no two services share a volume",
+  holds: "every data path of a service must be on a volume, and services must not share a volume",
   source: "the default data paths of the images",
   check({ services }, at) {
     const owners = new Map<string, string>();

@@ -11,8 +11,8 @@ import type { Rule } from "./rule.js";
 export const hostEntries: Rule<Plan> = {
   id: "host-entries",
   severity: "error",
-  holds: "every service has a correct host entry for each name that it connects to",
-  source: "own: clients connect to the names that services advertise",
+  holds: "every service must have a correct host entry for each name that it connects to",
+  source: "project rule: clients connect to the names that services advertise",
   check({ services, servers }, at) {
     const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
     const byRole = groupedBy(services, ({ role }) => role);

@@ -7,8 +7,8 @@ import { serverReferences } from "./server-references.js";
 export const imageSource: Rule<LoadedSettings> = {
   id: "image-source",
   severity: "error",
-  holds: "every image comes from an archive or is pinned by digest",
-  source: "own: `latest` and other mutable tags can run unreviewed images",
+  holds: "every image must come from an archive or be pinned by digest",
+  source: "project rule: `latest` and other mutable tags can run unreviewed images",
   check(stack, at) {
     const { images } = stack;
     if (images.archives !== undefined) return [];
@@ -30,8 +30,8 @@ export const registryUnused: Rule<LoadedSettings> = {
   id: "registry-unused",
   needsServers: true,
   severity: "warning",
-  holds: "the stack's registry has archives to serve",
-  source: "own",
+  holds: "`images.registry` must be used together with image archives",
+  source: "project rule",
   check(stack, at) {
     const { images } = stack;
     if (!images.registry || images.archives !== undefined || hasOwnArchives(stack)) return [];
@@ -49,8 +49,8 @@ export const registryUnused: Rule<LoadedSettings> = {
 export const archiveArchitecture: Rule<LoadedSettings> = {
   id: "archive-architecture",
   severity: "error",
-  holds: "all servers that receive archived images have the same architecture",
-  source: "own",
+  holds: "all servers that receive archived images must have the same architecture",
+  source: "project rule",
   check(stack, at) {
     const { images, servers } = stack;
     if (images.archives === undefined) return [];
@@ -59,7 +59,7 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
     if (architectures.length < 2) return [];
     return [
       at(["images", "archives"], {
-        message: "archives support one architecture, but the servers have two",
+        message: "archives support one architecture, but the servers use two architectures",
         found: architectures.join(" and "),
         allowed: "servers of one architecture, or images by reference",
         remedy: "use multi-platform images in images.references instead",

@@ -4,8 +4,8 @@ import type { Rule } from "./rule.js";
 export const jumpHost: Rule<LoadedSettings> = {
   id: "jump-host",
   severity: "error",
-  holds: "each jump host that a server references is defined in `jumpHosts`",
-  source: "own: jump host keys are pinned like server keys",
+  holds: "every referenced jump host must be defined in `jumpHosts`",
+  source: "project rule: jump host keys are pinned like server keys",
   check({ servers, jumpHosts }, at) {
     const known = Object.keys(jumpHosts);
     return Object.entries(servers).flatMap(([name, { ssh }]) =>

@@ -4,8 +4,8 @@ import { type Rule, repeated } from "./rule.js";
 export const loginTwice: Rule<LoadedSettings> = {
   id: "login-twice",
   severity: "error",
-  holds: "each server has a unique SSH endpoint",
-  source: "own: two entries for one machine would make conflicting changes",
+  holds: "each server must have a unique SSH endpoint",
+  source: "project rule: two entries for one machine would make conflicting changes",
   check({ servers }, at) {
     const logins = Object.entries(servers).map(([name, { address, ssh }]) => ({
       name,

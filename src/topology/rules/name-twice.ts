@@ -6,7 +6,7 @@ import { named, type Rule, repeated } from "./rule.js";
 export const nameTwice: Rule<LoadedSettings> = {
   id: "name-twice",
   severity: "error",
-  holds: "names used in host names, container names or certificates are unique, ignoring case",
+  holds: "names used in host names, container names or certificates must be unique, ignoring case",
   source: "DNS is case-insensitive",
   check(settings, at) {
     const spaces = [

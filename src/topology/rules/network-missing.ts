@@ -6,8 +6,8 @@ import type { Rule } from "./rule.js";
 export const networkMissing: Rule<LoadedSettings> = {
   id: "network-missing",
   severity: "error",
-  holds: "the stack defines at least one network",
-  source: "own",
+  holds: "the stack must define at least one network",
+  source: "project rule",
   check(settings, at) {
     if (networkKeys.some((key) => settings[key] !== undefined)) return [];
     return [

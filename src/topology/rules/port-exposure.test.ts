@@ -23,7 +23,7 @@ test.each([
     paths: ["servers.p1"],
   },
   { service: "peer0.org1.example.com", name: "grpc", to: { port: 65536 }, paths: ["servers.p1"] },
-])("$name of $service at $to: $paths", ({ service, name, to, paths }) => {
+])("reports $paths when port $name of $service binds to $to", ({ service, name, to, paths }) => {
   expect(pathsOf(portExposure, moved(service, name, to))).toEqual(paths);
 });
 

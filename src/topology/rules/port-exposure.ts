@@ -8,9 +8,9 @@ export const portExposure: Rule<Plan> = {
   id: "port-exposure",
   severity: "error",
   holds:
-    "all ports are in the range 1 to 65535; admin, operations, smart contract, state database and JSON-RPC ports bind to loopback; public ports of a vendor package bind to all addresses; all others bind to the server's address",
+    "ports must be in the range 1 to 65535. Admin, operations, smart contract, state database and JSON-RPC ports must bind to loopback. Public ports of a vendor package may bind to all addresses. All other ports must bind to the server's address",
   // Fabric docs, couchdb_as_state_database.rst (do not publish 5984) and operations_service.rst.
-  source: "own: the loopback ports expose administration or data",
+  source: "project rule: the ports restricted to loopback give access to administration APIs or data",
   check({ services, servers }, at) {
     const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
     return services.flatMap((service) =>

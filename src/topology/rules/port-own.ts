@@ -9,8 +9,8 @@ const dockerPorts: readonly number[] = [2375, 2376];
 export const portOwn: Rule<Plan> = {
   id: "port-own",
   severity: "error",
-  holds: "no service uses the SSH or Docker API port of its server",
-  source: "own; IANA: docker 2375, docker-s 2376",
+  holds: "a service must not use the SSH or Docker API port of its server",
+  source: "project rule; IANA: docker 2375, docker-s 2376",
   check({ services, servers }, at) {
     const serverOf = new Map(servers.map((server) => [server.name, server]));
     return services.flatMap((service) => {

@@ -13,8 +13,8 @@ interface Claim {
 export const portTwice: Rule<Plan> = {
   id: "port-twice",
   severity: "error",
-  holds: "each port of a server is used by only one service",
-  source: "own",
+  holds: "services on the same server must not use the same port",
+  source: "project rule",
   check(plan, at) {
     const { locate } = placementOf(plan);
     const claims = plan.services.flatMap((service) =>
@@ -31,7 +31,7 @@ export const portTwice: Rule<Plan> = {
         message: `a port of ${subject} is claimed twice`,
         found: `${first?.port.address}:${first?.port.port} by ${group
           .map(({ service, port }) => `${service.name} (${port.name})`)
-          .join(" and ")}${others.length > 0 ? `, and likewise on ${others.join(", ")}` : ""}`,
+          .join(" and ")}${others.length > 0 ? `; the same conflict exists on ${others.join(", ")}` : ""}`,
         allowed: "one service per port",
         remedy: "set a different `port` for one of them, or remove the explicit port",
       });

@@ -11,7 +11,7 @@ export function rulesReference(groups: readonly RuleGroup[]): string {
 \`./consortium validate FILE\` checks a stack file against these rules. \`pulumi preview\` and \`pulumi up\` run them
 first. Each finding shows its rule ID in brackets. An error blocks \`up\`. A warning does not, and you
 can [accept it](checks.md#accepting-a-warning). The servers themselves are checked by
-[preflight](checks.md#the-preflight). The source \`own\` marks a design decision of this project.
+[preflight](checks.md#the-preflight). The source "project rule" marks a design decision of this project.
 
 ${all.length - warnings.length} rules are errors and ${warnings.length} are warnings. You can list these warnings in \`consortium:accept\`: ${warnings
     .sort()

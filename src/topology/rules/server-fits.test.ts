@@ -17,7 +17,7 @@ test.each([
     paths: ["servers.p1.cpus", "servers.p1.memory", "servers.p1.disk"],
   },
 ])(
-  "a production peer and its chaincode on $cpus CPUs, $memory, $disk: $paths",
+  "reports $paths for a production peer and its chaincode on $cpus CPUs, $memory and $disk",
   ({ cpus, memory, disk, paths }) => {
     const settings = settingsWith({
       "servers.p1.cpus": cpus,

@@ -18,7 +18,7 @@ export const serverFits: Rule<Plan> = {
   id: "server-fits",
   severity: "error",
   holds:
-    "each server has enough CPUs, memory and disk for its services in the selected tier, plus the system reserve",
+    "each server must have enough CPUs, memory and disk for its services in the selected tier, plus the system reserve",
   source: "the tier tables in configuration.md, which list their sources",
   check(plan, at) {
     return plan.servers.flatMap((server) => {

@@ -8,8 +8,8 @@ import { type Rule, repeated } from "./rule.js";
 export const serviceTwice: Rule<Plan> = {
   id: "service-twice",
   severity: "error",
-  holds: "generated service names are unique",
-  source: "own: the name is used for the container, its volumes and its host entry",
+  holds: "generated service names must be unique",
+  source: "project rule: the name is used for the container, its volumes and its host entry",
   check({ services }, at) {
     return repeated(services, ({ name }) => name.toLowerCase()).map((group) =>
       at(networkPath(group), {

@@ -6,8 +6,8 @@ import { serverReferences } from "./server-references.js";
 export const unknownServer: Rule<LoadedSettings> = {
   id: "unknown-server",
   severity: "error",
-  holds: "every service references a server that the stack defines",
-  source: "own",
+  holds: "every service must reference a server that the stack defines",
+  source: "project rule",
   needsServers: true,
   check(settings, at) {
     const known = Object.keys(settings.servers);

@@ -16,7 +16,7 @@ export const commonAlarms = {
   },
   "node-down": {
     cause: "the machine or its container engine is down",
-    action: "restore it; its services start automatically",
+    action: "restore the machine; its services then start automatically",
   },
   "node-restarted": {
     cause: "the machine restarted or lost power in the last 10 minutes",
@@ -32,7 +32,8 @@ export const commonAlarms = {
   },
   scheduling: {
     cause: "no node meets the pod's resource, anti-affinity and volume requirements",
-    action: "uncordon or add a node; a local volume requires its original node",
+    action:
+      "uncordon or add a node; a pod with a local volume can run only on the node that holds the volume",
   },
   "image-pull": {
     cause:
@@ -46,14 +47,15 @@ export const commonAlarms = {
       "fix the reported cause, then run pulumi up --refresh: it recreates the container, or prints the recovery command for a lost volume",
   },
   "volume-emptied": {
-    cause: "the service's data is lost, and an empty member with an existing identity can harm the quorum",
+    cause:
+      "the service's data is lost, and starting the service empty under its existing identity can harm the quorum",
     action: "./consortium replace SERVICE",
   },
   "claim-terminating": {
     cause:
       "its PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod terminates",
     action:
-      "do not delete the pod or drain its node; run the commands in the finding, which retain the volume and bind it again",
+      "do not delete the pod or drain its node; run the commands printed with this alarm, which retain the volume and bind it again",
   },
   "ledger-fork": {
     cause:
@@ -75,9 +77,10 @@ export const commonAlarms = {
     action: "./consortium logs SERVICE; if it hangs, ./consortium restart SERVICE",
   },
   "outside-address": {
-    cause: "the external address is missing, points elsewhere, or is unreachable from this machine",
+    cause:
+      "the external address is missing, points to a different service, or is unreachable from this machine",
     action:
-      "check cluster.outside and run pulumi up --refresh; then redistribute the output of ./consortium sdk",
+      "check cluster.outside and run pulumi up --refresh; then run ./consortium sdk and give the new files to the applications",
   },
 } as const satisfies Alarms;
 

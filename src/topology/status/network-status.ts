@@ -6,11 +6,11 @@ import type { StatusFinding } from "./report.js";
 /** The observed state of the quorums only. */
 export type ObservedQuorums = Pick<Observation, "quorums" | "heights">;
 
-/** A network type's contribution to the stack status. All functions are pure. */
+/** The health rules and status output of one network type. All functions are pure. */
 export interface NetworkStatusRules {
-  /** Quorum types that it evaluates as a whole, where one member being down is not necessarily `bad`. */
+  /** Quorum types that are evaluated as a whole. For these, one member being down is not necessarily `bad`. */
   readonly quorumTypes?: readonly string[];
-  /** The alarms that only its findings raise. */
+  /** The alarms that are specific to this network type. */
   readonly alarms?: Alarms;
   /** Returns its parts of the report by key, e.g. `kafka`. Empty if the stack has no such network. */
   parts(plan: Plan, observed: Observation): Readonly<Record<string, unknown>>;

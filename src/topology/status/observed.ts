@@ -75,7 +75,7 @@ export interface ObservedServer {
   readonly containers: readonly ObservedContainer[];
   readonly disks: readonly ObservedDisk[];
   readonly certificates: readonly ObservedCertificate[];
-  /** The hibernation record of the network that has claimed the server. Absent if it is awake. */
+  /** The hibernation record of the network that owns the server. Absent if it is awake. */
   readonly sleep?: ObservedHibernation;
   /** The record of that network's migration. Absent when there was none. */
   readonly migration?: ObservedMigration;

@@ -1,7 +1,7 @@
 import { networkTypes } from "../networks.js";
 import { type Alarms, commonAlarms } from "./alarms.js";
 
-/** The status contributions of all network types. */
+/** The health rules of each network type. */
 export const networkStatusRules = networkTypes.flatMap(({ status }) => status ?? []);
 
 /** Every alarm that a finding may raise. */

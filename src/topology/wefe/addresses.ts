@@ -6,17 +6,17 @@ import { wefeHostNames } from "./services.js";
 import type { WefeAddresses } from "./settings.js";
 import { type DeployedSide, type Middleware, unionMiddleware } from "./sides.js";
 
-/** The chain that a union's services dial: one node, and the SDK files with which they connect. */
+/** The connection from a union's services to the chain: one node and the SDK files. */
 export interface UnionChain {
   readonly node: FiscoNode;
   readonly sdk: FiscoSdk;
   readonly groupId: number;
 }
 
-/** The addresses of everything that a federation dials. */
+/** The addresses that a federation's services connect to. */
 export interface FederationAddresses {
   readonly addressOf: (server: string) => string;
-  /** The union's side, if this stack deploys it. */
+  /** The union, if this stack deploys it. */
   readonly union?: DeployedSide;
   readonly unionUrl: string;
   readonly unionExisting: DeployedSide["existing"];
@@ -55,7 +55,7 @@ export function resolveFederationAddresses(
 
 /**
  * Selects the node that the union dials. Nodes accept only SDKs of their own agency. The console's agency is used,
- * because it deploys the union's contracts. Its node on the union's server is preferred, otherwise its first node.
+ * because it deploys the union's contracts. Prefers a node on the union's server, then the agency's first node.
  */
 function chainOf(
   { nodes, sdks, groupId }: FiscoPlan,
@@ -69,7 +69,7 @@ function chainOf(
   return node && sdk ? { node, sdk, groupId } : undefined;
 }
 
-/** Returns the addresses from which the values in one side's package files are derived. */
+/** Returns the addresses to write into the package files of a union or member. */
 export function addressesFor(side: DeployedSide, where: FederationAddresses): WefeAddresses {
   const chain = side.side === "union" ? addressOfMiddleware("chain", side, where) : undefined;
   return {
@@ -104,7 +104,7 @@ export function resolveHost(
 }
 
 /**
- * Returns the address of a side's middleware: an existing instance, otherwise the one on its own or the union's server.
+ * Returns the address of a middleware service: an existing instance, otherwise the local or the union's server.
  * If an existing union is known only by host name, the union's names in a member's files resolve to the member's own
  * server, as with `init compose --all` (WeFe deployment manual, 4).
  */

@@ -29,8 +29,8 @@ export function contractFilesOf(
 }
 
 /**
- * Finds `NAME.sol` anywhere in the package, with all its relative imports. All files go into the single directory in
- * which the console resolves imports (FISCO BCOS console documentation, `deploy`).
+ * Finds `NAME.sol` anywhere in the package, with all its relative imports. All files are copied to one directory,
+ * where the console resolves imports (FISCO BCOS console documentation, `deploy`).
  */
 export function findContracts(files: PackageFiles, names: readonly string[]): ContractFiles {
   const found = new Map<string, SourceText & { readonly from: string }>();

@@ -31,7 +31,7 @@ const managerServiceContracts = [
   "TrustCertsContract",
 ] as const;
 
-/** All 15, in the order in which they are deployed. */
+/** All 15 contracts, in deployment order. */
 export const unionContracts: readonly string[] = [
   ...new Set<string>([...unionServiceContracts, ...managerServiceContracts]),
 ];

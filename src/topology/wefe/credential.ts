@@ -42,7 +42,7 @@ export function isCredential(key: string, value: string): boolean {
   return namesCredential(key) && !place;
 }
 
-/** Replaces a credential. */
+/** The placeholder for a masked credential. */
 const mask = "***";
 
 /**

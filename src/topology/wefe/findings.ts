@@ -7,85 +7,86 @@ export const wefePlanRules = [
   {
     id: "wefe-service-missing",
     severity: "error",
-    holds: "the package has a directory with a compose file for every service of the deployed sides",
+    holds: "the package must contain a Compose file for every deployed union and member service",
     source: "WeFe deployment manual, 6.1",
   },
   {
     id: "wefe-host-name",
     severity: "error",
-    holds: "every name in a compose file's extra_hosts has a known address",
+    holds: "every host name in a Compose file's `extra_hosts` must resolve to a known WeFe service",
     source: "WeFe deployment manual, 3.3: an unchanged entry resolves to 127.0.0.1, the container itself",
   },
   {
     id: "wefe-rights",
     severity: "error",
-    holds: "a service whose compose file requests root-equivalent privileges is listed in `package.rights`",
+    holds: "a service that requests root-equivalent privileges must be listed in `package.rights`",
     source:
       "Docker: a privileged container, a device or the host network is equivalent to root on the server",
   },
   {
     id: "wefe-network",
     severity: "error",
-    holds: "the Docker network's subnet is known, and services use either that network or the host network",
+    holds:
+      "the Docker network must have a subnet, and each service must use that network or the host network",
     source: "WeFe deployment manual, 7.12",
   },
   {
     id: "wefe-sdk-folder",
     severity: "error",
-    holds: "the services that dial the chain specify the directory of the SDK certificate",
-    source:
-      "own: without it they exit with a handshake error; the open-source setting is block.chain.certPath",
+    holds: "FISCO BCOS clients must configure the SDK certificate directory",
+    source: "project rule: otherwise the TLS handshake fails (open-source WeFe uses block.chain.certPath)",
   },
   {
     id: "wefe-chain-port",
     severity: "error",
-    holds: "the services that dial the chain use the planned node's channel port",
-    source: "own: they default to FISCO BCOS's port 20200",
+    holds: "FISCO BCOS clients must use the channel port of their assigned node",
+    source: "project rule: clients default to port 20200",
   },
   {
     id: "wefe-contract-source",
     severity: "error",
-    holds: "the package has one source of each contract that the union's services look up",
-    source:
-      "WeFe, ContractName.java: 15 names; their location in the vendor's package is unknown, so they are found by name",
+    holds:
+      "the package must contain exactly one Solidity source file for each contract that the union requires",
+    source: "WeFe, ContractName.java, lists 15 contracts. Their source files are located by file name",
   },
   {
     id: "wefe-contract-import",
     severity: "warning",
-    holds: "a contract's imports are also in the package",
+    holds: "the package must contain every file that a contract imports",
     source:
       "FISCO BCOS console documentation: imports are resolved in contracts/solidity, which includes Table.sol",
   },
   {
     id: "wefe-config-unmounted",
     severity: "error",
-    holds: "a package file in which an address is set is mounted by its service",
-    source: "own: a value in an unmounted file has no effect",
+    holds: "a service must mount each configuration file that the stack writes an address to",
+    source: "project rule: a value in an unmounted file has no effect",
   },
   {
     id: "wefe-root-organization",
     severity: "warning",
-    holds: "if a member has a rootOrganization, the package's MySQL has the root password in its environment",
+    holds:
+      "if a member sets `rootOrganization`, the MySQL service must have the root password in its environment",
     source:
-      "WeFe deployment manual, 7.5: the name is stored only in MySQL; without the password it must be changed manually",
+      "WeFe deployment manual, 7.5: the name is stored only in MySQL. Without the password, you must set the name manually",
   },
   {
     id: "wefe-data-shared",
     severity: "warning",
-    holds: "no two services store data at the same host path",
-    source: "own: each gets its own volume and would not see the other's files; logs need not be shared",
+    holds: "two services must not store data at the same host path",
+    source: "project rule: each service gets a separate volume, so files are not shared (harmless for logs)",
   },
   {
     id: "wefe-port-address",
     severity: "error",
     holds:
-      "a port is published on all addresses, on a loopback address or, for a data service, on the server's address",
-    source: "own: any other address is specific to one machine",
+      "a port must be published on all addresses or on a loopback address. A data service may also use its server's address",
+    source: "project rule: any other address is specific to one machine",
   },
   {
     id: "wefe-platform",
     severity: "error",
-    holds: "a service's `platform` is its server's architecture",
+    holds: "a service's `platform` must match the architecture of its server",
     source: "Compose specification",
   },
 ] as const satisfies readonly RuleDescription[];

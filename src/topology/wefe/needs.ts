@@ -9,12 +9,12 @@ const wefeDataRoot = "/data/docker";
 /** Roles that count towards the union's sizing, which includes the chain (WeFe deployment manual, 3). */
 const rolesInUnionSizing: readonly string[] = ["registry", "fisco-node", "fisco-console"];
 
-/** Returns the sides that this stack deploys, union first. */
+/** Returns the union and members that this stack deploys, union first. */
 export function deployedSides({ union, members }: Pick<WefePlan, "union" | "members">): WefeSidePlan[] {
   return [...(union.kind === "placed" ? [union] : []), ...members];
 }
 
-/** Returns the resource requirements of a server with a WeFe side, or undefined for other servers. */
+/** Returns the resource requirements of a server with a WeFe union or member, or undefined for other servers. */
 export function wefeNeedsOf(
   wefe: Pick<WefePlan, "union" | "members">,
   services: readonly PlannedService[],
@@ -44,7 +44,7 @@ export function wefeNeedsOf(
   };
 }
 
-/** Returns the memory that those roles need beyond the union's sizing. CPUs are shared by weight. */
+/** Returns the memory that the chain, console and registry need beyond the union's sizing. CPUs are shared. */
 function excessOverUnionSizing(
   { server, tier }: WefeSidePlan,
   services: readonly PlannedService[],

@@ -35,7 +35,7 @@ export const wefeNetworkType: NetworkType = {
   },
   archives: ({ wefe }) => wefe?.archives ?? [],
   onKnownServers({ servers, wefe }) {
-    // Without its union, nothing in a federation can be planned.
+    // A federation cannot be planned without its union.
     const union = wefe?.union.server;
     if (!wefe || (union !== undefined && !Object.hasOwn(servers, union))) return {};
     return { wefe: { ...wefe, members: placedOn(servers, wefe.members) } };

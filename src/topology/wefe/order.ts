@@ -6,7 +6,7 @@ import { wefeStages } from "./services.js";
 import { wefeSettingsFiles } from "./settings.js";
 import type { SideService } from "./side-service.js";
 
-/** Services with the union's address in their files: they call the union when they start. */
+/** Services that call the union at startup. Their configuration files contain its address. */
 const unionClients = new Set(
   wefeSettingsFiles
     .filter(({ settings }) =>
@@ -99,7 +99,7 @@ function findCycle(after: Readonly<Record<string, readonly string[]>>): readonly
  * Returns a service's readiness checks: HTTP if a path is known, otherwise TCP. On a published port Docker itself
  * accepts the connection, so the package's container health check is more meaningful. The first `inside` check detects
  * containers that cannot reach their own server (WeFe deployment manual, 7.6).
- * @param own address of its server
+ * @param own the address of the service's server
  */
 export function readyChecks(
   { catalogue, part, vendor }: SideService,

@@ -18,7 +18,7 @@ const serviceOf = ({ services }: Plan, name: string) => {
   return found;
 };
 
-test("a union and a member on servers of their own are planned without a finding", async () => {
+test("a union and a member on separate servers are planned without findings", async () => {
   const { plan, wefe, findings } = await planOf(wefeStack());
   expect(findings).toEqual([]);
   expect(wefe.union).toMatchObject({
@@ -38,7 +38,7 @@ test("a union and a member on servers of their own are planned without a finding
     expect(runRules([rule], plan)).toEqual([]);
 });
 
-test("each value that derives from an address is set in the file that the service mounts", async () => {
+test("addresses are written to the configuration files that each service mounts", async () => {
   const { wefe } = await planOf(wefeStack());
   const set = wefe.changes
     .filter(({ file }) => !file.endsWith("docker-compose.yml"))
@@ -54,7 +54,7 @@ test("each value that derives from an address is set in the file that the servic
   ]);
 });
 
-test("a service follows its compose file, within its share of the side's sizing", async () => {
+test("a service uses its Compose settings, capped at its share of the server's resources", async () => {
   const { plan } = await planOf(wefeStack());
   expect(serviceOf(plan, "alpha-wefe-board-service")).toMatchObject({
     container: "prod-alpha-wefe-board-service",
@@ -70,7 +70,7 @@ test("a service follows its compose file, within its share of the side's sizing"
       "clickhouse.service": "10.0.0.2",
       "host.service": "10.0.0.2",
     },
-    // 2 GiB of the compose file, where the share of 32 GiB is 4 GiB.
+    // The Compose file's 2 GiB limit applies, because it is below the service's 4 GiB share of 32 GiB.
     limits: { memoryMiB: 2048, cpus: 1.5, cpuWeight: 192, openFiles: 16_384 },
     ports: [{ name: "tcp-8084", port: 8084, target: 8080, exposure: "public", address: "0.0.0.0" }],
     bridge: { network: "prod-wefe", aliases: ["wefe-board-service"] },
@@ -377,7 +377,7 @@ describe("package validation", () => {
     ]);
   });
 
-  test("data of one service at two paths is one volume", async () => {
+  test("a data source that a service mounts at two paths becomes one volume", async () => {
     const { plan, findings } = await planOf(wefeStack(), (read) => ({
       ...read,
       services: read.services.map((one) => {
@@ -440,7 +440,7 @@ test("ARM before v8.2 uses the vendor's older images, and the plan records the c
   });
 });
 
-test("both sides on one server share a Docker network and sizing, and the portal's proxy is unchanged", async () => {
+test("a union and a member on one server share a Docker network and sizing, and the portal's proxy is unchanged", async () => {
   const { plan, wefe, findings } = await planOf(wefeStack({ members: { alpha: { server: "u1" } } }));
   expect(findings).toEqual([]);
   expect(plan.bridges).toEqual([{ server: "u1", name: "prod-wefe", subnet: "172.30.0.0/16" }]);
@@ -452,7 +452,7 @@ test("both sides on one server share a Docker network and sizing, and the portal
   expect(runRules([portTwice, bridgeSubnet], plan)).toEqual([]);
 });
 
-test("each side has its own tier, and optional parts add to a member's sizing", async () => {
+test("the union and each member have separate tiers, and optional parts add to a member's sizing", async () => {
   const { plan } = await planOf(
     wefeStack({
       union: { server: "u1", tier: "economy" },
@@ -587,8 +587,8 @@ test.each([
   { subnet: "10.0.0.0/24", complaints: 2 },
   { subnet: "172.30.0.0/27", complaints: 0 },
   { subnet: "172.30.0.0/28", complaints: 1 },
-])("subnet $subnet: $complaints findings", async ({ subnet, complaints }) => {
-  // A member has 12 services, so /28 with 14 addresses and Docker's own is too small for it, and fits the union's 5.
+])("reports $complaints findings for subnet $subnet", async ({ subnet, complaints }) => {
+  // After Docker's reserved addresses, a /28 fits the union's 5 services but not a member's 12.
   const { plan } = await planOf(
     wefeStack(
       { subnet, members: { alpha: { server: "m1", optional: ["serving"] } } },

@@ -24,13 +24,13 @@ import { type DeployedSide, deployedSidesOf, servicesToDeploy, unionName } from 
 import type { WefeChange, WefePlan, WefeSidePlan } from "./types.js";
 
 /**
- * Plans a WeFe federation: its union and members. Each side runs its services of the vendor's package on one server.
+ * Plans a WeFe federation: its union and members. Each runs its services on a single server.
  */
 export function wefePlanner(context: WefeContext): NetworkPlanner {
   return { claimPorts: () => claimPorts(context), plan: (before) => wefePart(context, before) };
 }
 
-/** Claims the ports in the package, which cannot change. Other services get the remaining ones. */
+/** Reserves the package's fixed ports, so that they are not assigned to other services. */
 function claimPorts(context: WefeContext): void {
   for (const { side, vendor } of servicesOf(context))
     for (const { published } of vendor.ports) context.ports.claim(side.server, published);
@@ -242,7 +242,7 @@ function missingServices(sides: readonly DeployedSide[], folders: readonly strin
             remedy:
               part === "always"
                 ? "get the complete package, or check whether this release renamed the service"
-                : `extract the vendor's ${part} package into it, or remove ${part} from \`optional\``,
+                : `extract the vendor's ${part} package into the WeFe package directory, or remove ${part} from \`optional\``,
           },
         ),
       ),
@@ -266,9 +266,9 @@ function sharedData(planned: readonly Planned[]): Finding[] {
         wefeFinding("wefe-data-shared", vendor.place, `services.${vendor.name}.volumes`, {
           message: `${other.one.vendor.name} and ${vendor.name} store data at the same path`,
           found: mount.source,
-          allowed: "a separate path for each",
+          allowed: "a separate path for each service",
           remedy:
-            "accept this warning if they exchange no files there (e.g. logs); otherwise file a feature request for shared volumes",
+            "accept this warning if the services do not share files at this path (e.g. logs); otherwise file a feature request for shared volumes",
         }),
       ];
     }),
@@ -301,7 +301,7 @@ function imageFindings(
     ...need,
     architectures: [...architectures].sort(byName),
   }));
-  // An image with a reference comes from the user's own registry.
+  // An image with a reference is pulled from a registry.
   const fromArchives = all.filter(({ reference }) => settings.images.references[reference] === undefined);
   return findVendorImages(fromArchives, vendorPackage.archives).findings;
 }

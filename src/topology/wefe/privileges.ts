@@ -49,7 +49,7 @@ export function privilegeFindings(vendor: VendorService, { rights }: WefeSetting
 }
 
 /**
- * Reports each service that can write to a directory above the source of a bind mount, its own or another's. It
+ * Reports each service that can write to a directory that contains the source of any bind mount. The service
  * could replace that source with a symbolic link to any path of the server, which Docker follows at the next start.
  * @param services all services of one server
  */

@@ -10,13 +10,13 @@ export const rootOrganizationId = "1550292621900984333";
 /** The official MySQL image's variable for the root password. The step reads it inside the container. */
 const passwordVariable = "MYSQL_ROOT_PASSWORD";
 
-/** The members whose root organisation a step names. The others need a manual step. */
+/** The members whose root organisation name is set automatically. Other members require a manual step. */
 export interface RootOrganizations {
   readonly named: readonly WefeRootOrganization[];
   readonly findings: readonly Finding[];
 }
 
-/** Finds the members whose root organisation a step can name (WeFe deployment manual, 7.5). */
+/** Finds the members whose root organisation name can be set automatically (WeFe deployment manual, 7.5). */
 export function rootOrganizationsOf(
   sides: readonly DeployedSide[],
   services: readonly SideService[],

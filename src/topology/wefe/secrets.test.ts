@@ -98,7 +98,7 @@ test("a changed value is shown without its password", () => {
 });
 
 describe("credentials of the package", () => {
-  test("are those of its environments and of its properties", async () => {
+  test("are collected from environment variables and properties files", async () => {
     expect([...knownCredentials(await fixturePackage())].sort()).toEqual(["wefe2020", "wefepass"]);
   });
 });

@@ -5,14 +5,14 @@ import { isCredential, maskText, maskWords } from "./credential.js";
 import { readProperties } from "./package/overlay/properties.js";
 import type { VendorPackage, WefeChange, WefePlacement } from "./types.js";
 
-/** Checks by name whether material is a package secret. */
+/** Checks whether a material name refers to a secret from the package. */
 export function isPackageSecret(name: string): boolean {
   return name.startsWith(secretPrefix);
 }
 
 const secretPrefix = "wefe/";
 
-/** A part of a plan without its credentials, and the credentials. */
+/** A redacted part of a plan, and the credentials that were removed from it. */
 export interface Hidden<T> {
   readonly shown: T;
   readonly secrets: PackageSecrets;

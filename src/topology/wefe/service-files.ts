@@ -16,7 +16,7 @@ import type { GeneratedConfig, WefeChange, WefePlacement } from "./types.js";
 
 /** A service, and the files that are uploaded to its server for it. */
 export interface ServiceWithFiles extends ServicePlan {
-  /** Paths in the package that it mounts. */
+  /** Paths in the package that the service mounts. */
   readonly sources: readonly string[];
   readonly texts: readonly GeneratedConfig[];
 }
@@ -190,14 +190,14 @@ function bindOf(mount: VendorMount): PlannedBind[] {
 function unmounted({ vendor }: SideService, texts: readonly GeneratedConfig[]): Finding[] {
   return texts.map(({ path }) =>
     wefeFinding("wefe-config-unmounted", vendor.place, `services.${vendor.name}.volumes`, {
-      message: `${vendor.name} does not mount ${path}, in which an address is set`,
+      message: `${vendor.name} does not mount ${path}, so the address that the stack writes to this file has no effect`,
       found: vendor.mounts.map((mount) => `${mount.source}:${mount.path}`).join(", ") || "no mount",
-      remedy: "check how this release provides the file to the service; it may be in the image",
+      remedy: "check how this release provides the file to the service; the file may be part of the image",
     }),
   );
 }
 
-/** Computes a digest of the files to upload below the given paths. Material counts by name, not by content. */
+/** Computes a digest of the files to upload below the given paths. Keys and certificates are hashed by name only. */
 function digestOf(
   files: Pick<PackageFiles, "entries">,
   sources: readonly string[],

@@ -139,7 +139,7 @@ function hostsOf(one: SideService, where: FederationAddresses) {
           allowed:
             "mysql.service, redis.service, clickhouse.service, mongodb.service, fisco.service, host.service",
           remedy:
-            "look up the name in this release's documentation; it must be added to consortium's WeFe catalogue",
+            "look up the name in this release's documentation; the name must be added to consortium's WeFe catalogue",
         }),
       );
   }
@@ -215,7 +215,7 @@ export function mountedAt(
   return first === undefined ? [] : [{ name, ...first, frozen, ...(alsoAt.length === 0 ? {} : { alsoAt }) }];
 }
 
-/** Returns the service's share of the side's sizing, or the vendor's limit if that is lower. */
+/** Returns the service's share of the union's or member's resources, or the vendor's limit if that is lower. */
 function limitsOf({ vendor, side, catalogue }: SideService): Limits {
   const share = wefeLimits(side.tier, side.side, catalogue.name);
   const { memoryMiB = share.memoryMiB, cpus, openFiles: written } = vendor.limits;

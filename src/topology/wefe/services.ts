@@ -235,7 +235,7 @@ export function servicesOf(side: WefeService["side"], parts: readonly OptionalPa
   );
 }
 
-/** A name in `extra_hosts` and its target (WeFe deployment manual, 3.3). */
+/** A name in `extra_hosts` and the service that it resolves to (WeFe deployment manual, 3.3). */
 export interface WefeHostName {
   readonly name: string;
   /** The target service. `own`: the server itself. */

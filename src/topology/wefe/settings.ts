@@ -17,7 +17,7 @@ export interface WefeAddresses {
   readonly union?: string;
 }
 
-/** A value in a file of the package that is derived from an address. Undefined when it need not be set. */
+/** A configuration value derived from an address. Undefined when it need not be set. */
 export type WefeSetting =
   | {
       readonly kind: "property";

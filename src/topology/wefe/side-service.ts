@@ -2,7 +2,7 @@ import type { VendorService } from "./package/types.js";
 import type { WefeService } from "./services.js";
 import type { DeployedSide } from "./sides.js";
 
-/** A service of the package as one side runs it. */
+/** A service of the package as deployed for one union or member. */
 export interface SideService {
   readonly side: DeployedSide;
   readonly catalogue: WefeService;

@@ -7,7 +7,7 @@ async function filesOf(stack = wefeStack()) {
   return planFiles({ plan, images: settingsOf(stack).images, files: ["Pulumi.prod.yaml"] });
 }
 
-test("the network page lists the sides, their sizing, changed values, uploaded files and manual steps", async () => {
+test("the network page lists the union and members, their sizing, changed values, uploaded files and manual steps", async () => {
   const page = (await filesOf())["network.md"] ?? "";
   for (const line of [
     "| union | u1 | trial | 4 CPUs, 16GiB, disk 300GiB |  | 5 |",
@@ -26,7 +26,7 @@ test("bandwidth is shown if WeFe specifies it", async () => {
   expect(page).toContain("| union | u1 | production | 16 CPUs, 32GiB, disk 500GiB | 100 Mbit/s | 5 |");
 });
 
-test("data that a service only reads is marked", async () => {
+test("read-only data mounts are marked", async () => {
   const { plan } = await planOf(wefeStack());
   const services = plan.services.map((one) => ({
     ...one,

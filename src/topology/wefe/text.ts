@@ -10,7 +10,7 @@ import type { GeneratedConfig, WefeChange, WefePlan, WefeSidePlan } from "./type
 
 const mebibyte = 1024 ** 2;
 
-/** Describes a WeFe federation: its sides, overridden values, uploaded files and manual steps. */
+/** Describes a WeFe federation: its union, members, overridden values, uploaded files and manual steps. */
 export function wefeText(wefe: WefePlan, services: readonly PlannedService[]): NetworkText {
   const onChain = services.filter(({ after }) => after?.includes(contractsStep)).map(({ name }) => name);
   const { path, sha256: pinned } = wefe.package;

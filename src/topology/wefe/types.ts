@@ -12,10 +12,10 @@ export interface VendorPackage {
   readonly path: string;
   readonly kind: "tar" | "directory";
   readonly files: PackageFiles;
-  /** The services in every compose file that a side of this stack runs. */
+  /** The Compose services of the union and members that this stack deploys. */
   readonly services: readonly VendorService[];
   readonly networks: readonly VendorNetwork[];
-  /** Absent when they were not read: they are large, and only the delivery of images needs them. */
+  /** The image archives. Absent if not read: they are large, and only needed for image delivery. */
   readonly archives?: readonly VendorArchive[];
 }
 
@@ -27,7 +27,7 @@ export interface GeneratedConfig {
   readonly source: FileSource;
 }
 
-/** The files uploaded to one server, for all sides on it. */
+/** The files uploaded to one server, for the union or member that it runs. */
 export interface WefePlacement {
   readonly server: string;
   /** Absolute directory on the server. */
@@ -36,11 +36,11 @@ export interface WefePlacement {
   readonly sources: readonly string[];
   /** Generated files, which override the sources at the same path. */
   readonly texts: readonly GeneratedConfig[];
-  /** Digest of everything except the material's content, which must not be in a plan. */
+  /** Digest of everything except the content of secrets and certificates, which must not be in a plan. */
   readonly digest: string;
 }
 
-/** The services of one side, all on one server. */
+/** The services of the union or of one member, all on one server. */
 export interface WefeSidePlan {
   readonly side: WefeSide;
   /** `union`, or the member's name. */
@@ -72,7 +72,7 @@ export interface WefeChange {
   readonly to: string;
 }
 
-/** A member's IAM root organisation. A step names it in the member's MySQL (WeFe deployment manual, 7.5). */
+/** A member's IAM root organisation. A step sets its name in the member's MySQL (WeFe deployment manual, 7.5). */
 export interface WefeRootOrganization {
   readonly member: string;
   readonly name: string;
@@ -84,9 +84,9 @@ export interface WefeRootOrganization {
 
 /** A manual step in WeFe's web UI. */
 export interface WefeManualStep {
-  /** Side for which it is done. */
+  /** The union or member that the step applies to. */
   readonly of: string;
-  /** Page on which it is done. */
+  /** The page of the web UI. */
   readonly where: string;
   readonly what: string;
   /** Value to enter, if known. */
@@ -99,7 +99,7 @@ export interface WefePlan {
   /** The package, with its pinned checksum. */
   readonly package: { readonly path: string; readonly sha256: string };
   readonly union: WefeUnionPlan;
-  /** In the order of their names. */
+  /** Sorted by name. */
   readonly members: readonly WefeSidePlan[];
   readonly placements: readonly WefePlacement[];
   readonly rootOrganizations: readonly WefeRootOrganization[];

@@ -32,7 +32,7 @@ export interface PackageParts extends Pick<VendorPackage, "kind"> {
 }
 
 /**
- * Parses a package that matches its pinned checksum. Only the compose files of services that a side runs are parsed.
+ * Parses a package that matches its pinned checksum. Only the Compose files of deployed services are parsed.
  */
 export function vendorPackageOf(
   stack: StackWithWefe,

@@ -18,7 +18,7 @@ export function requiredMembers({ quorums }: Plan): RequiredMembers[] {
     .filter(({ members, needed }) => members.length > needed);
 }
 
-/** Runs commands of the product. @throws Error if they took a working quorum down, even briefly */
+/** Runs CLI or Pulumi commands. @throws Error if they made a working quorum unavailable, even briefly */
 export async function assertQuorumsPreserved(
   testEnv: TestEnvironment,
   quorums: readonly RequiredMembers[],

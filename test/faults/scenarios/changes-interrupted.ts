@@ -19,7 +19,7 @@ const interruptionCount = 20;
 /** Maximum delay between the start of a resource operation and the interruption. */
 const longestDelayMs = 600;
 
-/** Long changes come last, to absorb the interruptions that short ones finished too quickly for. */
+/** Long changes come last. They receive the interruptions left over when a short change finishes too early. */
 const changes: readonly Change[] = [
   batchChanged,
   organizationAdded,

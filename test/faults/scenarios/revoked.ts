@@ -12,7 +12,7 @@ import { underLoad } from "../under-load.js";
 
 const eve = "Eve@org5.example.com";
 const admin = "Admin@org5.example.com";
-/** Restarts after its sibling, which by then rejects it. */
+/** This peer restarts after the organisation's other peer, which already rejects its revoked certificate. */
 const peer = "foo27.org5.example.com";
 
 const withoutEve: Edit = (config) => {

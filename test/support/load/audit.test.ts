@@ -16,7 +16,7 @@ const clean = { lost: [], differing: [], unexplained: [], unknownPresent: 0, unk
 test.each([
   { title: "lacks", accounts: {} },
   { title: "holds with a different amount", accounts: { a: "8" } },
-])("a committed account that one peer $title is lost", ({ accounts }) => {
+])("a committed account counts as lost if one peer $title", ({ accounts }) => {
   const found = audit(
     [transaction("a", "committed")],
     [
@@ -50,7 +50,7 @@ test("unknown transactions are counted as present or absent, not as lost", () =>
   expect(found).toEqual({ ...clean, unknownPresent: 1, unknownAbsent: 2 });
 });
 
-test("peers that differ on an unknown transaction are a finding", () => {
+test("reports peers that disagree on a transaction with an unknown status", () => {
   const found = audit(
     [transaction("a", "unknown")],
     [
@@ -69,6 +69,6 @@ test("a transaction that was not endorsed or not valid must not be in a ledger",
   expect(found).toEqual({ ...clean, unexplained: ["a", "b"] });
 });
 
-test("an audit without a ledger is refused", () => {
+test("an audit fails if no ledger was read", () => {
   expect(() => audit([transaction("a", "committed")], [])).toThrow("no peer's ledger was read");
 });

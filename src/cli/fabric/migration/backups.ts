@@ -35,7 +35,7 @@ copy() {
 }
 `;
 
-/** Returns shell code that waits for an earlier script, which keeps copying even if its caller was killed. */
+/** Returns shell code that waits for any earlier script to exit. A script keeps copying after its caller is killed. */
 function lockScript([first = ""]: readonly string[]): string {
   return `data=$(at ${quote(first)})\nexec 9<"$data"\nflock 9\n`;
 }

@@ -10,7 +10,7 @@ import type { Migration } from "./migration.js";
 
 afterEach(() => vi.restoreAllMocks());
 
-test("backups are not restored over a channel that accepts transactions, regardless of the records", async () => {
+test("backups are not restored if a channel accepts transactions, regardless of the recorded phase", async () => {
   const plan = fabricPlanOf(referenceStack(), "prod");
   const migration = { context: { plan }, target: plan, administrators: {} } as unknown as Migration;
   const open = genesisBlock(raftChannel, origin);

@@ -57,7 +57,7 @@ test("a migration runs every phase in order, however often it is killed", async 
   );
 });
 
-test("backups are restored whenever a channel may be on Raft, and never after one is reopened", async () => {
+test("a rollback restores backups if a channel may be on Raft, but never after maintenance mode ends", async () => {
   await fc.assert(
     fc.asyncProperty(fc.nat({ max: 16 }), kills, async (steps, killed) => {
       const world: World = { kept: undefined, finished: [] };

@@ -12,7 +12,7 @@ import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
 import { hasRaftLog } from "../../../topology/fabric/ordering/traits.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 
-/** Exists in the survivor's volume from the first copy until the quorum is restored. */
+/** A marker file that stays in the surviving orderer's volume from the first copy until the quorum is restored. */
 export const recoveryMarker = ".recovering";
 
 /** A requested recovery. */
@@ -105,7 +105,7 @@ async function blocksAtRisk(
           `channel ${channel}: ${node.name} has blocks 0 to ${height - 1}, which ${survivor.name} lacks. ${remedy}`,
         );
       const gap = await findGap(survivor, node, channel);
-      // An orderer's fork that no peer has committed holds no acknowledged transaction.
+      // If no peer has committed an orderer's forked blocks, they contain no acknowledged transactions.
       if (gap && (isPeer || !gap.forked)) found.push(`${gap.text}. ${remedy}`);
     }
   }

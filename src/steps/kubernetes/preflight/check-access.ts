@@ -59,7 +59,7 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
 
 /** Checks that the operator has all required RBAC permissions, and that the cluster admits the pods. */
 export function checkPermissions({ denied, refusals: [refusal] }: ClusterFacts): PreflightRow[] {
-  const desired = "those of the edit role";
+  const desired = "the permissions of the edit role";
   if (denied.length > 0) {
     const found = `cannot ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
     return [
@@ -67,7 +67,7 @@ export function checkPermissions({ denied, refusals: [refusal] }: ClusterFacts):
         "rights",
         found,
         desired,
-        "request them from the cluster administrator; see docs/networks/kubernetes.md",
+        "request the missing permissions from the cluster administrator; see docs/networks/kubernetes.md",
       ),
     ];
   }
@@ -79,7 +79,7 @@ export function checkPermissions({ denied, refusals: [refusal] }: ClusterFacts):
           "admission",
           refusal,
           "pods are admitted",
-          "adjust cluster.user, the tier or the images to the policy, or have the policy changed",
+          "change cluster.user, the tier or the images to comply with the admission policy, or ask the cluster administrator to change the policy",
         ),
   ];
 }
@@ -114,7 +114,7 @@ export function checkGateway(
       ? pass("gateway", name, desired)
       : fail(
           "gateway",
-          `${name} has none for ${target.namespace}`,
+          `${name} has no matching listener for namespace ${target.namespace}`,
           desired,
           "add a listener: protocol TLS, mode Passthrough, with allowedRoutes for the stack's namespace",
         ),

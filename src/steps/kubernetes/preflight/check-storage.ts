@@ -32,7 +32,7 @@ export function checkClass(
       "storage class",
       `${stuck.length} claims are pending with another class`,
       desired,
-      `they hold no data: ${removal}, then pulumi up --refresh`,
+      `these claims hold no data, so you can delete them: ${removal}, then run pulumi up --refresh`,
     );
   }
   if (classes === "hidden")
@@ -77,7 +77,7 @@ export function checkClass(
   return pass("storage class", name, desired);
 }
 
-/** Returns the sizes left without an available volume when the largest are assigned first. */
+/** Assigns the available volumes to the largest claims first, and returns the sizes of the remaining claims. */
 function withoutVolume(sizes: readonly number[], volumes: readonly V1PersistentVolume[]): number[] {
   const free = volumes
     .filter(({ status }) => status?.phase === "Available")

@@ -129,7 +129,7 @@ test("removal retains a later run's files, as a replaced resource is deleted aft
   expect(await differing([config])).toEqual([config.path]);
 });
 
-test("a differing file is foreign until the stack has uploaded it", async () => {
+test("a file with different content counts as unmanaged until the stack uploads it", async () => {
   const own = join(placement().root, config.path);
   await mkdir(join(own, ".."), { recursive: true });
   await writeFile(own, "by hand\n");
@@ -154,7 +154,7 @@ test("an empty directory that Docker created for a missing file is replaced; a n
   expect(await readFile(own, "utf8")).toBe("a=1\n");
 });
 
-test("a run interrupted while moving files leaves no foreign or orphaned files", async () => {
+test("a run interrupted while moving files leaves no unmanaged or orphaned files", async () => {
   await upload({ [config.path]: "a=1\n" }, [config]);
   const [moved, stuck] = [desired("a", "1\n"), desired("b", "1\n")];
   await mkdir(join(placement().root, "b/c"), { recursive: true });
@@ -169,7 +169,7 @@ test("a run interrupted while moving files leaves no foreign or orphaned files",
   expect(await readdir(join(placement().root, "board/config"))).toEqual([]);
 });
 
-test("root does not follow a symbolic link with which a container replaced a directory", async () => {
+test("the scripts do not follow a symbolic link that a container put in place of a directory", async () => {
   const outside = join(base, "etc");
   const files = [config, key];
   await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, files);
@@ -181,7 +181,7 @@ test("root does not follow a symbolic link with which a container replaced a dir
   const done = await upload({ [config.path]: "a=1\n" }, files);
   expect(done).toMatchObject({
     code: 1,
-    stderr: expect.stringMatching(/board\/config is a symbolic link; the stack/),
+    stderr: expect.stringMatching(/board\/config is a symbolic link, so no files/),
   });
   // Neither the removal of an obsolete file nor the final removal may follow the link.
   expect(await upload({}, [key])).toMatchObject({ code: 0, stderr: "" });
@@ -190,7 +190,7 @@ test("root does not follow a symbolic link with which a container replaced a dir
   expect(await readFile(join(outside, "application.properties"), "utf8")).toBe("of the system\n");
 });
 
-test("a file behind a symbolic link differs even when its content is right", async () => {
+test("a file under a symbolic link counts as changed even if its content matches", async () => {
   await upload({ [config.path]: "a=1\n" }, [config]);
   const [inside, outside] = [join(placement().root, "board/config"), join(base, "outside")];
   await rename(inside, outside);
@@ -210,5 +210,5 @@ test("nothing is written through a link that appears after the first check", asy
     `exec <${base}/in.tar; ${race}; ${unpackCommand(placement(), base)}`,
   ]);
   expect(await readdir(outside)).toEqual([]);
-  expect(done).toMatchObject({ code: 1, stderr: expect.stringContaining("is behind a symbolic link") });
+  expect(done).toMatchObject({ code: 1, stderr: expect.stringContaining("directory is a symbolic link") });
 });

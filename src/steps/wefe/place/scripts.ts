@@ -11,12 +11,12 @@ export interface WantedFile {
   readonly sha256: string;
 }
 
-/** Returns the name of an upload's marker. */
+/** Returns the name of the upload marker, a file that lists the uploaded files and their checksums. */
 function uploadMarkerName({ name }: Pick<UploadRoot, "name">): string {
   return `placed-${name}`;
 }
 
-/** The marker that a run of the step writes. */
+/** The header of the upload marker. */
 export interface UploadMarker {
   /** Digest of all uploaded files. */
   readonly digest: string;
@@ -56,7 +56,7 @@ export function compareCommand(placement: UploadRoot, base = ""): string {
     "real=$(pwd -P)",
     "while read -r mode sum path; do",
     '  seen=$(stat -c %04a -- "$path" 2>/dev/null || true)',
-    // A file behind a symbolic link always differs, because Docker would mount the link's target.
+    // A path that contains a symbolic link always counts as changed, because Docker would mount the link's target.
     '  [ "$(readlink -f -- "$path")" = "$real/$path" ] || seen=',
     '  if [ "$seen" = "$mode" ] && [ "$(sha256sum -- "$path" 2>/dev/null | cut -c1-64)" = "$sum" ]; then continue; fi',
     "  word=differs",
@@ -106,7 +106,7 @@ export function unpackCommand(placement: UploadRoot, base = ""): string {
     "  fi",
     "done",
     `(cd "$incoming/files" && find . -type d) | while read -r d; do`,
-    `  [ ! -L ${root}/"$d" ] || { printf '%s is a symbolic link; the stack does not write through it\n' ${root}/"\${d#./}" >&2; exit 1; }`,
+    `  [ ! -L ${root}/"$d" ] || { printf '%s is a symbolic link, so no files can be uploaded to it\n' ${root}/"\${d#./}" >&2; exit 1; }`,
     "done",
     // Copied beside the marker first, then renamed, because the root may be on another disk.
     `keep() { cp "$1" ${stamp}.$$; mv -f ${stamp}.$$ ${stamp}; }`,
@@ -115,7 +115,7 @@ export function unpackCommand(placement: UploadRoot, base = ""): string {
     ...linkSafeFunctions(placement),
     // Parents come before their entries.
     "find \"$incoming/files\" -mindepth 1 -printf '%P\\n' | while read -r f; do",
-    '  enter_parent "$root/$f" || { echo "$root/$f is behind a symbolic link; the stack does not write through it" >&2; exit 1; }',
+    '  enter_parent "$root/$f" || { echo "cannot write $root/$f: a parent directory is a symbolic link" >&2; exit 1; }',
     "  to=./${f##*/}",
     '  if [ -d "$incoming/files/$f" ]; then mkdir -p "$to"; continue; fi',
     // Docker creates a directory when the source of a bind mount is missing.

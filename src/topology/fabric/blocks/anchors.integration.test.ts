@@ -30,7 +30,7 @@ test.each([
   { has: [peer0], wanted: [peer1], change: true },
   { has: [peer0], wanted: [], change: true },
 ])(
-  "$has.length anchor peers, $wanted.length desired: update needed is $change",
+  "with $has.length current and $wanted.length desired anchor peers, an update is needed: $change",
   ({ has, wanted, change }) => {
     const block = channelBlock(channelConfig({ Org1MSP: has, Org5MSP: [] }));
     expect(anchorUpdate(block, "Org1MSP", wanted) !== undefined).toBe(change);

@@ -20,8 +20,8 @@ export type Authorization<Admin> =
   | { readonly refused: string };
 
 /**
- * Decides whether the stack signs the update from one configuration to another. Fabric accepts updates that lock an
- * organisation out, and then refuses the update that would undo them.
+ * Checks whether a configuration update is safe and whether the stack can sign it. Fabric accepts updates that lock an
+ * organisation out, and then rejects the update that would undo them.
  */
 export function authorizeUpdate<Admin extends Identity>(
   channel: string,
@@ -47,7 +47,7 @@ export function authorizeUpdate<Admin extends Identity>(
       problem ? [`the stack's admin of ${identity.mspId} is invalid: ${problem}`] : [],
     ),
   ];
-  return { refused: `This stack cannot sign for it: ${reasons.join("; ")}` };
+  return { refused: `This stack cannot sign the update: ${reasons.join("; ")}` };
 }
 
 /** Validates those identities whose organisation is in the channel. */

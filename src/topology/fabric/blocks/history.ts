@@ -51,7 +51,7 @@ interface Versioned {
   getVersion(): number;
 }
 
-/** Returns the element in force after an update. One written at the version it was read at is only a reference. */
+/** Returns the element after an update. An element whose read and write versions are equal is unchanged. */
 function applyElement<T extends Versioned>(present: T | undefined, read: T | undefined, write: T): T {
   if (!read || read.getVersion() === present?.getVersion()) {
     if (present && read?.getVersion() === write.getVersion()) return present;

@@ -99,7 +99,7 @@ export function mspValues(group: common.ConfigGroup): Map<string, Uint8Array> {
   return new Map(own ? [[mspIdOf(own), own], ...below] : below);
 }
 
-/** Copies a configuration and adds the CRLs of organisations whose CA it trusts. Undefined if none is missing. */
+/** Returns a copy of a configuration with the missing CRLs of its trusted CAs, or undefined if it has them all. */
 export function withCrls(
   root: common.ConfigGroup,
   organizations: readonly PublicOrganization[],

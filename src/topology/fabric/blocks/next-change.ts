@@ -181,7 +181,7 @@ const capabilities: Phase = (to, desired, inScope) => {
   const raised = inEveryGroup(to, desired, (here, there, path) => {
     const [is, shall] = [capabilityOf(here), capabilityOf(there)];
     const value = there.getValuesMap().get("Capabilities");
-    // Fabric never lowers one: nodes may already depend on it.
+    // Fabric never lowers a capability, because nodes may already depend on it.
     if (!value || compareVersions(versionOf(shall), versionOf(is)) <= 0) return [];
     if (!inScope([...path, "Capabilities"].join("/"))) return [];
     const next = value.cloneMessage();

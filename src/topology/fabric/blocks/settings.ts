@@ -52,7 +52,7 @@ export function changedSettings(one: Settings, other: Settings): string[] {
     .sort();
 }
 
-/** Omits the settings of organisations that are themselves in the list, since joining or leaving implies them. */
+/** Omits the settings of an organisation that joins or leaves, because that change already implies them. */
 export function withoutImplied(names: readonly string[], settings: Settings): string[] {
   const prefixes = names
     .filter((name) => settings[name] === "member")

@@ -58,7 +58,7 @@ test.each([
   ["CommitChaincodeDefinition", "_lifecycle", undefined],
   ["CommitChaincodeDefinition", "mycc", "its result of CommitChaincodeDefinition also writes to mycc"],
   ["ApproveChaincodeDefinitionForMyOrg", "_lifecycle", expect.stringContaining("also writes to _lifecycle")],
-])("an endorsement of %s that writes to %s", (name, namespace, refusal) => {
+])("validates an endorsement of %s that writes to %s", (name, namespace, refusal) => {
   const writes = new ledger.rwset.kvrwset.KVRWSet();
   writes.addWrites().setKey("a");
   const results = new ledger.rwset.TxReadWriteSet();

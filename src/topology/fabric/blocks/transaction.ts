@@ -6,7 +6,7 @@ import { headerOf, type SigningIdentity, signContent } from "./signature.js";
 
 /** An invocation of a user chaincode or a system chaincode such as `qscc`. */
 export interface ChaincodeCall {
-  /** Empty for a call that concerns the peer itself. */
+  /** Empty for calls that are not channel-scoped, such as installing a chaincode. */
   readonly channel: string;
   readonly chaincode: string;
   readonly function: string;
@@ -74,9 +74,9 @@ function payloadOf(call: ChaincodeCall, id: peer.ChaincodeID): peer.ChaincodePro
 }
 
 /**
- * Returns why an admin must not sign a peer's endorsement of a lifecycle call: it has unexpected writes. An approval
- * writes only to the organisation's implicit collection, and a commit only the definition. Returns undefined for other
- * chaincodes, whose writes are unpredictable.
+ * Checks the write set of a `_lifecycle` endorsement and returns an error message if it has unexpected writes. An
+ * approval may write only to the organisation's implicit collection. A commit may write only the definition. Other
+ * chaincodes are not checked, because their writes are unpredictable.
  */
 export function unexpectedLifecycleWrites(
   call: ChaincodeCall,

@@ -21,7 +21,7 @@ export function withoutOrderer(present: common.ConfigGroup, address: string): Ch
   const organizations = [...(to.getGroupsMap().get("Orderer")?.getGroupsMap().entries() ?? [])];
   const unlisted = organizations.filter(([, group]) => unlist(group, address));
   if (!votes && unlisted.length === 0) return undefined;
-  return { what: `the orderer at ${address} leaves until it catches up`, to };
+  return { what: `the orderer at ${address} is removed from the channel until it catches up`, to };
 }
 
 /** Removes an address from an organisation's orderer endpoints. Returns whether it was removed. */

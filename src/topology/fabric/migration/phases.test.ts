@@ -89,10 +89,13 @@ describe("the records of several servers", () => {
     },
     { records: ["-", "-", "back reopen"], forward: "back reopen", back: "back reopen" },
     { records: ["done", "done", "-"], forward: "done", back: "done" },
-  ])("$records: forward from $forward, back from $back", ({ records, forward, back }) => {
-    expect(agreed("to raft", records)).toEqual({ record: read(forward) });
-    expect(agreed("back", records)).toEqual({ record: read(back) });
-  });
+  ])(
+    "given records $records, a migration resumes from $forward and a rollback from $back",
+    ({ records, forward, back }) => {
+      expect(agreed("to raft", records)).toEqual({ record: read(forward) });
+      expect(agreed("back", records)).toEqual({ record: read(back) });
+    },
+  );
 
   test.each([
     ["done", "done", "back restore"],
@@ -103,7 +106,7 @@ describe("the records of several servers", () => {
     ["-", "-", "done"],
     ["type", "type", "done"],
     ["bogus", "bogus", "bogus"],
-  ])("%s, %s, %s are refused", (...records) => {
+  ])("rejects the conflicting records %s, %s, %s", (...records) => {
     for (const way of ["to raft", "back"] as const)
       expect(agreed(way, records)).toEqual({ refused: expect.stringContaining("records disagree") });
   });

@@ -66,8 +66,8 @@ export function remainingPhases(way: MigrationDirection, found: Progress | undef
 }
 
 /**
- * Selects the record to act on from those of all servers. A phase is recorded everywhere before it starts, so an
- * interruption leaves at most two consecutive states. Anything else is refused: a single server's record must never
+ * Selects the effective migration record from the servers' records. Each phase is recorded before it starts, so an
+ * interruption leaves at most two consecutive states. Other combinations fail: a single server's record must never
  * cause old volumes to be restored or a phase to be skipped.
  * @param there the migration concerned
  * @param way the requested direction

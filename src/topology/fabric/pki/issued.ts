@@ -8,7 +8,7 @@ import { sha256 } from "../../sha256.js";
 export const caDatabaseName = "fabric-ca-database";
 
 /**
- * An append-only record of all that the identity CAs have issued and revoked. Expired certificates stay: Fabric accepts
+ * An append-only record of issued and revoked identity certificates. Expired ones are retained, because Fabric accepts
  * their signatures on endorsements and configuration updates (msp/mspimplvalidate.go validates at `notBefore`).
  */
 export interface CaDatabase {
@@ -52,7 +52,7 @@ export interface CertificateSummary {
   readonly notAfter: string;
 }
 
-/** Reads the CA database of a state, and adds the certificates that it lacks after an upgrade or an interrupted run. */
+/** Reads the CA database from the state and adds certificates missing after an upgrade or an interrupted run. */
 export function issuedIn(state: readonly StoredResource[]): Issued {
   const recorded = state.find(({ name }) => name === caDatabaseName)?.outputs.input as CaDatabase | undefined;
   const certificates = new Set(recorded?.certificates);

@@ -94,14 +94,14 @@ interface Subject {
   readonly written: FabricPlan;
   readonly issued: Issued;
   readonly certificates: readonly CertificateSummary[];
-  /** The revocations from both the state and the stack file. */
+  /** The revocations from both the Pulumi state and the stack file. */
   readonly revoked: readonly Revocation[];
 }
 
 const userNotRevoked: Rule<Subject> = {
   id: "user-not-revoked",
   severity: "error",
-  holds: "a user is revoked before it is removed or renamed",
+  holds: "a user must be revoked before it is removed or renamed",
   source: "Fabric docs, msp.rst: every certificate of the CA is valid until a CRL lists it",
   check({ stack, written, issued, certificates, revoked }, at) {
     const users = new Set(issued.keys.map(({ identity }) => identity).filter((name) => name.includes("@")));
@@ -124,8 +124,8 @@ const userNotRevoked: Rule<Subject> = {
 const revocationMismatch: Rule<Subject> = {
   id: "revocation-mismatch",
   severity: "error",
-  holds: "the identity, key and serial numbers of an entry of `revoked` belong together",
-  source: "own: a revocation is permanent, so a typo must not cause one",
+  holds: "in each `revoked` entry, the key and serial numbers must belong to the named identity",
+  source: "project rule: a revocation is permanent, so a typo must not cause one",
   check: ({ written, certificates }, at) =>
     written.revoked.flatMap(({ identity, key, serials }, index) => {
       const other = certificates
@@ -144,7 +144,7 @@ const revocationMismatch: Rule<Subject> = {
 const revokedConsenter: Rule<Subject> = {
   id: "revoked-consenter",
   severity: "error",
-  holds: "a BFT consenter is removed before its key is revoked",
+  holds: "a BFT consenter must be removed before its key is revoked",
   source: "Fabric docs, bft_configuration.md: the consenter mapping holds each orderer's identity",
   check: ({ written, issued }, at) =>
     written.revoked.flatMap((entry, index) =>

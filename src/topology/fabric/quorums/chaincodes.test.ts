@@ -22,7 +22,7 @@ test.each([
   ["a new version crashes everywhere", peer(["cc_1:a", "-cc_2:b"]), peer(["cc_1:a", "-cc_2:b"]), true],
   ["the other runs only the new version", peer(["cc_1:a", "cc_2:b"]), peer(["-cc_1:a", "cc_2:b"]), false],
   ["the other is not in the channel", peer(["cc_1:a"]), peer([], "second"), true],
-])("stopping a peer with a chaincode when %s", (_, own, other, ok) => {
+])("checks whether a peer with a chaincode may stop when %s", (_, own, other, ok) => {
   expect(mayRestart(quorumOf(2), { rules: peerRules, members: { 1: own, 2: other } }, ["1"]).ok).toBe(ok);
 });
 
@@ -38,7 +38,7 @@ test.each([
   ["one, and the other's peer", ["cc-1", "2"], "cc_1:a", ["no other peer serves chaincode cc"]],
   ["the last that serves", ["cc-1"], "-cc_1:a", ["no other peer serves chaincode cc"]],
   ["a broken one", ["cc-2"], "-cc_1:a", []],
-])("stopping chaincode containers: %s", (_, names, second, losses) => {
+])("reports outages from stopping chaincode containers: %s", (_, names, second, losses) => {
   const stopping = names.map((name) => ({
     name,
     belongsTo: name.split("-")[1],
@@ -83,7 +83,7 @@ test.each([
     "does not report its heights",
   ],
   ["it was stopped", stopped, [lagging, lagging], undefined],
-])("removing a peer when %s", (_, old, [first = stopped, second = stopped], refusal) => {
+])("checks whether a peer may be removed when %s", (_, old, [first = stopped, second = stopped], refusal) => {
   const health = { rules: peerRules, members: { old, 1: first, 2: second } };
   const [obstacle] = obstaclesToStopping(quorumOf(2), health, "old");
   expect(obstacle?.condition).toEqual(refusal && expect.stringContaining(refusal));

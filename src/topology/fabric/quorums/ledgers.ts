@@ -31,7 +31,7 @@ export interface OrdererResponse extends LedgerResponse {
 export interface PeerResponse extends LedgerResponse {
   /** The number of other peers discovered through gossip, by channel. */
   readonly peersKnown?: Readonly<Record<string, number>>;
-  /** Its existing chaincode containers, not the planned ones: new ones are created after the peers are updated. */
+  /** The peer's existing chaincode containers. Planned containers are created only after the peers are updated. */
   readonly chaincodes?: readonly { readonly packageId: string; readonly ready: boolean }[];
 }
 
@@ -80,7 +80,7 @@ export const peerRules: QuorumRules<PeerResponse> = {
   refillsExternally: true,
   backWhen: "it has caught up and gossip has discovered the other peers",
   refill:
-    "the same pulumi up rejoins it to its channels, where it fetches the ledger from the orderers, and installs its chaincodes. Private data can be recovered only from other peers.",
+    "the same pulumi up rejoins it to its channels and installs its chaincodes. The peer fetches the ledger from the orderers. Private data can be recovered only from other peers.",
   ledger: "channel ",
   serves: ({ name }, { members }) => members[name]?.serves ?? false,
   ...anyServes("peer"),
@@ -128,7 +128,7 @@ function missingGossipPeers(
   health: Health<PeerResponse>,
 ): UnmetCondition[] {
   const own = health.members[name];
-  // This peer's CRL keeps it from gossiping with those that still run with a revoked key.
+  // This peer's CRL blocks gossip with peers that still use a revoked key.
   const rejected = members.filter(
     (other) =>
       other.rekeyed && other.spec !== undefined && other.spec !== health.members[other.name]?.container.spec,
@@ -200,14 +200,17 @@ function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerRespo
   const { container, serves } = health.members[removed] ?? {};
   if (["running", "paused", "unknown"].includes(container?.status ?? "") && !serves)
     return [
-      { member: removed, condition: "does not report its heights; to remove it unchecked, stop it first" },
+      {
+        member: removed,
+        condition: "does not report its heights; to remove it without this check, stop it first",
+      },
     ];
   const up = quorum.members.filter((member) => isUp(member, health)).map(({ name }) => name);
   return Object.entries(heightsOf(health, removed)).flatMap(([channel, height]) => {
     const joined = up.filter((name) => channel in heightsOf(health, name));
     const heightOf = (name: string) => heightsOf(health, name)[channel] ?? 0;
     if (joined.some((name) => heightOf(name) >= height)) return [];
-    // Without a peer that has joined or is down, the organisation no longer has a peer in this channel.
+    // If no other peer has joined the channel or is down, the organisation is removing its last peer from it.
     return [
       ...joined.map((member) => ({ member, condition: `lags at height ${heightOf(member)}` })),
       ...downMembers(quorum, health),

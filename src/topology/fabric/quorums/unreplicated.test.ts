@@ -28,10 +28,13 @@ test.each([
   { policy: "OR('A.member','B.member')", running: ["orderer0", "b0"], lost: [] },
   { policy: "OR('B.member')", running: ["orderer0"], lost: [] },
   { policy: "OR('B.member')", running: [], lost: ["blocks of channel ch"] },
-])("peer a0, collection $policy, running $running: $lost", ({ policy, running, lost }) => {
-  const heights = Object.fromEntries(running.map((name) => [name, { ch: 9 }]));
-  expect(unreplicatedData(plan(policy), "a0", heights)).toEqual(lost);
-});
+])(
+  "reports $lost as lost with peer a0, given collection policy $policy and running nodes $running",
+  ({ policy, running, lost }) => {
+    const heights = Object.fromEntries(running.map((name) => [name, { ch: 9 }]));
+    expect(unreplicatedData(plan(policy), "a0", heights)).toEqual(lost);
+  },
+);
 
 test.each([{}, { ch: 3 }])("a peer with the heights %j does not have the collection yet", (a1) => {
   expect(unreplicatedData(plan("OR('A.member')"), "a0", { orderer0: { ch: 9 }, a1 })).toEqual([

@@ -8,7 +8,7 @@ test.each([
   { anchors: ["peer0"], paths: ["organizations.Org5.anchors[0]"] },
   { anchors: ["bar", "bar"], paths: ["organizations.Org5.anchors[1]"] },
   { anchors: ["toString"], paths: ["organizations.Org5.anchors[0]"] },
-])("Org5's peers foo27 and bar with anchors $anchors: $paths", ({ anchors, paths }) => {
+])("reports $paths when Org5 has peers foo27 and bar, and anchors $anchors", ({ anchors, paths }) => {
   const fabric = fabricWith({ "fabric.organizations.Org5.anchors": anchors });
   expect(pathsOf(anchorUnknown, fabric)).toEqual(paths);
 });

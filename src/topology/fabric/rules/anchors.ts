@@ -5,7 +5,7 @@ import type { Rule } from "../../rules/rule.js";
 export const anchorUnknown: Rule<FabricSettings> = {
   id: "anchor-unknown",
   severity: "error",
-  holds: "an anchor is a peer of its organisation, named once",
+  holds: "each anchor must be a peer of its organisation and be listed only once",
   source: "Fabric docs, gossip.rst",
   check({ organizations }, at) {
     return Object.entries(organizations).flatMap(([name, { peers, anchors }]) =>
@@ -24,11 +24,11 @@ export const anchorUnknown: Rule<FabricSettings> = {
   },
 };
 
-/** Organisations in a channel discover each other's peers through anchor peers. Without one, they see only theirs. */
+/** Checks for anchor peers, which the organisations of a channel need to discover each other's peers. */
 export const anchorMissing: Rule<FabricSettings> = {
   id: "anchor-missing",
   severity: "warning",
-  holds: "an organisation that shares a channel has an anchor peer, so others can discover its peers",
+  holds: "an organisation that shares a channel must have an anchor peer, for peer discovery",
   source: "Fabric docs, gossip.rst",
   check({ organizations, channels }, at) {
     const sharing = new Set(

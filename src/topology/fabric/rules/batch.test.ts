@@ -18,7 +18,7 @@ test.each([
   },
   { absolute: "10MiB", preferred: "512KiB", timeout: "0s", paths: ["batch.timeout"] },
 ])(
-  "absolute $absolute, preferred $preferred, timeout $timeout: $paths",
+  "reports $paths for absolute size $absolute, preferred size $preferred and timeout $timeout",
   ({ absolute, preferred, timeout, paths }) => {
     const batch = { absoluteMaxBytes: absolute, preferredMaxBytes: preferred, timeout };
     expect(pathsOf(batchSizes, fabricWith({ "fabric.ordering.batch": batch }).ordering)).toEqual(paths);

@@ -18,7 +18,7 @@ export const batchSizes: Rule<OrderingSettings> = {
   id: "message-size",
   severity: "error",
   holds:
-    "preferred size <= largest block <= 49 MiB, so that a block and Kafka's 1 MiB of headers stay under the 100 MiB of a Kafka request and of a gRPC message",
+    "block sizes must satisfy `preferredMaxBytes` <= `absoluteMaxBytes` <= 49 MiB, to stay within the 100 MiB limit of Kafka requests and gRPC messages",
   source: "Fabric docs, kafka.rst and performance.md; sampleconfig/configtx.yaml",
   check({ batch: { absoluteMaxBytes, preferredMaxBytes, timeout } }, at) {
     const findings = [];
@@ -57,7 +57,7 @@ export const batchSizes: Rule<OrderingSettings> = {
 export const batchPreferred: Rule<OrderingSettings> = {
   id: "preferred-size",
   severity: "warning",
-  holds: "blocks are cut at 1 MiB or less",
+  holds: "`preferredMaxBytes` must be 1 MiB or less",
   source: "Fabric docs, kafka.rst",
   check({ batch: { preferredMaxBytes } }, at) {
     if (preferredMaxBytes <= largestPreferred) return [];

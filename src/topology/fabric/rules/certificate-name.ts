@@ -5,12 +5,12 @@ import { certificateNames } from "../certificate-names.js";
 import { hasFabric, type PlanWithFabric } from "../with-fabric.js";
 
 /**
- * Every endpoint that the network gives to its members or clients belongs to a node and uses a name in its certificate.
+ * Every advertised endpoint must belong to a node and use a name from that node's certificate.
  */
 export const certificateName: Rule<Plan> = {
   id: "certificate-name",
   severity: "error",
-  holds: "orderers and peers are dialled at names and addresses that are in their TLS certificates",
+  holds: "every orderer and peer endpoint must use a name or address in the node's TLS certificate",
   source: "Fabric release notes 2.0 (Go 1.15): a server is identified only by its subject alternative names",
   check(plan, at) {
     if (!hasFabric(plan)) return [];

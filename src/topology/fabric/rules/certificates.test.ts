@@ -16,7 +16,7 @@ test.each([
   { tier: "production", certificates: { renewBefore: "8760h" }, wrong: ["renewBefore"] },
   { tier: "trial", certificates: { duration: "5m", renewBefore: "1m" }, wrong: [] },
   { tier: "trial", certificates: { duration: "0h" }, wrong: ["duration"] },
-])("$certificates in $tier: $wrong", ({ tier, certificates, wrong }) => {
+])("reports $wrong for $certificates in tier $tier", ({ tier, certificates, wrong }) => {
   expect(pathsOf(certificateLifetime, stack({ tier, "fabric.certificates": certificates }))).toEqual(
     wrong.map((field) => `fabric.certificates.${field}`),
   );

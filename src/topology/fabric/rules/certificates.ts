@@ -9,8 +9,8 @@ const [minuteMs, hourMs] = [60_000, 3_600_000];
 export const certificateLifetime: Rule<FabricStack> = {
   id: "certificate-lifetime",
   severity: "error",
-  holds: "`renewBefore` is shorter than `duration`, and both are whole hours outside the trial tier",
-  source: "own; Pulumi's TLS provider takes whole hours",
+  holds: "`renewBefore` must be shorter than `duration`. Outside the trial tier, both must be whole hours",
+  source: "project rule; Pulumi's TLS provider accepts only whole hours",
   check({ tier, fabric: { certificates } }, at) {
     const { duration, renewBefore = 0 } = certificates;
     const refuse = (field: keyof typeof certificates, message: string, allowed: string, remedy: string) =>
@@ -49,8 +49,8 @@ export const certificateLifetime: Rule<FabricStack> = {
 export const revokedOrganization: Rule<FabricStack> = {
   id: "revoked-organization",
   severity: "error",
-  holds: "every entry of `revoked` belongs to an organisation of the stack",
-  source: "own: only the issuing CA can revoke a certificate",
+  holds: "every entry of `revoked` must belong to an organisation of the stack",
+  source: "project rule: only the issuing CA can revoke a certificate",
   check({ fabric }, at) {
     const domains = everyOrganization(fabric).map(({ domain }) => domain);
     return fabric.revoked.flatMap(({ identity }, index) =>

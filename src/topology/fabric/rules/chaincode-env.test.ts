@@ -11,7 +11,7 @@ test.each([
   { env: { CORE_PEER_LOCALMSPID: "Org1MSP" }, refused: ["CORE_PEER_LOCALMSPID"] },
   { env: { API_TOKEN: "x" }, refused: ["API_TOKEN"] },
   { env: { DATABASE: "postgres://user:hunter2@db/x" }, refused: ["DATABASE"] },
-])("a chaincode's environment: $env", ({ env, refused }) => {
+])("validates the chaincode environment $env", ({ env, refused }) => {
   const fabric = fabricWith({ "fabric.channels.mychannel.chaincodes.mycc.env": env });
   expect(pathsOf(chaincodeEnv, fabric)).toEqual(
     refused.map((name) => `channels.mychannel.chaincodes.mycc.env.${name}`),

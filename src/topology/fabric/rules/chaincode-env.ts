@@ -16,8 +16,8 @@ const secretName = /password|passwd|secret|token|credential|private_?key/i;
 export const chaincodeEnv: Rule<FabricSettings> = {
   id: "chaincode-env",
   severity: "error",
-  holds: `a chaincode's \`env\` holds no secret, and none of ${own.join(", ")}`,
-  source: "own: these follow from its package, its port and its organisation",
+  holds: `a chaincode's \`env\` must not contain secrets or set ${own.join(", ")}`,
+  source: "project rule: these variables are derived from the chaincode's package, port and organisation",
   check({ channels }, at) {
     return Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
       Object.entries(chaincodes).flatMap(([chaincode, { env }]) =>

@@ -23,7 +23,7 @@ test.each([
     changes: { ...couchdb, ...prices },
     paths: [`${mycc}.indexes.byOwner.collection`],
   },
-])("an index $title", ({ index, changes, paths }) => {
+])("validates an index $title", ({ index, changes, paths }) => {
   const fabric = fabricWith({
     ...changes,
     [`fabric.${mycc}.indexes`]: { byOwner: { fields: ["owner"], ...index } },

@@ -5,7 +5,7 @@ import type { Rule } from "../../rules/rule.js";
 export const chaincodeIndex: Rule<FabricSettings> = {
   id: "chaincode-index",
   severity: "error",
-  holds: "a chaincode's indexes require peers with CouchDB and refer only to its own collections",
+  holds: "chaincode indexes require a peer with CouchDB and must refer only to that chaincode's collections",
   source: "Fabric docs, couchdb_tutorial.rst",
   check({ organizations, channels }, at) {
     return Object.entries(channels).flatMap(([channel, { organizations: members, chaincodes }]) => {

@@ -14,7 +14,7 @@ test.each([
   { policy: "OR('OrdererMSP.peer')", paths: [`${mycc}.policy`] },
   { policy: "OR('Org1MSP.pear','Org9MSP.peer')", paths: [`${mycc}.policy`, `${mycc}.policy`] },
   { policy: "Org1MSP.peer", paths: [`${mycc}.policy`] },
-])("the endorsement policy $policy: $paths", ({ policy, paths }) => {
+])("reports $paths for the endorsement policy $policy", ({ policy, paths }) => {
   const fabric = fabricWith({ [`fabric.${mycc}.policy`]: policy });
   expect(pathsOf(chaincodePolicy, fabric)).toEqual(paths);
 });
@@ -30,7 +30,7 @@ test.each([
     },
     paths: [`${mycc}.collections[0].endorsementPolicy.signaturePolicy`],
   },
-])("the collection $collection: $paths", ({ collection, paths }) => {
+])("reports $paths for the collection $collection", ({ collection, paths }) => {
   const fabric = fabricWith({ [`fabric.${mycc}.collections`]: [collection] });
   expect(pathsOf(chaincodePolicy, fabric)).toEqual(paths);
 });

@@ -11,12 +11,12 @@ const defaultEndorsementPolicies = ["Endorsement", "LifecycleEndorsement"];
 /** Roles that a private data collection may name: an organisation's clients may read it too. */
 const reading = ["peer", "member", "client", "admin"];
 
-/** An endorsement policy names organisations of its channel, in roles that their peers have, or is unsatisfiable. */
+/** An endorsement policy must name organisations of its channel and roles that their peers have. */
 export const chaincodePolicy: Rule<FabricSettings> = {
   id: "chaincode-policy",
   severity: "error",
   holds:
-    "an endorsement or collection policy is satisfiable: it names organisations of its channel, in roles that their certificates have",
+    "endorsement and collection policies must name only organisations of the channel, and only roles that can sign",
   source: "Fabric source, msp/mspimpl.go: roles are determined only by NodeOUs",
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([channelName, channel]) => {

@@ -8,7 +8,7 @@ test.each([
   { organizations: ["Org1", "Org2"], paths: ["channels.mychannel.organizations[1]"] },
   { organizations: ["Org1", "Org1"], paths: ["channels.mychannel.organizations[1]"] },
   { organizations: ["OrdererOrg", "Org1"], paths: ["channels.mychannel.organizations[0]"] },
-])("a channel of $organizations: $paths", ({ organizations, paths }) => {
+])("reports $paths for a channel with organisations $organizations", ({ organizations, paths }) => {
   const fabric = fabricWith({ "fabric.channels.mychannel.organizations": organizations });
   expect(pathsOf(channelOrganizations, fabric)).toEqual(paths);
 });
@@ -18,14 +18,14 @@ test.each([
   { peers: { Org5: ["foo27", "foo27"] }, paths: ["channels.mychannel.peers.Org5[1]"] },
   { peers: { Org5: ["peer0"] }, paths: ["channels.mychannel.peers.Org5[0]"] },
   { peers: { OrdererOrg: ["peer0"] }, paths: ["channels.mychannel.peers.OrdererOrg"] },
-])("mychannel restricted to the peers $peers: $paths", ({ peers, paths }) => {
+])("reports $paths when mychannel is restricted to $peers", ({ peers, paths }) => {
   expect(pathsOf(channelPeers, fabricWith({ "fabric.channels.mychannel.peers": peers }))).toEqual(paths);
 });
 
 test.each([
   { systemChannel: "system-channel", paths: [] },
   { systemChannel: "mychannel", paths: ["channels.mychannel"] },
-])("mychannel beside the system channel $systemChannel: $paths", ({ systemChannel, paths }) => {
+])("reports $paths when the system channel is named $systemChannel", ({ systemChannel, paths }) => {
   const fabric = fabricWith({ "fabric.ordering.systemChannel": systemChannel });
   expect(pathsOf(channelName, fabric)).toEqual(paths);
 });

@@ -3,12 +3,12 @@ import { suggestion } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasSystemChannel } from "../ordering/traits.js";
 
-/** A channel's members are organisations of the network, each once. */
+/** A channel must list only organisations of the network, without duplicates. */
 export const channelOrganizations: Rule<FabricSettings> = {
   id: "channel-organization",
   severity: "error",
-  holds: "a channel's members are organisations of the network, each once",
-  source: "own",
+  holds: "a channel must list only organisations of the network, without duplicates",
+  source: "project rule",
   check({ channels, organizations }, at) {
     const known = Object.keys(organizations);
     return Object.entries(channels).flatMap(([name, channel]) =>
@@ -29,12 +29,12 @@ export const channelOrganizations: Rule<FabricSettings> = {
   },
 };
 
-/** The peers that join a channel are peers of its organisations, each once. */
+/** A channel must list only peers of its own organisations, without duplicates. */
 export const channelPeers: Rule<FabricSettings> = {
   id: "channel-peer",
   severity: "error",
-  holds: "the peers that join a channel are peers of its organisations, each once",
-  source: "own",
+  holds: "a channel must list only peers of its own organisations, without duplicates",
+  source: "project rule",
   check({ channels, organizations }, at) {
     return Object.entries(channels).flatMap(([name, channel]) =>
       Object.entries(channel.peers).flatMap(([organization, peers]) => {
@@ -70,7 +70,7 @@ export const channelPeers: Rule<FabricSettings> = {
 export const channelName: Rule<FabricSettings> = {
   id: "channel-name",
   severity: "error",
-  holds: "no channel has the name of the system channel",
+  holds: "a channel must not have the same name as the system channel",
   source: "Fabric docs, kafka.rst: Kafka ordering has a system channel",
   check({ channels, ordering }, at) {
     if (!hasSystemChannel(ordering) || !Object.hasOwn(channels, ordering.systemChannel)) return [];

@@ -33,7 +33,7 @@ const resources = [
 export const channelPolicies: Rule<FabricSettings> = {
   id: "channel-policy",
   severity: "error",
-  holds: "a channel's policy aggregates existing organisation policies, or names roles that can sign",
+  holds: "a channel's policy must aggregate existing organisation policies, or name roles that can sign",
   source: "Fabric docs, policies.rst",
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([name, channel]) =>
@@ -64,7 +64,7 @@ export const channelPolicies: Rule<FabricSettings> = {
 export const channelAccess: Rule<FabricSettings> = {
   id: "channel-access",
   severity: "error",
-  holds: "`acls` reference known peer resources and existing channel policies",
+  holds: "`acls` must reference known peer resources and existing channel policies",
   source: "Fabric source, core/aclmgmt: an unknown resource is ignored, an unknown policy denies all access",
   check({ channels }, at) {
     return Object.entries(channels).flatMap(([name, { acls = {}, policies }]) => {

@@ -5,7 +5,7 @@ import type { Rule } from "../../rules/rule.js";
 export const collectionShape: Rule<FabricSettings> = {
   id: "collection",
   severity: "error",
-  holds: "a chaincode's collections have unique names, and requiredPeerCount <= maxPeerCount",
+  holds: "a chaincode's collections must have unique names and satisfy requiredPeerCount <= maxPeerCount",
   source: "Fabric docs, private-data-arch.rst; Fabric source, core/chaincode/lifecycle",
   check({ channels }, at) {
     return Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
@@ -27,7 +27,7 @@ export const collectionShape: Rule<FabricSettings> = {
           if (requiredPeerCount > maxPeerCount)
             findings.push(
               at([...path, "requiredPeerCount"], {
-                message: "no number of peers can meet both counts",
+                message: "requiredPeerCount is greater than maxPeerCount",
                 found: `requiredPeerCount ${requiredPeerCount}, maxPeerCount ${maxPeerCount}`,
                 allowed: "requiredPeerCount <= maxPeerCount, which defaults to 1",
                 remedy: "lower requiredPeerCount, or raise maxPeerCount",

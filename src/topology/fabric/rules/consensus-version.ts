@@ -15,11 +15,11 @@ const runs: Readonly<Record<Version, readonly Consensus[]>> = {
   "3.1": ["etcdraft", "BFT"],
 };
 
-/** The orderers of a Fabric version can run the consensus: 3.0 removed Kafka and added BFT. */
+/** The Fabric version must support the consensus type. Fabric 3.0 removed Kafka and added BFT. */
 export const consensusVersion: Rule<FabricSettings> = {
   id: "consensus-version",
   severity: "error",
-  holds: "the Fabric version can run the consensus: Kafka until 2.5, BFT from 3.0",
+  holds: "the Fabric version must support the consensus type: Kafka up to 2.5, BFT from 3.0",
   source: "Fabric release notes 2.0 and 3.0",
   check({ version, ordering }, at) {
     if (runs[version].includes(ordering.type)) return [];

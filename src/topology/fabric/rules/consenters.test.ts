@@ -34,6 +34,6 @@ test.each([
   { type: "BFT", count: 6, allowed: ["4, or 7 to tolerate one more failure"] },
   { type: "BFT", count: 7, allowed: [] },
   { type: "kafka", count: 4, allowed: [] },
-])("$count orderers in $type: recommends $allowed", ({ type, count, allowed }) => {
+])("recommends $allowed for $count orderers on $type", ({ type, count, allowed }) => {
   expect(runRules([consenterSurplus], stackOf(type, count)).map((one) => one.allowed)).toEqual(allowed);
 });

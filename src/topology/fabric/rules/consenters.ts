@@ -9,7 +9,7 @@ const path = ["fabric", "ordering", "orderers"];
 export const bftQuorum: Rule<FabricStack> = {
   id: "bft-quorum",
   severity: "error",
-  holds: "BFT ordering has 4 orderers or more (in trial also 1)",
+  holds: "BFT must have at least 4 orderers (the trial tier also allows 1)",
   source: "Fabric docs 3.1, bft_configuration.md: n >= 3f + 1",
   check({ tier, fabric }, at) {
     const { ordering } = fabric;
@@ -26,11 +26,11 @@ export const bftQuorum: Rule<FabricStack> = {
   },
 };
 
-/** A consenter beyond these numbers adds cost but no tolerance: Raft gains with odd numbers, BFT with 3f + 1. */
+/** Fault tolerance increases only at odd sizes on Raft and at 3f + 1 on BFT. Other sizes only add cost. */
 export const consenterSurplus: Rule<FabricStack> = {
   id: "consenter-surplus",
   severity: "warning",
-  holds: "every consenter adds fault tolerance: an odd number in Raft, 3f + 1 in BFT",
+  holds: "the number of consenters must be odd for Raft and 3f + 1 for BFT",
   source: "Fabric docs, raft_configuration.md and bft_configuration.md",
   check({ fabric }, at) {
     const { ordering } = fabric;
@@ -47,7 +47,7 @@ export const consenterSurplus: Rule<FabricStack> = {
         message: `fault tolerance would be the same with ${many} fewer`,
         found: `${count} orderers in ${ordering.type}`,
         allowed: `${count - many}, or ${isByzantine(ordering) ? count - many + 3 : count + 1} to tolerate one more failure`,
-        remedy: "define that many, or accept consenter-surplus",
+        remedy: "use one of the allowed orderer counts, or accept consenter-surplus",
       }),
     ];
   },

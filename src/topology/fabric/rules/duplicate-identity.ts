@@ -13,7 +13,7 @@ interface Owned {
 export const duplicateMspId: Rule<FabricSettings> = {
   id: "msp-id-twice",
   severity: "error",
-  holds: "MSP ids are unique: organisations that share one could sign as each other",
+  holds: "MSP ids must be unique, or one organisation could sign as another",
   source: "Fabric docs, msp.rst",
   check(fabric, at) {
     const ids = everyOrganization(fabric).map(
@@ -23,9 +23,9 @@ export const duplicateMspId: Rule<FabricSettings> = {
       others.map(({ value, path }) =>
         at(path, {
           message: "the MSP id of another organisation",
-          found: `${value}, which is also ${first?.owner}'s`,
+          found: `${value}, which is also used by ${first?.owner}`,
           allowed: "a unique id",
-          remedy: "give one of the two another mspId",
+          remedy: "change the mspId of one of the organisations",
         }),
       ),
     );
@@ -36,8 +36,8 @@ export const duplicateMspId: Rule<FabricSettings> = {
 export const duplicateDomain: Rule<FabricSettings> = {
   id: "domain-twice",
   severity: "error",
-  holds: "domains are unique, because node and certificate names include them",
-  source: "own",
+  holds: "domains must be unique, because node and certificate names include them",
+  source: "project rule",
   check(fabric, at) {
     const domains = everyOrganization(fabric).map(
       ({ name, domain, path }): Owned => ({ owner: name, value: domain, path: [...path, "domain"] }),
@@ -46,9 +46,9 @@ export const duplicateDomain: Rule<FabricSettings> = {
       others.map(({ value, path }) =>
         at(path, {
           message: "the domain of another organisation",
-          found: `${value}, which is also ${first?.owner}'s`,
+          found: `${value}, which is also used by ${first?.owner}`,
           allowed: "a unique domain",
-          remedy: `give one of the two another domain, e.g. a subdomain of ${value}`,
+          remedy: `change the domain of one of the organisations, e.g. to a subdomain of ${value}`,
         }),
       ),
     );

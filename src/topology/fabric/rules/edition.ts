@@ -14,7 +14,7 @@ export const editionLimit: Rule<FabricStack> = {
   id: "edition-limit",
   severity: "warning",
   holds:
-    "in the professional and enterprise tiers, a network is within the limits of that Huawei BCS edition",
+    "in the professional and enterprise tiers, a network must stay within the limits of that Huawei BCS edition",
   source: "Huawei BCS user guide, table 1-1",
   check({ tier, fabric }, at) {
     if (tier !== "professional" && tier !== "enterprise") return [];

@@ -18,8 +18,9 @@ export const explicitPortRequired: Rule<FabricStack> = {
   id: "port-unwritten",
   needsServers: true,
   severity: "error",
-  holds: "outside the trial tier, services of one role on one server have explicit ports",
-  source: "own: allocated ports depend on all service names, and channels and clients store them",
+  holds: "outside the trial tier, services that share a role and a server must have explicit ports",
+  source:
+    "project rule: adding a service can change automatically assigned ports, which channels and clients store",
   check({ tier, fabric }, at) {
     if (tier === "trial") return [];
     return repeated(placementsOf(fabric), ({ role, server }) => `${role} ${server}`).flatMap((group) => {
@@ -29,7 +30,7 @@ export const explicitPortRequired: Rule<FabricStack> = {
         .map(({ name, server, role, path }) => {
           const free = nextFree(mainPort[role], taken);
           return at([...path, "port"], {
-            message: `another ${role} on ${server} could move ${name} to a different port`,
+            message: `${name} has an automatically assigned port, which can change if you add another ${role} to ${server}`,
             found: "nothing",
             allowed: "an explicit port",
             remedy: `set it, e.g. { server: ${server}, port: ${free} }; its other ports keep their offsets from it`,

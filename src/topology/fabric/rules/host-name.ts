@@ -13,11 +13,11 @@ interface HostName {
   readonly instead: string;
 }
 
-/** Members of the clusters are dialled by their bare names, orderers and peers below their organisation's domain. */
+/** ZooKeeper and Kafka use unqualified host names. Orderer and peer names include their organisation's domain. */
 export const hostName: Rule<FabricSettings> = {
   id: "host-name",
   severity: "error",
-  holds: "no dialled name parses as an IP address or is reserved for the local machine",
+  holds: "a service's host name must not parse as an IP address or be reserved for the local machine",
   source: "inet_aton and Java's InetAddress; RFC 6761; Docker's /etc/hosts",
   check(fabric, at) {
     const names: HostName[] = [

@@ -67,7 +67,7 @@ const expectations: readonly Expectation[] = [
 export const imageVersion: Rule<FabricStack> = {
   id: "image-version",
   severity: "error",
-  holds: "a version in an image's tag is compatible with the network",
+  holds: "the version in an image tag must be compatible with the network",
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
   check({ images, fabric, tier }, at) {
     const tls = usesBrokers(fabric.ordering) && usesMessagingTls(tier, fabric.ordering);

@@ -10,7 +10,8 @@ const longest = 64;
 export const nameLength: Rule<FabricSettings> = {
   id: "name-length",
   severity: "error",
-  holds: "names fit a certificate's common name with their domain: 64 characters",
+  holds:
+    "a name including its domain must not exceed 64 characters, the limit for a certificate's common name",
   source: "RFC 5280, ub-common-name",
   check(fabric, at) {
     const names = everyOrganization(fabric).flatMap(({ domain, path, nodes, users }): Named[] => [

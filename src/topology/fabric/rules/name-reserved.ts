@@ -15,8 +15,8 @@ export const nameReserved: Rule<FabricSettings> = {
   id: "name-reserved",
   severity: "error",
   holds:
-    "no orderer or peer is named ca, tlsca or adminca, and no broker or ZooKeeper server is named operator",
-  source: "Fabric's cryptogen: an organisation's CAs are ca.DOMAIN and tlsca.DOMAIN; own",
+    "orderers and peers must not be named ca, tlsca or adminca. Brokers and ZooKeeper servers must not be named operator",
+  source: "Fabric's cryptogen: an organisation's CAs are ca.DOMAIN and tlsca.DOMAIN; project rule",
   check(fabric, at) {
     const nodes = everyOrganization(fabric).flatMap((organization) => organization.nodes);
     const members = clustersOf(fabric.ordering).flatMap(([role, cluster]) =>

@@ -6,7 +6,7 @@ import type { FabricStack } from "./stack.js";
 export const ordererCount: Rule<FabricStack> = {
   id: "orderer-count",
   severity: "error",
-  holds: "outside the trial tier, there are at least 3 orderers",
+  holds: "outside the trial tier, a network must have at least 3 orderers",
   source: "Fabric docs, deployment_guide_overview.rst",
   check({ tier, fabric }, at) {
     const count = everyOrderer(fabric).length;

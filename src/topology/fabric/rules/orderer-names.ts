@@ -6,7 +6,7 @@ import { hasFabric } from "../with-fabric.js";
 export const ordererNames: Rule<Plan> = {
   id: "orderer-names",
   severity: "error",
-  holds: "peers can resolve the orderer names in channel configurations",
+  holds: "peers must be able to resolve the orderer names in channel configurations",
   source: "Fabric docs, orderer_deploy.md: peers dial the endpoints in a channel's configuration",
   check(plan, at) {
     if (!hasFabric(plan)) return [];

@@ -5,8 +5,8 @@ import type { Rule } from "../../rules/rule.js";
 export const organizationPeers: Rule<FabricSettings> = {
   id: "organization-peers",
   severity: "error",
-  holds: "every organisation of the stack runs a peer, unless it runs orderers and is in no channel",
-  source: "own: without one it can neither endorse nor read",
+  holds: "every organisation must run a peer, unless it runs orderers and belongs to no channel",
+  source: "project rule: an organisation without a peer cannot endorse transactions or read the ledger",
   check({ organizations, channels }, at) {
     const members = Object.values(channels).flatMap((channel) => channel.organizations);
     return Object.entries(organizations)

@@ -41,7 +41,7 @@ test.each<[string, unknown, "refused" | "accepted"]>([
     collection({ endorsementPolicy: { channelConfigPolicy: "Endorsement" } }),
     "accepted",
   ],
-])("%s: %j is %s", (path, value, verdict) => {
+])("setting %s to %j is %s", (path, value, verdict) => {
   const fabric = fabricWith({
     "fabric.channels.mychannel.peers": { Org1: ["peer0"] },
     [`fabric.channels.mychannel.${path}`]: value,

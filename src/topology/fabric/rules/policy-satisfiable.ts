@@ -19,7 +19,7 @@ import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
 import { mspIdOf } from "./stack.js";
 
-/** Rules whose findings this one would only repeat. */
+/** Rules that would report the same problems as this rule. */
 const prerequisites = [
   channelOrganizations,
   channelPeers,
@@ -34,7 +34,7 @@ export const policySatisfiable: Rule<FabricSettings> = {
   id: "policy-satisfiable",
   severity: "error",
   holds:
-    "the admins, peers and users that exist can satisfy every policy, ACL and `requiredPeerCount` of a channel",
+    "every policy, ACL and `requiredPeerCount` of a channel must be satisfiable by the existing admins, peers and users",
   source: "Fabric source, common/cauthdsl: a signature counts once; a request carries one signature",
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([name, channel]) => {
@@ -113,7 +113,7 @@ function channelRequirement(policy: string, { admins, peers, firstPeers, users }
   }
 }
 
-/** Resources that `pulumi up` calls as every organisation's admin, and as the first organisation's only. */
+/** The ACL resources that `pulumi up` calls as an admin, either of every organisation or of only the first. */
 const calledByAll = [
   "_lifecycle/QueryChaincodeDefinition",
   "qscc/GetChainInfo",
@@ -213,8 +213,8 @@ function unmet(
       found,
       allowed:
         how === "together"
-          ? `a policy that these satisfy: ${counted.join(", ")}`
-          : `a policy that ${how} of these satisfies alone: ${distinct.join(", ")}`,
+          ? `a policy that these identities can satisfy together: ${counted.join(", ")}`
+          : `a policy that ${how} of these identities can satisfy alone: ${distinct.join(", ")}`,
       remedy: `${byName ? "reference a policy" : "write it"} like ${example}`,
     },
   ];

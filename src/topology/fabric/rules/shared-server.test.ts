@@ -8,7 +8,7 @@ test.each([
   { tier: "production", server: "k1", paths: ["fabric.ordering.kafka.kafka4.server"] },
   { tier: "production", server: "zk1", paths: [] },
   { tier: "trial", server: "k1", paths: [] },
-])("kafka4 on $server in $tier: $paths", ({ tier, server, paths }) => {
+])("reports $paths when kafka4 runs on $server in tier $tier", ({ tier, server, paths }) => {
   const stack = settingsWith({ tier, "fabric.ordering.kafka.kafka4": { server, id: 4 } }) as FabricStack;
   expect(pathsOf(sharedServer, stack)).toEqual(paths);
 });

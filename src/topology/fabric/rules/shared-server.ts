@@ -2,13 +2,13 @@ import type { Rule } from "../../rules/rule.js";
 import { placementsOf } from "../placements.js";
 import type { FabricStack } from "./stack.js";
 
-/** Every member of a quorum is on its own server: two on one server fail together. */
+/** Quorum members must run on separate servers, so that a server failure stops only one of them. */
 export const sharedServer: Rule<FabricStack> = {
   id: "shared-server",
   needsServers: true,
   severity: "warning",
-  holds: "outside the trial tier, the members of a quorum run on separate servers",
-  source: "own: two on one server fail together",
+  holds: "outside the trial tier, the members of a quorum must run on separate servers",
+  source: "project rule: one server failure would stop several quorum members",
   check({ tier, fabric }, at) {
     if (tier === "trial") return [];
     const members = placementsOf(fabric).filter(({ role }) => role !== "peer");
@@ -17,7 +17,7 @@ export const sharedServer: Rule<FabricStack> = {
       if (!earlier) return [];
       return [
         at([...path, "server"], {
-          message: `${name} and ${earlier.name} fail together`,
+          message: `one server failure would stop both ${name} and ${earlier.name}`,
           found: `both on ${server}`,
           allowed: "a separate server for each member",
           remedy: "move one of them, or accept shared-server",

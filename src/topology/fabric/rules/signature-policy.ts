@@ -8,7 +8,7 @@ import { mspIdOf } from "./stack.js";
 export interface Signers {
   /** MSP ids of those channel members that are known. */
   readonly mspIds: readonly string[];
-  /** `members`: only ids of known members are validated. `all`: every other id is an error. */
+  /** `members` validates only the ids of known channel members. `all` also reports every other id as an error. */
   readonly validated: "all" | "members";
   readonly roles: readonly string[];
 }
@@ -18,7 +18,7 @@ export function signersIn(fabric: FabricSettings, channel: ChannelSettings): Omi
   const members = channel.organizations.filter((name) => Object.hasOwn(fabric.organizations, name));
   return {
     mspIds: members.map((name) => mspIdOf(fabric, name)),
-    // If the channel lists an unknown organisation, an id that is not known may be that organisation's.
+    // If the channel lists an unknown organisation, an unknown MSP id may belong to it.
     validated: members.length === channel.organizations.length ? "all" : "members",
   };
 }

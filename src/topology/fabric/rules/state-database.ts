@@ -5,7 +5,7 @@ import type { Rule } from "../../rules/rule.js";
 export const stateDatabaseMixed: Rule<FabricSettings> = {
   id: "state-database-mixed",
   severity: "warning",
-  holds: "the organisations of a channel have the same kind of state database",
+  holds: "all organisations of a channel must use the same type of state database",
   source: "Fabric docs, couchdb_as_state_database.rst: rich queries need CouchDB",
   check({ organizations, channels }, at) {
     return Object.entries(channels).flatMap(([name, channel]) => {

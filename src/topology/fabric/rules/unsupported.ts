@@ -7,8 +7,8 @@ const supportedVersions = ["2.4", "2.5", "3.1"];
 export const unsupportedSettings: Rule<FabricSettings> = {
   id: "not-built",
   severity: "error",
-  holds: "the stack uses only supported features",
-  source: "own",
+  holds: "the stack must use only supported features",
+  source: "project rule",
   check({ version, organizations }, at) {
     const findings = [];
     if (!supportedVersions.includes(version))

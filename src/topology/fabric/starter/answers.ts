@@ -10,7 +10,7 @@ export interface StarterOrganization {
   readonly peers: number;
 }
 
-/** A server, as far as the answers describe it. */
+/** A server as described in the answers to `init`. */
 export interface StarterServer {
   readonly address: string;
   /** Its public host key, if known: `ssh-ed25519 AAAA…`. */
@@ -86,7 +86,7 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
   return found;
 }
 
-/** Reads a domain. @throws RpcResponseError */
+/** Reads a domain. @throws AnswerError */
 export function parseDomain(text: string): string {
   return checked(domain, text.trim(), "a lower-case DNS domain, e.g. example.com");
 }
@@ -94,7 +94,7 @@ export function parseDomain(text: string): string {
 /**
  * Reads the answer about servers: a number (addresses to be filled in), or addresses separated by commas. Returns
  * undefined for anything else, which is then the name of a file.
- * @throws RpcResponseError for addresses that cannot be used
+ * @throws AnswerError for addresses that cannot be used
  */
 export function parseServers(text: string): StarterServer[] | undefined {
   if (/^\d+$/.test(text.trim())) return placeholders(Number(text));

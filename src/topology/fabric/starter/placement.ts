@@ -27,9 +27,9 @@ export interface StarterPlacement {
 }
 
 /**
- * Spreads the services over the servers: first so that few of one role share a server, then by the memory still free.
+ * Assigns services to servers. It separates services of the same role first, then prefers the most free memory.
  * If each service has its own server, servers are named after their roles (zk1, k1, o1, p1), otherwise s1, s2, …
- * @throws RpcResponseError for more servers than services
+ * @throws AnswerError if there are more servers than services
  */
 export function placeStarter(responses: Answers): StarterPlacement {
   const { tier, organizations, servers } = responses;

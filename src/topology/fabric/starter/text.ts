@@ -22,7 +22,7 @@ export function starterText(responses: Answers, placement: StarterPlacement, to:
     "config:",
     "  # Minimum hardware and resource limits of each role: trial, economy or production.",
     `  consortium:tier: ${tier}`,
-    "  # keep: volumes are protected, pulumi destroy is refused. delete: plain pulumi destroy removes the data.",
+    "  # keep: volumes are protected, so pulumi destroy fails. delete: pulumi destroy removes the data.",
     `  consortium:data: ${data}`,
     "",
     ...(responses.servers.kind === "inventory"
@@ -56,7 +56,7 @@ function serverLines(responses: Answers, placement: StarterPlacement): string[] 
   const hardware = starterHardware(responses, placement);
   const { servers } = responses.servers;
   return [
-    "  # The servers by name. Other servers connect to address. cpus, memory and disk are the minimum for its services:",
+    "  # The servers by name. They connect to each other at `address`. `cpus`, `memory` and `disk` are minimums:",
     "  # replace them with the server's actual values.",
     "  # zone (rack, room, site) is the server's failure domain.",
     "  # hostKey pins the server's SSH key: type and key as ssh-keyscan prints them. Verify it on the server's console.",
@@ -125,7 +125,7 @@ function fabricLines(responses: Answers, placement: StarterPlacement): string[] 
     `            policy: ${mycc.policy}`,
     "            # Called once, after the first commit.",
     `            init: { function: ${mycc.init.function}, args: ${list(mycc.init.args)} }`,
-    "            # A read-only call that must return the same result on all organisations' peers after every up.",
+    "            # A read-only call that must return the same result on all organisations' peers after every pulumi up.",
     `            check: { function: ${mycc.check.function}, args: ${list(mycc.check.args)} }`,
   ];
 }

@@ -5,7 +5,7 @@ export const fabricAlarms = {
   "orderer-unreachable": {
     cause: "the orderers are down, or a firewall or policy blocks them; the peer receives no new blocks",
     action:
-      "start the orderers or restore connectivity; if their disks are lost, do not restore a backup, which can fork the chain, but follow docs/guides/recover-quorum.md; after a long outage, ./consortium restart PEER reconnects at once",
+      "start the orderers or restore connectivity. If their disks are lost, follow docs/guides/recover-quorum.md. Do not restore a backup, because that can fork the chain. After a long outage, run ./consortium restart PEER to reconnect immediately",
   },
   "state-database": {
     cause: "its CouchDB is down, or the files of its state database are damaged",

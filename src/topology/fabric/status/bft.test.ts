@@ -35,7 +35,7 @@ test.each([
     says: ["bad orderers: 2 of 4 are up, and 3 must sign each block: nothing is ordered"],
   },
   { roles: "L", line: "1 of 1 orderers; mychannel led by orderer0", says: [] },
-])("orderers $roles: $line", ({ roles, line, says }) => {
+])("prints $line for orderers in the roles $roles", ({ roles, line, says }) => {
   const observed = healthyObservation({ quorums: [orderers(roles)], heights: { mychannel: 9 } });
   expect(fabricStatus.lines(fabricStatus.parts(plan, observed))).toEqual([`BFT: ${line}`]);
   expect(

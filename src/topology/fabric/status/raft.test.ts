@@ -48,7 +48,7 @@ test.each([
   {
     roles: "FL-",
     line: "2 of 3 orderers; mychannel led by orderer1, connected to 2 of 3",
-    says: ["warn channel mychannel: 2 of 3 orderers are active: one more failure stops it"],
+    says: ["warn channel mychannel: 2 of 3 orderers are active: one more failure stops ordering"],
   },
   {
     roles: "F--",
@@ -56,7 +56,7 @@ test.each([
     says: ["bad channel mychannel: has no leader, so nothing is ordered"],
   },
   { roles: "---", line: "0 of 3 orderers; no channel", says: [] },
-])("orderers $roles: $line", ({ roles, line, says }) => {
+])("prints $line for orderers in the roles $roles", ({ roles, line, says }) => {
   expect(evaluateStatus(orderers(roles))).toEqual({ line: [`Raft: ${line}`], says });
 });
 

@@ -63,7 +63,7 @@ export function channelsAtRisk(quorums: readonly ObservedQuorum[]): StatusFindin
         {
           level: "warn",
           subject,
-          says: `${active} of ${size} orderers are active: one more failure stops it`,
+          says: `${active} of ${size} orderers are active: one more failure stops ordering`,
         },
       ];
     },

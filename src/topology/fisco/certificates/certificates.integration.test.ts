@@ -29,7 +29,7 @@ const runOpensslText = ({ certificate }: Issued) =>
 const extension = (text: string, heading: string) =>
   new RegExp(`X509v3 ${heading}:( critical)?\\s*\\n\\s*(.+)`).exec(text)?.slice(1, 3);
 
-test("only chain, node and signing agency keys are identities, so an SDK key may be regenerated", () => {
+test("SDK keys may be regenerated, but chain, node and signing agency keys may not", () => {
   const agencies = [
     { name: "bank", nodes: ["node2", "node3"] },
     { name: "guest", nodes: [] },
@@ -172,7 +172,7 @@ describe("openssl verifies", () => {
       ).toBe("leaf.crt: OK\n");
   });
 
-  test("no node certificate against another chain's CA", () => {
+  test("a node certificate as invalid under another chain's CA", () => {
     const { fisco } = planOf(settingsOf(fourNodes));
     const sources = keySources(fisco);
     const random = { ...sources.random, chain: "77".repeat(32) };
@@ -182,7 +182,7 @@ describe("openssl verifies", () => {
     ).toThrow();
   });
 
-  test("no expired certificate", () => {
+  test("an expired certificate as invalid", () => {
     const late = String(Date.parse("2036-02-28T00:00:00Z") / 1000);
     expect(() =>
       verify(getIssued(rsa, "node/node0").bundle, getIssued(rsa, "chain").bundle, "-attime", late),

@@ -37,8 +37,8 @@ export function planCertificates({
 }
 
 /**
- * Returns the IDs of certificates whose keys can never be replaced on a running chain: those of the chain, its nodes
- * and the agencies that sign nodes. SDK channel keys can be replaced, as can all keys of an agency without nodes.
+ * Returns the IDs of certificates whose keys can never be replaced on a running chain: the chain CA, the nodes
+ * and the CAs of agencies with nodes. SDK channel keys can be replaced, as can all keys of an agency without nodes.
  */
 export function identityIds({ agencies }: Pick<FiscoPlan, "agencies">): string[] {
   return [

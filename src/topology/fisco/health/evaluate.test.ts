@@ -103,7 +103,7 @@ describe("a chain", () => {
     { nodes: "mmmm", says: "healthy: 4 of 4 sealers active, 3 required" },
     { nodes: "mmmx", says: "degraded but available: 3 of 4 sealers active, 3 required" },
     { nodes: "mx", says: "quorum lost: 0 of 2 sealers active, 2 required; transactions cannot commit" },
-  ])("$nodes is summarised", ({ nodes, says }) => {
+  ])("has the expected summary for node states $nodes", ({ nodes, says }) => {
     expect(evaluate({ nodes }).summary).toBe(says);
   });
 

@@ -178,7 +178,7 @@ function countExternalSealers(
       !known.includes(sealer) &&
       answering.some(({ name, answers }) => nodes[name]?.works && answers.peers.includes(sealer)),
   );
-  // Each of them may be a declared node whose ID is unknown.
+  // An unrecognised sealer may be a declared node whose ID is unknown.
   return Math.max(0, connected.length - known.filter((id) => id === undefined).length);
 }
 

@@ -12,7 +12,7 @@ export const methods = [
 ] as const;
 export type Method = (typeof methods)[number];
 
-/** The probe methods, plus the one that also takes a block number. */
+/** The probe methods, plus the block query, which also takes a block number. */
 export type AnyMethod = Method | "getBlockHashByNumber";
 
 /** Returns the body of a JSON-RPC request. */
@@ -40,7 +40,7 @@ const quantity = z
   .regex(/^0x[0-9a-f]{1,13}$/, "not a hexadecimal number")
   .transform((text) => Number(text));
 
-/** A node writes hashes without 0x; its documentation shows them with it. */
+/** A node writes hashes without 0x; its documentation shows the prefix. */
 const hash = z
   .string()
   .regex(/^(0x)?[0-9a-f]{64}$/, "not a hash")

@@ -27,7 +27,7 @@ export interface Consensus {
    * the plan's members.
    */
   readonly tolerance: FaultTolerance;
-  /** All members except those that respond and are not in the chain's sealer list. */
+  /** Members that count as sealers: those in the chain's sealer list, and those that do not respond. */
   readonly sealing: ReadonlySet<string>;
   /** Members that respond but do not take part in consensus, with the reason. Stopping them has no effect. */
   readonly idle: ReadonlyMap<string, string>;
@@ -37,7 +37,7 @@ export interface Consensus {
 
 /**
  * Determines which members take part in consensus. Responding is not enough: a member must be a sealer, be connected
- * to enough sealers for a quorum, and have their height.
+ * to enough sealers for a quorum, and have caught up with the other sealers.
  */
 export function consensusOf({ members }: Quorum, health: SealerHealth): Consensus {
   const answering = members.filter((member) => isUp(member, health)).map(({ name }) => name);
@@ -69,7 +69,7 @@ export function consensusOf({ members }: Quorum, health: SealerHealth): Consensu
   const known = answering.map((name) => output(name)?.nodeId);
   const carried = answering.filter((name) => !idle.has(name)).flatMap((name) => output(name)?.peers ?? []);
   const unknown = sealers?.filter((id) => !known.includes(id) && carried.includes(id)) ?? [];
-  // Each of them may be a member whose RPC does not respond and whose ID is therefore unknown.
+  // An unrecognised sealer may be a member that does not respond, because that member's ID is unknown.
   const externalSealers = Math.max(0, unknown.length - (members.length - answering.length));
   return { tolerance, sealing, idle, externalSealers };
 }

@@ -22,7 +22,7 @@ export const sealerRules: QuorumRules<SealerResponse> = {
   members: "sealers",
   backWhen: "it has caught up, is connected to the other sealers and consensus progresses",
   refill: "it synchronises the whole chain from the other nodes.",
-  // Too few to seal a block without a node that has the chain.
+  // The empty nodes must be too few to seal a block on their own.
   maxEmpty: (size) => faultTolerance(size).needed - 1,
   // Empty, because the ledger name `group 1` needs no prefix.
   ledger: "",

@@ -29,7 +29,7 @@ test.each([
   ["- - 5 r9", { source: "node3", targets: ["node2"], height: 9 }],
   ["r5 r5 5 r9", { source: "node3", targets: ["node0"], height: 9 }],
   ["5 5 5 5 5 5 9", { source: "node6", targets: ["node0", "node1"], height: 9 }],
-])("heights %s: nodes start after the synchronisation %j", (states, sync) => {
+])("nodes at heights %s start after synchronisation step %j", (states, sync) => {
   const plan = planStart(nodes(states), "demo");
   expect([plan.refused, plan.sync]).toEqual([undefined, sync]);
 });
@@ -39,12 +39,12 @@ test.each([
   ["r5 r5 5 ?", "node3: unreachable"],
   ["- - - ?", "may have newer blocks"],
   ["5 ? ?", "may have newer blocks"],
-  ["- - - r9", "too many have no data"],
-])("heights %s are refused", (states, text) => {
+  ["- - - r9", "too many nodes have no data"],
+])("nodes at heights %s are not started", (states, text) => {
   expect(planStart(nodes(states), "demo").refused).toContain(text);
 });
 
-test("data older than the hibernation is refused unless one node has the recorded height", () => {
+test("data older than the hibernation is rejected unless one node has the recorded height", () => {
   const recorded = { node0: { "group 1": 9 } };
   expect(planStart(nodes("5 5"), "demo", recorded).refused).toContain("wake --force --stack demo");
   expect(planStart(nodes("5 9"), "demo", recorded).refused).toBeUndefined();

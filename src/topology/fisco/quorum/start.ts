@@ -8,16 +8,16 @@ export interface StoredHeight {
   readonly server: string;
   readonly running: boolean;
   readonly height?: number;
-  /** Number of sealers in its own ledger, by which it counts a quorum. */
+  /** Number of sealers listed in the node's own ledger. The node computes its quorum from this number. */
   readonly sealers?: number;
-  /** Its volume is empty or does not exist. */
+  /** Whether the node's volume is empty or does not exist. */
   readonly empty?: true;
   readonly problem?: string;
 }
 
 /** The prerequisites for starting nodes without a running quorum. */
 export interface StartPlan {
-  /** Why they must not start, with the remedy. */
+  /** The reason that the nodes must not start, with the remedy. */
   readonly refused?: string;
   /** Nodes that must first fetch the blocks up to `height`. They are too few to seal a block. */
   readonly sync?: { readonly source: string; readonly targets: readonly string[]; readonly height: number };
@@ -44,8 +44,8 @@ export function planStart(
   const unreadable = nodes.filter(({ height }) => height === undefined);
   const problems = unreadable.map(({ name, problem }) => `${name}: ${problem}`);
   const intact = nodes.filter(({ running, height, empty }) => !running && height !== undefined && !empty);
-  // Running nodes prove nothing: Docker also starts those on a machine that was restored from a snapshot.
-  // A quorum of all nodes includes a single unreadable one. Two may have removed the other sealers.
+  // A running node can still be outdated: Docker also starts containers on a machine restored from a snapshot.
+  // One unreadable node is safe if the quorum needs all nodes. Two might have removed the other sealers.
   if (unreadable.length > (needed < nodes.length ? 0 : 1))
     return refusal(
       "a node that cannot be read may have newer blocks than the others",
@@ -73,7 +73,7 @@ export function planStart(
   const targets = behind.filter(({ empty }) => !empty).slice(0, excess);
   if (targets.length < excess)
     return refusal(
-      `too many have no data, and they would fork the chain of ${source.name}`,
+      `too many nodes have no data, and they would fork the chain of ${source.name}`,
       behind.filter(({ empty }) => empty).map(({ name }) => `${name}: its volume is empty`),
       'restore a backup of any age into their volumes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
     );

@@ -7,7 +7,7 @@ import type { FiscoStack } from "./subject.js";
 export const agencyNodes: Rule<FiscoStack> = {
   id: "fisco-agency-nodes",
   severity: "warning",
-  holds: "outside the trial tier, every agency has at least 2 nodes",
+  holds: "outside the trial tier, every agency should have at least 2 nodes",
   source:
     "FISCO BCOS operation manual: at least 2 nodes per institution; nodes reject other agencies' SDKs (check_cert_issuer)",
   check({ tier, fisco }, at) {
@@ -29,8 +29,8 @@ export const agencyNodes: Rule<FiscoStack> = {
 export const uniqueNodeNames: Rule<FiscoStack> = {
   id: "fisco-node-twice",
   severity: "error",
-  holds: "node names are unique across all agencies, ignoring case",
-  source: "own: the container, volume and certificate are named after the node",
+  holds: "node names must be unique across all agencies, ignoring case",
+  source: "project rule: the container, volume and certificate are named after the node",
   check({ fisco }, at) {
     return repeated(placementsOf(fisco), ({ name }) => name.toLowerCase()).flatMap(([first, ...others]) =>
       others.map(({ name, path }) =>
@@ -45,11 +45,11 @@ export const uniqueNodeNames: Rule<FiscoStack> = {
   },
 };
 
-/** The console uses the certificate of an agency that has a node to dial. */
+/** The console uses its agency's certificate, so that agency must have a node to connect to. */
 export const consoleAgency: Rule<FiscoStack> = {
   id: "fisco-console-agency",
   severity: "error",
-  holds: "the console's agency exists and has a node",
+  holds: "the console's agency must exist and have at least one node",
   source: "FISCO-BCOS libchannelserver: a node rejects SDKs of another agency",
   check({ fisco }, at) {
     if (!fisco.console) return [];
@@ -73,8 +73,9 @@ export const consoleAgency: Rule<FiscoStack> = {
 export const agencyName: Rule<FiscoStack> = {
   id: "fisco-agency-name",
   severity: "error",
-  holds: "with RSA SDK certificates, no agency is named node-NAME, where NAME is a node",
-  source: "own: the agency's SDK CA key and the node's channel key would have the same name in the state",
+  holds: "with RSA SDK certificates, an agency must not be named node-NAME if a node is named NAME",
+  source:
+    "project rule: the agency's SDK CA key and the node's channel key would have the same name in the state",
   check({ fisco }, at) {
     if (fisco.sdkCertificate !== "rsa") return [];
     const taken = new Map(placementsOf(fisco).map(({ name }) => [`node-${name}`, name]));

@@ -17,7 +17,7 @@ test.each([
   { sealers: 7, mayFail: 2, needed: 5 },
   { sealers: 10, mayFail: 3, needed: 7 },
   { sealers: 13, mayFail: 4, needed: 9 },
-])("of $sealers nodes $mayFail may fail, $needed must work", (tolerance) => {
+])("a chain of $sealers nodes tolerates $mayFail failures and requires $needed nodes", (tolerance) => {
   expect(faultTolerance(tolerance.sealers)).toEqual(tolerance);
 });
 
@@ -37,7 +37,7 @@ test.each([
   { count: 2, accept: true, refused: false },
   { count: 1, accept: true, refused: false },
   { count: 0, accept: true, refused: true },
-])("$count nodes, accepted $accept: refused $refused", ({ count, accept, refused }) => {
+])("$count nodes with acceptNoFaultTolerance=$accept: rejected=$refused", ({ count, accept, refused }) => {
   const paths = runRules([enoughSealers], spreadOut(count, accept)).map(({ path }) => path);
   expect(paths).toEqual(refused ? ["fisco.agencies"] : []);
 });
@@ -49,7 +49,7 @@ test.each([
   { count: 6, better: ["4, or 7 to tolerate one more failure"] },
   { count: 7, better: [] },
   { count: 12, better: ["10, or 13 to tolerate one more failure"] },
-])("$count nodes: better $better", ({ count, better }) => {
+])("suggests $better for a chain of $count nodes", ({ count, better }) => {
   expect(runRules([sealerSurplus], spreadOut(count)).map(({ allowed }) => allowed)).toEqual(better);
 });
 
@@ -68,10 +68,13 @@ describe("the number of nodes per server or zone is limited", () => {
       accept: false,
       found: ["3 of 7 nodes: node0, node1, node2"],
     },
-  ])("on $servers, accepted $accept: $found", ({ servers, accept, found }) => {
-    const stack = stackWith({ agencies: onServers(...servers), acceptNoFaultTolerance: accept });
-    expect(runRules([serverFaults], stack).map((one) => one.found)).toEqual(found);
-  });
+  ])(
+    "reports $found for servers $servers with acceptNoFaultTolerance=$accept",
+    ({ servers, accept, found }) => {
+      const stack = stackWith({ agencies: onServers(...servers), acceptNoFaultTolerance: accept });
+      expect(runRules([serverFaults], stack).map((one) => one.found)).toEqual(found);
+    },
+  );
 
   test.each([
     { zones: {}, found: [] },
@@ -79,7 +82,7 @@ describe("the number of nodes per server or zone is limited", () => {
     { zones, found: ["2 of 4 nodes: node0, node3"] },
     { zones: { u1: "a", u2: undefined, b1: undefined, b2: undefined }, found: [] },
     { zones: { u1: "a", u2: "a", b1: "a", b2: "a" }, found: ["4 of 4 nodes: node0, node1, node2, node3"] },
-  ])("in zones $zones: $found", ({ zones: given, found }) => {
+  ])("reports $found for zones $zones", ({ zones: given, found }) => {
     const all = { u1: undefined, u2: undefined, b1: undefined, b2: undefined, ...given };
     expect(
       runRules([zoneFaults], stackWith({}, { servers: serversOf(all) })).map((one) => one.found),
@@ -91,10 +94,15 @@ describe("the number of nodes per server or zone is limited", () => {
     { tier: "production" as const, servers: ["u1", "u2"], accept: true, warned: false },
     { tier: "production" as const, servers: ["u1", "u1"], accept: false, warned: false },
     { tier: "trial" as const, servers: ["u1", "u1"], accept: true, warned: false },
-  ])("$tier on $servers, accepted $accept: warned $warned", ({ tier, servers, accept, warned }) => {
-    const stack = stackWith({ agencies: onServers(...servers), acceptNoFaultTolerance: accept }, { tier });
-    expect(runRules([singleServer], stack).map(({ path }) => path)).toEqual(warned ? ["fisco.agencies"] : []);
-  });
+  ])(
+    "tier $tier on servers $servers with acceptNoFaultTolerance=$accept: warning=$warned",
+    ({ tier, servers, accept, warned }) => {
+      const stack = stackWith({ agencies: onServers(...servers), acceptNoFaultTolerance: accept }, { tier });
+      expect(runRules([singleServer], stack).map(({ path }) => path)).toEqual(
+        warned ? ["fisco.agencies"] : [],
+      );
+    },
+  );
 
   test.each([
     { what: "4 nodes on separate servers", servers: ["u1", "u2", "b1", "b2"], zones: {}, warned: true },

@@ -1,11 +1,11 @@
 import type { Rule } from "../../rules/rule.js";
 import type { FiscoStack } from "./subject.js";
 
-/** A binary older than `supported_version` refuses to start, and one of another release line reads other files. */
+/** A binary older than `supported_version` does not start. Other release lines use different files. */
 export const imageVersion: Rule<FiscoStack> = {
   id: "fisco-image-version",
   severity: "error",
-  holds: "a version in the node image's tag matches the chain's version",
+  holds: "if the node image's tag contains a version, it must match `fisco.version`",
   source: "FISCO-BCOS libinitializer/GlobalConfigureInitializer.cpp: InvalidSupportedVersion",
   check({ fisco, images }, at) {
     const [, tag] = /:v?(\d+\.\d+\.\d+)[^/:@]*@/.exec(images.references["fisco-bcos"] ?? "") ?? [];

@@ -5,12 +5,13 @@ import type { FiscoStack } from "./subject.js";
 
 const noisy = ["trace", "debug"];
 
-/** Production logs at level info: at a more verbose level one node wrote 10 to 20 GB a day. */
+/** Production nodes should log at level info. At more verbose levels, a node can write 10 to 20 GB a day. */
 export const logLevel: Rule<FiscoStack> = {
   id: "fisco-log-level",
   severity: "warning",
-  holds: "in production no node logs at trace or debug",
-  source: "FISCO BCOS operation manual: info in production; FISCO-BCOS issue 443: 10 to 20 GB a day",
+  holds: "in the production tier, nodes should not log at level trace or debug",
+  source:
+    "FISCO BCOS operation manual: use info in production; FISCO-BCOS issue 443: verbose logs reach 10 to 20 GB a day",
   check({ tier, fisco }, at) {
     if (tier !== "production") return [];
     const levels: { readonly level: string | undefined; readonly path: Path }[] = [

@@ -23,11 +23,11 @@ function explicitPorts({ fisco }: Pick<FiscoStack, "fisco">): ExplicitPort[] {
   );
 }
 
-/** A node refuses to start with a port outside of this range. */
+/** A node does not start with a port outside of this range. */
 export const portRange: Rule<FiscoStack> = {
   id: "fisco-port-range",
   severity: "error",
-  holds: "the ports of a chain's nodes are 1025 to 65535",
+  holds: "node ports must be between 1025 and 65535",
   source: "FISCO-BCOS libinitializer/Common.h: isValidPort, which also rejects 1024",
   check(stack, at) {
     return explicitPorts(stack)
@@ -43,12 +43,12 @@ export const portRange: Rule<FiscoStack> = {
   },
 };
 
-/** Explicitly configured ports are unique per server. */
+/** Explicitly configured ports must be unique per server. */
 export const uniqueNodePorts: Rule<FiscoStack> = {
   id: "fisco-port-twice",
   severity: "error",
-  holds: "the configured ports of a chain's nodes are unique per server",
-  source: "own",
+  holds: "the configured ports of a chain's nodes must be unique per server",
+  source: "project rule",
   check(stack, at) {
     return repeated(explicitPorts(stack), ({ server, port }) => `${server} ${port}`).flatMap(
       ([first, ...others]) =>

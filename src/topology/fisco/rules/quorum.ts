@@ -9,8 +9,9 @@ const path = ["fisco", "agencies"];
 export const enoughSealers: Rule<FiscoStack> = {
   id: "fisco-quorum",
   severity: "error",
-  holds: "a chain has at least 4 nodes, or at least 1 with acceptNoFaultTolerance",
-  source: "FISCO-BCOS libconsensus, ConsensusEngineBase.cpp: f = (n - 1) / 3, n - f must agree",
+  holds: "a chain must have at least 4 nodes, or at least 1 if `acceptNoFaultTolerance` is set",
+  source:
+    "FISCO-BCOS libconsensus, ConsensusEngineBase.cpp: f = (n - 1) / 3 nodes may fail, and n - f must agree",
   check({ fisco }, at) {
     const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);
     if (mayFail > 0 || (fisco.acceptNoFaultTolerance && sealers > 0)) return [];
@@ -32,7 +33,7 @@ export const enoughSealers: Rule<FiscoStack> = {
 export const sealerSurplus: Rule<FiscoStack> = {
   id: "fisco-surplus",
   severity: "warning",
-  holds: "a chain of 4 or more nodes has 3f + 1 nodes: 4, 7, 10, …",
+  holds: "a chain of 4 or more nodes should have 3f + 1 nodes: 4, 7, 10, …",
   source: "FISCO BCOS operation manual: N = 3F + 1",
   check({ fisco }, at) {
     const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);

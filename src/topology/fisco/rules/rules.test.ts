@@ -27,7 +27,7 @@ test.each([
   { version: "2.9.1", refused: [] },
   { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not supported yet"] },
   { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported yet"] },
-])("version $version: $refused", ({ version, refused }) => {
+])("version $version: rejected=$refused", ({ version, refused }) => {
   expect(runRules([supportedFiscoVersion], stackWith({ version })).map(({ message }) => message)).toEqual(
     refused,
   );
@@ -37,7 +37,7 @@ test.each([
   { nodes: ["node0", "node1"], paths: [] },
   { nodes: ["node0", "node0"], paths: ["fisco.agencies.union.nodes.node0"] },
   { nodes: ["node0", "NODE0"], paths: ["fisco.agencies.union.nodes.NODE0"] },
-])("names of two agencies' nodes $nodes: $paths", ({ nodes, paths }) => {
+])("reports $paths when two agencies have nodes $nodes", ({ nodes, paths }) => {
   const [first = "", second = ""] = nodes;
   const agencies = { bank: { nodes: { [first]: "b1" } }, union: { nodes: { [second]: "u1" } } };
   expect(runRules([uniqueNodeNames], stackWith({ agencies })).map(({ path }) => path)).toEqual(paths);
@@ -62,7 +62,7 @@ test.each([
   { tier: "production" as const, bank: { node2: "b1" }, paths: ["fisco.agencies.bank.nodes"] },
   { tier: "economy" as const, bank: {}, paths: ["fisco.agencies.bank.nodes"] },
   { tier: "trial" as const, bank: { node2: "b1" }, paths: [] },
-])("in $tier an agency with nodes %j: $paths", ({ tier, bank, paths }) => {
+])("reports $paths for an agency with nodes $bank in tier $tier", ({ tier, bank, paths }) => {
   const agencies = { union: { nodes: { node0: "u1", node1: "u2" } }, bank: { nodes: bank } };
   expect(runRules([agencyNodes], stackWith({ agencies }, { tier })).map(({ path }) => path)).toEqual(paths);
 });
@@ -71,7 +71,7 @@ test.each([
   { agency: "union", remedy: undefined },
   { agency: "unoin", remedy: 'did you mean "union"?' },
   { agency: "empty", remedy: "use one of these agencies" },
-])("a console of agency $agency: $remedy", ({ agency, remedy }) => {
+])("suggests $remedy when the console's agency is $agency", ({ agency, remedy }) => {
   const agencies = { union: { nodes: { node0: "u1" } }, empty: { nodes: {} } };
   const stack = stackWith({ agencies, console: { server: "u1", agency } });
   expect(runRules([consoleAgency], stack).map((finding) => finding.remedy)).toEqual(remedy ? [remedy] : []);
@@ -88,7 +88,7 @@ describe("explicit ports", () => {
     { port: 1024, refused: true },
     { port: 1025, refused: false },
     { port: 65_535, refused: false },
-  ])("$port is refused: $refused", ({ port, refused }) => {
+  ])("port $port: rejected=$refused", ({ port, refused }) => {
     for (const key of ["p2pPort", "channelPort", "rpcPort"]) {
       const paths = runRules([portRange], stackOf({ [key]: port }, {})).map(({ path }) => path);
       expect(paths).toEqual(refused ? [`fisco.agencies.union.nodes.node0.${key}`] : []);
@@ -116,7 +116,7 @@ describe("explicit ports", () => {
       server: "u1",
       paths: ["fisco.agencies.union.nodes.node1.rpcPort"],
     },
-  ])("$node0 on u1 and $node1 on $server: $paths", ({ node0, node1, server, paths }) => {
+  ])("reports $paths for $node0 on u1 and $node1 on $server", ({ node0, node1, server, paths }) => {
     expect(runRules([uniqueNodePorts], stackOf(node0, node1, server)).map(({ path }) => path)).toEqual(paths);
   });
 });
@@ -132,11 +132,14 @@ test.each([
     paths: ["fisco.agencies.union.nodes.node0.logLevel"],
   },
   { tier: "economy" as const, level: "debug" as const, node: "trace" as const, paths: [] },
-])("in $tier log level $level, of one node $node: $paths", ({ tier, level, node, paths }) => {
-  const node0 = { server: "u1", ...(node ? { logLevel: node } : {}) };
-  const stack = stackWith({ agencies: { union: { nodes: { node0 } } }, logs: { level } }, { tier });
-  expect(runRules([logLevel], stack).map(({ path }) => path)).toEqual(paths);
-});
+])(
+  "reports $paths for chain log level $level and node log level $node in tier $tier",
+  ({ tier, level, node, paths }) => {
+    const node0 = { server: "u1", ...(node ? { logLevel: node } : {}) };
+    const stack = stackWith({ agencies: { union: { nodes: { node0 } } }, logs: { level } }, { tier });
+    expect(runRules([logLevel], stack).map(({ path }) => path)).toEqual(paths);
+  },
+);
 
 const digest = `sha256:${"0".repeat(64)}`;
 test.each([
@@ -145,13 +148,13 @@ test.each([
   { reference: `fiscoorg/fiscobcos:v2.9.1@${digest}`, refused: false },
   { reference: `registry.example.com:5000/fiscobcos:v2.9.0@${digest}`, refused: true },
   { reference: `fiscoorg/fiscobcos:v3.6.0@${digest}`, refused: true },
-])("image $reference for 2.9.1 is refused: $refused", ({ reference, refused }) => {
+])("image $reference for version 2.9.1: rejected=$refused", ({ reference, refused }) => {
   const images = { references: reference === undefined ? {} : { "fisco-bcos": reference } };
   const paths = runRules([imageVersion], stackWith({}, { images })).map(({ path }) => path);
   expect(paths).toEqual(refused ? ["images.references.fisco-bcos"] : []);
 });
 
-test("nodes on unknown servers are left to another rule", () => {
+test("nodes on unknown servers are not reported by these rules", () => {
   const stack = stackWith({}, { servers: serversOf({ u1: undefined }) });
   expect(runRules(fiscoStackRules, stack).map(({ rule }) => rule)).toEqual([]);
 });

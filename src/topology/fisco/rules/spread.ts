@@ -7,7 +7,7 @@ import { byServer, byZone, type FiscoStack, type Spread } from "./subject.js";
 
 const path = ["fisco", "agencies"];
 
-/** Checks whether any failure domain holds more sealers than may fail. */
+/** Checks whether any failure domain has more sealers than the chain can lose. */
 function holdsTooMany(spread: Spread, mayFail: number): boolean {
   return [...spread.values()].some((sealers) => sealers.length > mayFail);
 }
@@ -35,20 +35,20 @@ function spreadFindings(
     );
 }
 
-/** No server holds more nodes than may fail. */
+/** The chain must tolerate the loss of any one server. */
 export const serverFaults: Rule<FiscoStack> = {
   id: "fisco-server-faults",
   severity: "error",
-  holds: "no server holds more nodes of a chain than may fail, unless acceptNoFaultTolerance is set",
+  holds: "a chain must tolerate the loss of any one server, unless `acceptNoFaultTolerance` is set",
   source: "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F",
   check: (stack, at) => spreadFindings(stack, byServer(stack), "server", at),
 };
 
-/** No zone holds more nodes than may fail. */
+/** The chain must tolerate the loss of any one zone. */
 export const zoneFaults: Rule<FiscoStack> = {
   id: "fisco-zone-faults",
   severity: "error",
-  holds: "no zone holds more nodes of a chain than may fail, unless acceptNoFaultTolerance is set",
+  holds: "a chain must tolerate the loss of any one zone, unless `acceptNoFaultTolerance` is set",
   source:
     "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F; 4 nodes need 4 zones",
   check: (stack, at) => spreadFindings(stack, byZone(stack), "zone", at),
@@ -58,12 +58,12 @@ export const zoneFaults: Rule<FiscoStack> = {
 export const singleServer: Rule<FiscoStack> = {
   id: "fisco-single-server",
   severity: "warning",
-  holds: "outside the trial tier, a chain's nodes run on more than one server",
-  source: "own: a single machine failure would destroy every replica of the ledger",
+  holds: "outside the trial tier, a chain's nodes should run on more than one server",
+  source: "project rule: a single machine failure would destroy every replica of the ledger",
   check(stack, at) {
     const spread = byServer(stack);
     const [first] = spread.keys();
-    // If it is not accepted, fisco-quorum or fisco-server-faults reports an error.
+    // Without acceptNoFaultTolerance, fisco-quorum or fisco-server-faults reports an error.
     if (stack.tier === "trial" || !stack.fisco.acceptNoFaultTolerance) return [];
     if (spread.size !== 1 || first === undefined) return [];
     return [
@@ -81,8 +81,8 @@ export const singleServer: Rule<FiscoStack> = {
 export const toleranceAccepted: Rule<FiscoStack> = {
   id: "fisco-accepts-nothing",
   severity: "warning",
-  holds: "acceptNoFaultTolerance is set only if losing one node, server or zone stops the chain",
-  source: "own: it would hide the error when two nodes are later placed together",
+  holds: "`acceptNoFaultTolerance` should be set only if losing one node, server or zone stops the chain",
+  source: "project rule: the setting would hide the error if you later put too many nodes on one server",
   check(stack, at) {
     const { fisco } = stack;
     const { mayFail } = faultTolerance(placementsOf(fisco).length);

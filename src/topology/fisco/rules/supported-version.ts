@@ -7,8 +7,8 @@ const supportedVersions = ["2.9.0", "2.9.1"];
 export const supportedFiscoVersion: Rule<FiscoStack> = {
   id: "fisco-not-built",
   severity: "error",
-  holds: "the chain has a supported version: 2.9.0 or 2.9.1",
-  source: "own: 3.x has different files, keys, TLS and RPC, and a weighted quorum",
+  holds: "the chain's version must be 2.9.0 or 2.9.1",
+  source: "project rule: 3.x has different files, keys, TLS and RPC, and a weighted quorum",
   check({ fisco: { version } }, at) {
     if (supportedVersions.includes(version)) return [];
     return [

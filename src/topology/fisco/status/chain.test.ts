@@ -74,7 +74,7 @@ describe("a chain of four", () => {
       state: "degraded",
       says: ["warn chain: degraded but available: 3 of 4 sealers active, 3 required"],
     },
-  ])("$letters is $state", ({ letters, state, says }) => {
+  ])("is $state with node states $letters", ({ letters, state, says }) => {
     const chain = evaluateChainStatus(fisco, { ...seen(letters), outputs: { nodeIds } });
     expect(chain?.state).toBe(state);
     // Services that are down have already been reported.

@@ -43,7 +43,7 @@ test.each([
   { path: "../all.tar", file: "/project/all.tar", found: 1 },
   { path: "/elsewhere/all.tar", file: "/elsewhere/all.tar", found: 1 },
   { path: "all.tar", file: "/project/all.tar", found: 0 },
-])("$path beside SHA256SUMS in /project/vendor is $file: $found", ({ path, file, found }) => {
+])("entry $path in /project/vendor/SHA256SUMS matches $file: $found", ({ path, file, found }) => {
   const checksums = parseChecksums(`${a}  ${path}\n`);
   expect(linesFor(checksums, "/project/vendor", file)).toHaveLength(found);
 });

@@ -19,7 +19,7 @@ export interface FoundEntry {
   readonly target: string;
 }
 
-/** The entries of a package that may be uploaded to a server, and findings about the others. */
+/** The entries of a package that may be uploaded to a server, and findings about the rejected entries. */
 export interface ValidatedEntries {
   /** The common leading directory that was stripped from all entries; empty if there is none. */
   readonly root: string;
@@ -74,7 +74,7 @@ export function validateEntries(found: readonly FoundEntry[]): ValidatedEntries 
 
 const duplicateEntry = {
   message: "occurs twice in the package",
-  remedy: "ask the vendor for a valid package: which entry wins depends on the extraction tool",
+  remedy: "ask the vendor for a valid package: the extracted content would depend on the extraction tool",
 };
 
 function entryOf({ kind, mode, size, sha256, target }: FoundEntry, path: string): PackageEntry {

@@ -74,7 +74,7 @@ function unpinned({ path, at }: Pinnable, file: string | undefined): Finding {
     ...packageFinding("package-pin", {
       message: `${path} is not pinned`,
       found: file === undefined ? "no checksum" : `no checksum here, and no line for it in ${file}`,
-      remedy: `${inFile}, or set ${at}; ./consortium wefe-package PATH prints both for a reviewed file`,
+      remedy: `${inFile}, or set ${at}; ./consortium wefe-package PATH prints both forms for a reviewed file`,
     }),
     path: at,
   };

@@ -80,7 +80,7 @@ export type VendorMount =
 export interface VendorDependency {
   readonly service: string;
   readonly condition: "started" | "healthy";
-  /** Whether the service may start where the dependency is not part of the stack. */
+  /** Whether the service may start if the dependency is not part of the stack. */
   readonly missing: "refused" | "allowed";
 }
 
@@ -105,9 +105,9 @@ export interface VendorService {
   readonly place: SourceLocation;
   /** As written, e.g. `mysql:5.7.24`. */
   readonly image: string;
-  /** Architecture that `platform` names. */
+  /** The architecture from the `platform` key. */
   readonly platform?: "amd64" | "arm64";
-  /** Empty: the image's own. */
+  /** If empty, the image's default applies. */
   readonly command: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   /** `extra_hosts` as written: name → address, or `host-gateway`. */

@@ -22,8 +22,9 @@ const loopback = /^(127\.|0\.0\.0\.0$|localhost$|\[?::1?\]?$)/i;
 export const noLoopback: Rule<WefeStack> = {
   id: "wefe-loopback",
   severity: "error",
-  holds: "no union or middleware address is a loopback address",
-  source: "WeFe deployment manual, 3.3 and 7.2; WeFe FAQ 2.1: in a container it is the container itself",
+  holds: "union and middleware addresses must not be loopback addresses",
+  source:
+    "WeFe deployment manual, 3.3 and 7.2; WeFe FAQ 2.1: in a container, a loopback address refers to the container itself",
   check(stack, at) {
     const { url } = stack.wefe.union;
     const host = url !== undefined && URL.canParse(url) ? new URL(url).hostname : undefined;
@@ -43,12 +44,12 @@ export const noLoopback: Rule<WefeStack> = {
   },
 };
 
-/** Existing middleware is written as an IP address: `extra_hosts` cannot hold a name. */
+/** Existing middleware must be specified as an IP address: `extra_hosts` cannot hold a name. */
 export const existingAddress: Rule<WefeStack> = {
   id: "wefe-existing-address",
   severity: "error",
-  holds: "existing middleware is specified by IP address",
-  source: "Compose specification: extra_hosts holds IP addresses",
+  holds: "existing middleware must be specified by IP address",
+  source: "Compose specification: extra_hosts accepts only IP addresses",
   check(stack, at) {
     return existingOf(stack)
       .filter(({ address }) => isIP(address) === 0 && !loopback.test(address))

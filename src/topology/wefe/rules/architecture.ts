@@ -3,11 +3,11 @@ import type { Rule } from "../../rules/rule.js";
 import { deployedSidesOf, servicesToDeploy } from "../sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
-/** Optional parts that exist for x86_64 only are on servers with that architecture. */
+/** Optional parts that support only x86_64 must run on x86_64 servers. */
 export const partArchitecture: Rule<WefeStack> = {
   id: "wefe-part-architecture",
   severity: "error",
-  holds: "the optional parts flsql and visualfl run on x86_64 servers",
+  holds: "the optional parts flsql and visualfl must run on x86_64 servers",
   source: "WeFe's federated SQL and visual learning manuals",
   check(stack, at) {
     return deployedSidesOf(stack).flatMap((side) => {
@@ -31,11 +31,11 @@ export const partArchitecture: Rule<WefeStack> = {
   },
 };
 
-/** An ARM server's level selects the images. The wrong image exits with "illegal instruction". */
+/** A server's ARM version determines its images. The wrong image exits with "illegal instruction". */
 export const armLevel: Rule<WefeStack> = {
   id: "wefe-arm-level",
   severity: "error",
-  holds: "an ARM server that runs WeFe declares whether it is v8.2 or older",
+  holds: "an ARM server that runs WeFe must set `arch` to arm64-v8.2 or arm64-v8.0",
   source: "WeFe deployment manual, 7.9 and 7.10: MongoDB 5 and ClickHouse 22.8 need ARMv8.2-A",
   check(stack, at) {
     const names = new Set(deployedSidesOf(stack).map(({ server }) => server));
@@ -43,7 +43,7 @@ export const armLevel: Rule<WefeStack> = {
       .filter((name) => stack.servers[name]?.arch === "arm64")
       .map((name) =>
         at(["servers", name, "arch"], {
-          message: "the MongoDB and ClickHouse images depend on the CPU's ARM level",
+          message: "the MongoDB and ClickHouse images depend on the CPU's ARM version",
           found: "arm64",
           allowed: "arm64-v8.2 or arm64-v8.0",
           remedy:

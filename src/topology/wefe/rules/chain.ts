@@ -5,7 +5,7 @@ import type { WefeStack } from "./subject.js";
 export const chainKind: Rule<WefeStack> = {
   id: "wefe-chain-kind",
   severity: "error",
-  holds: "the union's chain is FISCO BCOS",
+  holds: "the union's chain must be FISCO BCOS",
   source: "WeFe deployment manual, 7.7",
   check({ wefe: { chain } }, at) {
     if (chain === "fisco") return [];
@@ -25,9 +25,9 @@ export const chainKind: Rule<WefeStack> = {
 export const chainMissing: Rule<WefeStack> = {
   id: "wefe-chain-missing",
   severity: "error",
-  holds: "a deployed union has a chain: consortium:fisco, or an existing one",
+  holds: "a deployed union must have a chain, in `consortium:fisco` or `union.existing.fisco`",
   source:
-    "WeFe deployment manual, 3.1; WeFe union-service, BlockChainConfig.java: it exits without its contracts",
+    "WeFe deployment manual, 3.1; WeFe union-service, BlockChainConfig.java: the service exits if its contracts are missing",
   check({ fisco, wefe: { union } }, at) {
     if (union.server === undefined || fisco || union.existing.fisco !== undefined) return [];
     return [
@@ -41,12 +41,12 @@ export const chainMissing: Rule<WefeStack> = {
   },
 };
 
-/** The chain has a console: its commands deploy the contracts. */
+/** The chain must have a console, which is used to deploy the contracts. */
 export const consoleMissing: Rule<WefeStack> = {
   id: "wefe-console-missing",
   severity: "error",
-  holds: "the chain of a deployed union has a console",
-  source: "WeFe deployment manual, 6.2: its contracts are deployed and looked up in the console",
+  holds: "the chain of a deployed union must have a console",
+  source: "WeFe deployment manual, 6.2: the union's contracts are deployed and looked up in the console",
   check({ fisco, wefe: { union } }, at) {
     if (union.server === undefined || !fisco || fisco.console || union.existing.fisco !== undefined)
       return [];

@@ -7,7 +7,7 @@ import { pathOf, type WefeStack } from "./subject.js";
 export const defaultLogins: Rule<WefeStack> = {
   id: "wefe-default-credentials",
   severity: "warning",
-  holds: "the user has acknowledged that the package's logins are public and must be changed manually",
+  holds: "you must change WeFe's public default passwords manually, then accept this warning",
   source: "WeFe deployment manual, 5; WeFe federated SQL manual, 6",
   check(stack, at) {
     return deployedSidesOf(stack).flatMap((side) => {
@@ -16,7 +16,7 @@ export const defaultLogins: Rule<WefeStack> = {
       if (known.length === 0) return [];
       return [
         at(pathOf(side), {
-          message: "it uses WeFe's public default logins until you change them",
+          message: "the deployment uses WeFe's public default logins until you change them",
           found: known.map(({ of, username }) => `${username} of ${of}`).join(", "),
           allowed: "private passwords",
           remedy: `${known.map(({ of, change }) => `${of}: ${change}`).join("; ")}. Then accept wefe-default-credentials`,

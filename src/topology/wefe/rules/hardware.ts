@@ -13,12 +13,12 @@ const figures = [
   { key: "disk", of: "diskMiB", what: "disk", unit: MiB, show: formatSize },
 ] as const;
 
-/** A server meets WeFe's minimum hardware requirements, even if its services would need less. */
+/** A server must meet WeFe's minimum hardware requirements, even if its services would need less. */
 export const hardware: Rule<WefeStack> = {
   id: "wefe-hardware",
   severity: "error",
   holds:
-    "a server with a union or a member meets WeFe's hardware requirements; both sides on one server need 32 GiB",
+    "a union or member server must meet WeFe's hardware requirements. A server that runs both needs 32 GiB of memory",
   source: "WeFe deployment manual, 1 and 7.1",
   check(stack, at) {
     const sides = deployedSidesOf(stack);
@@ -35,7 +35,7 @@ export const hardware: Rule<WefeStack> = {
             message: `not enough ${what} for WeFe's hardware requirements`,
             found: show(server[key]),
             allowed: `${show(needed)} or more: ${sideRowName(own)}`,
-            remedy: "use a larger server, or set a lower tier for this side",
+            remedy: "use a larger server, or set a lower tier for the union or member",
           }),
         ];
       });

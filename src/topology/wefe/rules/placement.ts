@@ -3,12 +3,12 @@ import { type Rule, repeated } from "../../rules/rule.js";
 import { deployedSidesOf, unionName } from "../sides.js";
 import { pathOf, type WefeStack } from "./subject.js";
 
-/** The union and every member run on servers that the stack defines. */
+/** The union and every member must run on servers that the stack defines. */
 export const unknownServer: Rule<WefeStack> = {
   id: "wefe-unknown-server",
   severity: "error",
-  holds: "the union and every member run on servers that the stack defines",
-  source: "own",
+  holds: "the union and every member must run on servers that the stack defines",
+  source: "project rule",
   needsServers: true,
   check(stack, at) {
     const known = Object.keys(stack.servers);
@@ -22,7 +22,7 @@ export const unknownServer: Rule<WefeStack> = {
 export const unionLocation: Rule<WefeStack> = {
   id: "wefe-union-place",
   severity: "error",
-  holds: "a union has either a server or the URL of an existing union, not both",
+  holds: "the union must set either `server` or `url`, but not both",
   source: "WeFe deployment manual, 3",
   check({ wefe: { union } }, at) {
     if ((union.server === undefined) !== (union.url === undefined)) return [];
@@ -43,8 +43,8 @@ export const unionLocation: Rule<WefeStack> = {
 export const nothingDeployed: Rule<WefeStack> = {
   id: "wefe-nothing-placed",
   severity: "error",
-  holds: "the stack deploys a union or at least one member",
-  source: "own",
+  holds: "the stack must deploy a union or at least one member",
+  source: "project rule",
   check({ wefe: { union, members } }, at) {
     if (union.server !== undefined || Object.keys(members).length > 0) return [];
     return [
@@ -62,7 +62,7 @@ export const nothingDeployed: Rule<WefeStack> = {
 export const memberServer: Rule<WefeStack> = {
   id: "wefe-member-server",
   severity: "error",
-  holds: "no two members share a server; a union and a member may",
+  holds: "two WeFe members must not share a server. A member may share the union's server",
   source: "WeFe deployment manual, 1",
   check(stack, at) {
     const members = deployedSidesOf(stack).filter(({ side }) => side === "member");
@@ -79,12 +79,12 @@ export const memberServer: Rule<WefeStack> = {
   },
 };
 
-/** Member names are unique and not `union`, because they prefix container and volume names. */
+/** Member names must be unique and not `union`, because they prefix container and volume names. */
 export const memberName: Rule<WefeStack> = {
   id: "wefe-member-name",
   severity: "error",
-  holds: "no member is named union, and member names are unique, ignoring case",
-  source: "own: the name prefixes container and volume names",
+  holds: "member names must be unique, ignoring case, and must not be `union`",
+  source: "project rule: the name prefixes container and volume names",
   check({ wefe: { members } }, at) {
     const names = [unionName, ...Object.keys(members)];
     return repeated(names, (name) => name.toLowerCase()).flatMap(([first, ...others]) =>
@@ -104,8 +104,8 @@ export const memberName: Rule<WefeStack> = {
 export const sharedServer: Rule<WefeStack> = {
   id: "wefe-shared-server",
   severity: "warning",
-  holds: "outside the trial tier, the union and members run on different servers",
-  source: "WeFe deployment manual, 3: better stability, and easier to maintain",
+  holds: "outside the trial tier, the union and members should run on different servers",
+  source: "WeFe deployment manual, 3: separate servers are more stable and easier to maintain",
   check(stack, at) {
     const sides = deployedSidesOf(stack);
     const union = sides.find(({ side }) => side === "union");
@@ -113,10 +113,10 @@ export const sharedServer: Rule<WefeStack> = {
       .filter(({ side, server, tier }) => side === "member" && server === union?.server && tier !== "trial")
       .map((member) =>
         at([...pathOf(member), "server"], {
-          message: "a member shares the server of the union, on which all members depend",
+          message: "a member shares the server of the union, which all members depend on",
           found: `${member.name} on ${member.server}`,
           allowed: "a separate server",
-          remedy: "move it to another server, or accept wefe-shared-server",
+          remedy: "move the member to another server, or accept wefe-shared-server",
         }),
       );
   },

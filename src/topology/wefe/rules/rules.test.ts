@@ -52,7 +52,7 @@ test.each<{ union: WefeInput["union"]; place: string[]; nothing: string[] }>([
   { union: { url }, place: [], nothing: ["wefe.members"] },
   { union: { server: "u1", url }, place: ["wefe.union"], nothing: [] },
   { union: {}, place: ["wefe.union"], nothing: ["wefe.members"] },
-])("a union $union needs exactly one location: $place", ({ union, place, nothing }) => {
+])("reports $place for the location of union $union", ({ union, place, nothing }) => {
   expect(pathsOf(unionLocation, stackWith({ union }))).toEqual(place);
   expect(pathsOf(nothingDeployed, stackWith({ union, members: {} }))).toEqual(nothing);
 });
@@ -61,7 +61,7 @@ test.each<{ members: WefeInput["members"]; union?: string; paths: string[] }>([
   { members: { alpha: { server: "m1" }, beta: { server: "m2" } }, paths: [] },
   { members: { alpha: { server: "m1" }, beta: { server: "m1" } }, paths: ["wefe.members.beta.server"] },
   { members: { alpha: { server: "u1" } }, paths: [] },
-])("members $members: $paths", ({ members = {}, paths }) => {
+])("reports $paths for members $members", ({ members = {}, paths }) => {
   expect(pathsOf(memberServer, stackWith({ members }))).toEqual(paths);
 });
 
@@ -69,7 +69,7 @@ test.each([
   { name: "alpha", paths: [] },
   { name: "union", paths: ["wefe.members.union"] },
   { name: "Union", paths: ["wefe.members.Union"] },
-])("a member called $name: $paths", ({ name, paths }) => {
+])("reports $paths for a member named $name", ({ name, paths }) => {
   expect(pathsOf(memberName, stackWith({ members: { [name]: { server: "m1" } } }))).toEqual(paths);
 });
 
@@ -82,7 +82,7 @@ test("unknown servers are reported", () => {
 test.each([
   { tier: "trial" as const, paths: [] },
   { tier: "economy" as const, paths: ["wefe.members.alpha.server"] },
-])("union and member on one server in $tier: $paths", ({ tier, paths }) => {
+])("reports $paths when the union and a member share a server in tier $tier", ({ tier, paths }) => {
   expect(pathsOf(sharedServer, stackWith({ members: { alpha: { server: "u1", tier } } }))).toEqual(paths);
 });
 
@@ -94,7 +94,7 @@ describe("addresses", () => {
     { address: "localhost", loopback: true, name: false },
     { address: "10.0.0.9", loopback: false, name: false },
     { address: "mysql.example.com", loopback: false, name: true },
-  ])("$address: loopback $loopback, a name $name", ({ address, loopback, name }) => {
+  ])("classifies $address as loopback=$loopback, host name=$name", ({ address, loopback, name }) => {
     const stack = stackWith({
       union: { server: "u1", existing: { fisco: address } },
       members: { alpha: { server: "m1", existing: { mysql: address } } },
@@ -108,7 +108,7 @@ describe("addresses", () => {
     { host: "127.0.0.1", paths: ["wefe.union.url"] },
     { host: "localhost", paths: ["wefe.union.url"] },
     { host: "union.example.com", paths: [] },
-  ])("a union at $host: $paths", ({ host, paths }) => {
+  ])("reports $paths for a union at $host", ({ host, paths }) => {
     const stack = stackWith({ union: { url: `http://${host}:8086/union-service/` } });
     expect(pathsOf(noLoopback, stack)).toEqual(paths);
   });
@@ -138,7 +138,7 @@ describe("WeFe's hardware requirements", () => {
     expect(pathsOf(hardware, stack)).toEqual(row.short.map((key) => `servers.u1.${key}`));
   });
 
-  test("both sides on one server need 32 GiB, and the finding names both", () => {
+  test("a union and a member on one server need 32 GiB, and the finding names both", () => {
     const of = (memory: string) =>
       runRules(
         [hardware],
@@ -161,7 +161,7 @@ describe("the chain", () => {
     { union: { server: "u1" }, fisco: false, paths: ["wefe.union"] },
     { union: { server: "u1", existing: { fisco: "10.0.0.9" } }, fisco: false, paths: [] },
     { union: { url }, fisco: false, paths: [] },
-  ])("union $union, a chain in the stack $fisco: $paths", ({ union, fisco, paths }) => {
+  ])("reports $paths for union $union with consortium:fisco=$fisco", ({ union, fisco, paths }) => {
     expect(pathsOf(chainMissing, stackWith({ union }, fisco ? {} : { fisco: undefined }))).toEqual(paths);
   });
 
@@ -169,7 +169,7 @@ describe("the chain", () => {
     { union: { server: "u1" }, paths: ["fisco.console"] },
     { union: { server: "u1", existing: { fisco: "10.0.0.9" } }, paths: [] },
     { union: { url }, paths: [] },
-  ])("a chain without a console, union $union: $paths", ({ union, paths }) => {
+  ])("reports $paths for union $union when the chain has no console", ({ union, paths }) => {
     const fisco = {
       version: "2.9.1",
       agencies: { union: { nodes: { node0: "u1" } } },
@@ -198,12 +198,15 @@ describe("CPU architecture", () => {
     { arch: "arm64" as const, level: ["servers.u1.arch", "servers.m1.arch"], parts: 2 },
     { arch: "arm64-v8.0" as const, level: [], parts: 2 },
     { arch: "arm64-v8.2" as const, level: [], parts: 2 },
-  ])("$arch: level required at $level, $parts parts rejected", ({ arch, level, parts }) => {
-    expect(pathsOf(armLevel, onArch(arch))).toEqual(level);
-    expect(runRules([partArchitecture], onArch(arch)).map(({ message }) => message)).toEqual(
-      ["flsql supports only x86_64", "visualfl supports only x86_64"].slice(0, parts),
-    );
-  });
+  ])(
+    "on $arch, reports a missing ARM version at $level and rejects $parts optional parts",
+    ({ arch, level, parts }) => {
+      expect(pathsOf(armLevel, onArch(arch))).toEqual(level);
+      expect(runRules([partArchitecture], onArch(arch)).map(({ message }) => message)).toEqual(
+        ["flsql supports only x86_64", "visualfl supports only x86_64"].slice(0, parts),
+      );
+    },
+  );
 });
 
 test("default logins are listed, except those of existing middleware", () => {

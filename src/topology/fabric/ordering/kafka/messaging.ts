@@ -28,7 +28,7 @@ export interface MessagingPart {
   readonly clientPort: Pick<PlannedPort, "authority">;
 }
 
-/** The part of a service in a cluster without TLS. */
+/** The empty TLS settings, used when TLS is disabled. */
 export const noPart: MessagingPart = { files: [], clientPort: {} };
 
 const zookeeperTlsDirectory = "/conf/tls";

@@ -183,7 +183,7 @@ describe.each([
     ).toBe(true);
   });
 
-  test("is subtracted once, and named in the refusal for another", () => {
+  test("counts as unavailable only once, and is named when another orderer may not stop", () => {
     expect(mayRestart(quorum, observed, ["orderer1"])).toEqual({
       ok: false,
       refused: "orderer1 cannot be stopped now: 1 of 3 would be left, a majority is 2",

@@ -71,7 +71,7 @@ function withoutMajority(
     const voting = leader ? Math.min(leader.active, active.length + outside) : active.length;
     const going = unreachable.filter((name) => back.includes(name) || active.includes(name));
     const left = Math.min(size, voting + back.length) - going.length;
-    // One or two consenters never have a spare. That is accepted unless a third is about to join.
+    // A channel with one or two consenters has no spare. The outage is allowed unless a third is about to join.
     const expectsSpare = size > 2 || (quorum.members.length > 2 && going.some((name) => views.has(name)));
     if (going.length > 0 && expectsSpare && left < majority)
       return refusal(`${left} of ${size} consenters of ${channel} would be left, a majority is ${majority}`);

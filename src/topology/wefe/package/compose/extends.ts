@@ -60,7 +60,7 @@ const named = ["depends_on", "networks"];
 /** Keys that may be a string instead of a list. */
 const listed = ["dns", "dns_search", "env_file", "tmpfs", "label_file"];
 
-/** Merges two services as Compose does: maps by key, lists by concatenation, and for scalars the later wins. */
+/** Merges two services as Compose does: maps by key, lists by concatenation, and scalars by replacement. */
 function mergeServices(earlier: LocatedMap, later: LocatedMap): LocatedMap {
   const merge = (a: Located, b: Located, key: string): Located => {
     if (replaced.includes(key)) return b;

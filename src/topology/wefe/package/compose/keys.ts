@@ -23,7 +23,7 @@ const noGpu = {
 } as const;
 const fixedAddress = {
   refused: "Docker assigns the container addresses",
-  remedy: "remove it and dial the service by an extra_hosts name",
+  remedy: "remove it and connect to the service by a name in extra_hosts",
 } as const;
 const notSupported = {
   refused: "no WeFe service is known to need it",
@@ -68,7 +68,9 @@ export const composeKeys = {
       refused: "Docker without Swarm has no configs",
       remedy: "mount the file with `volumes`; it is uploaded with the package",
     },
-    container_name: { to: "the name that the vendor's tools use; the stack names the actual container" },
+    container_name: {
+      to: "an alternative name for finding the service. The stack generates the actual container name",
+    },
     cpu_count: windows,
     cpu_percent: windows,
     cpu_period: scheduler,
@@ -79,7 +81,7 @@ export const composeKeys = {
     cpus: { to: "the CPU limit" },
     cpuset: scheduler,
     credential_spec: windows,
-    depends_on: { to: "the start order: started or healthy" },
+    depends_on: { to: "the start order (wait until the dependency is started or healthy)" },
     deploy: { to: "limits and restart policy; the other keys apply only to Swarm" },
     develop: { idle: "only `docker compose watch` reads it" },
     device_cgroup_rules: notSupported,
@@ -89,13 +91,13 @@ export const composeKeys = {
     dns_search: notSupported,
     domainname: notSupported,
     entrypoint: { to: "the entrypoint; a string is split into words as Compose does" },
-    env_file: { to: "environment, from files of the package" },
+    env_file: { to: "environment variables, read from files in the package" },
     environment: { to: "environment" },
     expose: { idle: "services on one network can always reach each other's ports" },
     extends: { to: "the base service, from the same package" },
     external_links: {
       refused: "it links to containers of other projects",
-      remedy: "dial the service by an extra_hosts name",
+      remedy: "connect to the service by a name in extra_hosts",
     },
     extra_hosts: { to: "host names that the stack resolves to addresses" },
     gpus: noGpu,
@@ -110,14 +112,16 @@ export const composeKeys = {
     labels: ignoredLabels,
     links: {
       refused: "links are a legacy Docker feature",
-      remedy: "dial the service by its name or by extra_hosts",
+      remedy: "connect to the service by its name or by a name in extra_hosts",
     },
     logging: {
       idle: "the stack rotates every container's logs: json-file, five files of 50 MB",
     },
     mac_address: fixedAddress,
     mem_limit: { to: "the memory limit" },
-    mem_reservation: { idle: "the plan adds up the hard limits, so there is nothing to reserve" },
+    mem_reservation: {
+      idle: "servers are sized for the sum of the hard limits, so reservations are unnecessary",
+    },
     mem_swappiness: { idle: "containers of the stack never swap" },
     memswap_limit: {
       refused: "containers of the stack never swap",
@@ -125,7 +129,7 @@ export const composeKeys = {
     },
     models: notSupported,
     network_mode: { to: "host network, no network, or Docker's default bridge" },
-    networks: { to: "names on the server's bridge network" },
+    networks: { to: "DNS aliases on the server's bridge network" },
     oom_kill_disable: {
       refused: "a service that runs out of memory would hang instead of restarting",
       remedy: "remove it",
@@ -133,7 +137,7 @@ export const composeKeys = {
     oom_score_adj: notSupported,
     pid: notSupported,
     pids_limit: notSupported,
-    platform: { to: "the architecture of the servers it may run on" },
+    platform: { to: "the required server architecture" },
     ports: { to: "ports published on the server, TCP only" },
     post_start: notSupported,
     pre_stop: notSupported,
@@ -164,7 +168,7 @@ export const composeKeys = {
     tty: { to: "a terminal" },
     ulimits: { to: "process limits; `nofile` sets the open file limit" },
     use_api_socket: { refused: "the Docker socket grants root on the server", remedy: "remove it" },
-    user: { to: "the user it runs as" },
+    user: { to: "the user that runs the container's process" },
     userns_mode: notSupported,
     uts: notSupported,
     volumes: { to: "content of the package, data volumes, or one of the system's time zone files" },
@@ -180,29 +184,29 @@ export const composeKeys = {
   },
   "services.NAME.env_file[]": {
     path: { to: "the file" },
-    required: { to: "whether it may be missing" },
+    required: { to: "whether the file must exist" },
     format: { to: "`raw`: literal values" },
   },
   "services.NAME.depends_on.NAME": {
-    condition: { to: "started or healthy" },
-    required: { to: "whether the dependency may be missing" },
+    condition: { to: "whether to wait until the dependency is started or healthy" },
+    required: { to: "whether the dependency must exist" },
     restart: { idle: "a replaced service keeps its names, and its clients reconnect" },
   },
   "services.NAME.healthcheck": {
     test: { to: "the command" },
     interval: { to: "time between checks (30 s)" },
     timeout: { to: "timeout of a check (30 s)" },
-    retries: { to: "consecutive failures before it is unhealthy (3)" },
-    start_period: { to: "time in which failures do not count (0 s)" },
-    start_interval: { idle: "needs engine 25; the check runs at its interval from the start" },
+    retries: { to: "consecutive failures before the container is unhealthy (3)" },
+    start_period: { to: "initial period during which failures are ignored (0 s)" },
+    start_interval: { idle: "it requires Docker Engine 25, so `interval` also applies during startup" },
     disable: { to: "disables the check, including the image's" },
   },
   "services.NAME.ports[]": {
     target: { to: "the port in the container" },
     published: { to: "the host port" },
-    host_ip: { to: "the address it is bound to" },
+    host_ip: { to: "the host address to bind to" },
     protocol: { to: "TCP; other protocols are rejected" },
-    name: { to: "its name in the plan" },
+    name: { to: "the port's name in the plan" },
     app_protocol: { idle: "informational only" },
     mode: swarm,
   },
@@ -210,7 +214,7 @@ export const composeKeys = {
     type: { to: "bind, volume or tmpfs" },
     source: { to: "a path, or a volume's name" },
     target: { to: "the path in the container" },
-    read_only: { to: "whether it may be written" },
+    read_only: { to: "whether the mount is read-only" },
     bind: { to: "see below" },
     volume: { to: "see below" },
     tmpfs: { to: "see below" },
@@ -232,8 +236,8 @@ export const composeKeys = {
     subpath: { refused: "volumes are mounted whole", remedy: "use a separate volume for the subpath" },
   },
   "services.NAME.volumes[].tmpfs": {
-    size: { to: "its size" },
-    mode: { to: "its permissions" },
+    size: { to: "the size of the tmpfs mount" },
+    mode: { to: "the permissions of the tmpfs mount" },
   },
   "services.NAME.deploy": {
     resources: { to: "limits" },
@@ -257,7 +261,7 @@ export const composeKeys = {
   },
   "services.NAME.deploy.resources.reservations": {
     cpus: swarm,
-    memory: { idle: "the plan adds up the hard limits, so there is nothing to reserve" },
+    memory: { idle: "servers are sized for the sum of the hard limits, so reservations are unnecessary" },
     devices: noGpu,
     generic_resources: swarm,
   },
@@ -275,11 +279,11 @@ export const composeKeys = {
   },
   "services.NAME.devices[]": {
     source: { to: "the host device" },
-    target: { to: "its path in the container" },
+    target: { to: "the device path in the container" },
     permissions: { to: "any of r, w and m" },
   },
   "services.NAME.networks.NAME": {
-    aliases: { to: "names on the network" },
+    aliases: { to: "DNS aliases on the network" },
     ipv4_address: fixedAddress,
     ipv6_address: fixedAddress,
     link_local_ips: fixedAddress,
@@ -307,7 +311,7 @@ export const composeKeys = {
     options: notSupported,
   },
   "networks.NAME.ipam.config[]": {
-    subnet: { to: "the network's range" },
+    subnet: { to: "the network's IP range" },
     gateway: { to: "validated only: must be Docker's default, the first address of the range" },
     ip_range: serverWideSetting,
     aux_addresses: serverWideSetting,
@@ -326,10 +330,10 @@ export const composeKeys = {
     path: { to: "compose files of the package" },
     env_file: {
       refused: "each file uses the `.env` in its own directory",
-      remedy: "put the variables there",
+      remedy: "put the variables in that `.env` file",
     },
     project_directory: {
-      refused: "paths are relative to their own file's directory",
+      refused: "paths are relative to the directory of the file that contains them",
       remedy: "make the paths relative to that directory",
     },
   },

@@ -55,7 +55,7 @@ export interface LocatedFile {
 /** Interpolates variables into a string. Problems are reported at the given location. */
 export type Substitute = (written: VariableSource, at: SourceLocation) => string;
 
-/** Limit on the number of values, against exponential alias expansion. */
+/** Limit on the number of values, to prevent exponential alias expansion. */
 const maxValues = 100_000;
 
 /** Parses a YAML file of the package. Variables are interpolated into values, never keys, before merging. */
@@ -154,7 +154,7 @@ class YamlLocator {
       const at = this.lineAt(node.range?.[0] ?? 0);
       if (name === undefined) this.#refuse(at, "the key is not a string", "use a string as the key");
       else if (name === "<<")
-        // Of several merged maps the first wins (YAML merge key, 2005).
+        // If several maps are merged, the first takes precedence (YAML merge key, 2005).
         for (const [one, entry] of this.#merge(value as Node | null, at))
           merged.set(one, merged.get(one) ?? entry);
       else

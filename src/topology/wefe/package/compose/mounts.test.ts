@@ -131,7 +131,7 @@ test.each([
   { source: "/var/lib/docker/volumes", message: /every container/ },
   { source: "~/data", message: /home directory/ },
   { source: "/opt/wefe", message: /the whole package/ },
-])("$source is refused by name", ({ source, message }) => {
+])("rejects $source and includes it in the message", ({ source, message }) => {
   const [finding] = findingsOf(`volumes: ['${source}:/x']`);
   expect(finding).toMatchObject({
     path: "wefe.package: board/docker-compose.yml:4 services.board.volumes[0]",
@@ -149,7 +149,7 @@ test.each([
   { mount: "{ type: npipe, source: a, target: /x }", message: "is not supported" },
   { mount: "{ type: volume }", message: "has no target" },
   { mount: "{ type: bind, target: /x }", message: "has no source" },
-])("$mount is refused: $message", ({ mount, message }) => {
+])("$mount is rejected: $message", ({ mount, message }) => {
   expect(findingsOf(`volumes:\n  - ${mount}`)).toMatchObject([{ message }]);
 });
 

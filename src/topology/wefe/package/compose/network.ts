@@ -52,7 +52,7 @@ function readIpam(cursor: Cursor): string | undefined {
   driver?.oneOf(["default"], "remove it");
   const [only, second] = config?.items() ?? [];
   if (only === undefined) return undefined;
-  if (second !== undefined) return second.refuse("is a second range", "keep the IPv4 one");
+  if (second !== undefined) return second.refuse("is a second range", "keep only the IPv4 range");
   const { subnet, gateway } = only.mappedKeys("networks.NAME.ipam.config[]");
   const range = subnet?.text();
   if (subnet !== undefined && range !== undefined && !isIpv4Range(range))

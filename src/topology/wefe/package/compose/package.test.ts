@@ -104,7 +104,7 @@ describe("YAML", () => {
     ]);
   });
 
-  test("own keys win over merged ones, and the first merged map over the next", () => {
+  test("explicit keys override merged keys, and earlier merged maps override later ones", () => {
     const text = `x-a: &a { image: a, user: a }
 x-b: &b { image: b, user: b, hostname: b }
 services: { board: { <<: [*a, *b], image: own } }`;

@@ -252,7 +252,7 @@ function nestedData(services: readonly VendorService[]): Finding[] {
     return [
       keyFinding("compose-data-nested", service.place, `services.${service.name}.volumes`, {
         message: `${source} is inside ${outer.source}, the data of ${outer.service.name}`,
-        remedy: "if one needs the other's files, mount the same directory in both",
+        remedy: "if the services share files, mount the same directory in both",
       }),
     ];
   });

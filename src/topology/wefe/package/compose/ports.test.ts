@@ -38,7 +38,7 @@ test.each([
   { port: '"80:http"', message: "is not a valid port" },
   { port: '"70000:80"', message: "is not a valid port" },
   { port: "{ published: 80 }", message: "has no target" },
-])("$port is refused: $message", ({ port, message }) => {
+])("$port is rejected: $message", ({ port, message }) => {
   expect(findingsOf(`ports:\n  - ${port}`)).toMatchObject([
     { path: "wefe.package: board/docker-compose.yml:5 services.board.ports[0]", message },
   ]);

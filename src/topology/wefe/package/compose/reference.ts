@@ -12,7 +12,7 @@ export function composeKeysReference(): string {
 
 WeFe's services come in a vendor package, with one \`docker-compose.yml\` per directory. Docker Compose is not run.
 Instead, the files are parsed, and each key is mapped to the stack, ignored, or rejected with its file and line.
-Of ${all.length} keys, ${refused} are rejected. Keys missing from these tables are rejected as unknown, and keys that start with
+The tables list ${all.length} keys, and ${refused} of them are rejected. Unlisted keys are rejected as unknown, and keys that start with
 \`x-\` are ignored. Variables (\`\${NAME:-default}\`) come from the \`.env\` in the file's directory, then from the one at
 the package root. Anchors, \`<<\`, \`extends\` and \`include\` are resolved inside the package.
 

@@ -26,7 +26,7 @@ test.each([
   { text: "echo $(date)", problem: /`\(` outside quotes/ },
   { text: "echo `date`", problem: /``` outside quotes/ },
   { text: "a 'b", problem: /a quote ' is not closed/ },
-])("$text is refused", ({ text, problem }) => {
+])("$text is rejected", ({ text, problem }) => {
   const result = shellWords(text);
   expect(result.ok ? "" : result.problem).toMatch(problem);
 });

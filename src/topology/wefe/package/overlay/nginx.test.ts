@@ -19,7 +19,7 @@ const text = `server {
 }
 `;
 
-test("host and port of the named locations are set, and nothing else", () => {
+test("sets the host and port of the given locations and preserves all other text", () => {
   const result = overlayNginx(file, text, [
     { location: "manager-website", host: "10.0.0.9", port: "kept" },
     { location: "manager-service", host: "10.0.0.9", port: 8085 },

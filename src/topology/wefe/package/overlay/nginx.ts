@@ -7,7 +7,7 @@ export interface Upstream {
   /** A segment of the location's path: `manager-website` matches `/manager-website/`. */
   readonly location: string;
   readonly host: string;
-  /** `kept`: the port that the file has. */
+  /** `kept`: leave the port in the file unchanged. */
   readonly port: number | "kept";
 }
 
@@ -21,7 +21,7 @@ interface Token {
 
 /** A `proxy_pass` and its enclosing location. */
 interface ProxyPass {
-  /** Path as the location names it. */
+  /** The path in the `location` directive. */
   readonly path: string;
   readonly url: Token;
 }
@@ -95,7 +95,7 @@ function portOf([server, ...others]: readonly string[]): string | undefined {
 function routesOf(words: readonly Token[]): Routes {
   const passes: ProxyPass[] = [];
   const groups = new Map<string, string[]>();
-  /** Each open block, by its path if it is a location and by its servers if it is an upstream. */
+  /** The open blocks. A `location` block records its path, and an `upstream` block records its servers. */
   const open: { readonly location?: string; readonly servers?: string[] }[] = [];
   let directive: Token[] = [];
   for (const word of words) {

@@ -13,7 +13,7 @@ machines:
 jobs: []
 `;
 
-test("a value of every item of a list is set, and nothing else", () => {
+test("sets a value in every list item and preserves all other text", () => {
   expect(overlayYaml(file, text, [{ path: ["machines", "[]", "ip"], value: "10.0.0.7" }])).toEqual({
     text: text.replaceAll("127.0.0.1", "10.0.0.7"),
     changes: [

@@ -28,7 +28,7 @@ test.each([
   { written: { viewChangeTimeout: "4s" }, findings: [`${options}.viewChangeResendInterval bft-times`] },
   { written: { requestPoolSize: 20 }, findings: [] },
   { written: { requestPoolSize: 19 }, findings: [`${options}.requestPoolSize bft-pool`] },
-])("options $written: $findings", ({ written, findings }) => {
+])("reports $findings for the options $written", ({ written, findings }) => {
   expect(found({ [options]: written })).toEqual(findings);
 });
 
@@ -36,7 +36,7 @@ test.each([
   { zones: ["a", "b", "c", "d"], findings: [] },
   // Three of four must sign each block, so no zone may have two.
   { zones: ["a", "b", "c", "a"], findings: ["fabric.ordering.orderers orderer-zones"] },
-])("orderers in the zones $zones: $findings", ({ zones, findings }) => {
+])("reports $findings for orderers in the zones $zones", ({ zones, findings }) => {
   const servers = Object.values(four).map((server, index) => [`servers.${server}.zone`, zones[index]]);
   expect(found({ tier: "production", ...Object.fromEntries(servers) })).toEqual(findings);
 });

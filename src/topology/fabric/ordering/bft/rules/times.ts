@@ -14,7 +14,7 @@ const inOrder: readonly (readonly [sooner: keyof Options, later: keyof Options])
 export const bftTimes: Rule<BftOrderingSettings> = {
   id: "bft-times",
   severity: "error",
-  holds: "the BFT forward, complain and auto-remove timeouts are in ascending order",
+  holds: "the BFT forward, complain and auto-remove timeouts must be in ascending order",
   source: "SmartBFT, pkg/types/config.go: Configuration.Validate",
   check({ options }, at) {
     return inOrder
@@ -34,7 +34,7 @@ export const bftTimes: Rule<BftOrderingSettings> = {
 export const bftPool: Rule<BftOrderingSettings> = {
   id: "bft-pool",
   severity: "error",
-  holds: "a BFT orderer's request pool holds at least twice the transactions of a block",
+  holds: "a BFT orderer's request pool must hold at least twice the transactions of a block",
   source: "Fabric docs 3.1, bft_configuration.md: RequestPoolSize",
   check({ options: { requestPoolSize }, batch: { maxMessageCount } }, at) {
     if (requestPoolSize >= 2 * maxMessageCount) return [];

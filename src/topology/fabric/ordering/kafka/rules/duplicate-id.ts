@@ -5,7 +5,7 @@ import { type Rule, repeated } from "../../../../rules/rule.js";
 export const duplicateId: Rule<KafkaOrderingSettings> = {
   id: "id-twice",
   severity: "error",
-  holds: "`myid` and `broker.id` are unique in their cluster",
+  holds: "`myid` and `broker.id` must be unique in their cluster",
   source: "ZooKeeper and Kafka docs",
   check(ordering, at) {
     return (["zookeeper", "kafka"] as const).flatMap((cluster) =>
@@ -13,7 +13,7 @@ export const duplicateId: Rule<KafkaOrderingSettings> = {
         others.map(([name, { id }]) =>
           at([cluster, name, "id"], {
             message: "duplicate member id",
-            found: `${id}, which is also ${first?.[0]}`,
+            found: `${id}, which is also used by ${first?.[0]}`,
             allowed: `a unique id; taken: ${Object.values(ordering[cluster])
               .map((member) => member.id)
               .sort((a, b) => a - b)

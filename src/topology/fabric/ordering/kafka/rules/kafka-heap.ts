@@ -17,15 +17,15 @@ const messagesInHeap = 16;
 export const kafkaHeap: Rule<KafkaStack> = {
   id: "kafka-heap",
   severity: "warning",
-  holds: "a broker's heap fits 16 maximum-size messages",
-  source: "own figure; Fabric docs, kafka.rst: 1 GiB for messages of 10 MiB",
+  holds: "a broker's heap must fit 16 maximum-size messages",
+  source: "project rule; Fabric docs, kafka.rst: 1 GiB for messages of 10 MiB",
   check({ tier, fabric: { ordering } }, at) {
     const heapMiB = limitsFor(tier, "kafka").heapMiB ?? 0;
     const { absoluteMaxBytes } = ordering.batch;
     if ((absoluteMaxBytes + MiB) * messagesInHeap <= heapMiB * MiB) return [];
     return [
       at(["fabric", "ordering", "batch", "absoluteMaxBytes"], {
-        message: "a few blocks of that size at a time fill a broker's heap",
+        message: "a few concurrent blocks of this size would exhaust a broker's heap",
         found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
         allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
         remedy: "lower it, use a higher tier, or accept kafka-heap",

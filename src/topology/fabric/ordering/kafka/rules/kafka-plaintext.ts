@@ -6,7 +6,7 @@ import { usesMessagingTls } from "../messaging.js";
 export const kafkaPlaintext: Rule<KafkaStack> = {
   id: "kafka-plaintext",
   severity: "warning",
-  holds: "traffic of Kafka and ZooKeeper is encrypted and authenticated",
+  holds: "Kafka and ZooKeeper traffic must be encrypted and authenticated",
   source: "Fabric docs, kafka.rst: TLS is highly recommended",
   check({ tier, fabric: { ordering } }, at) {
     if (usesMessagingTls(tier, ordering)) return [];

@@ -55,8 +55,8 @@ function originOf(property: string): string | undefined {
 export const kafkaProperties: Rule<KafkaOrderingSettings> = {
   id: "kafka-property",
   severity: "error",
-  holds: "`kafkaProperties` contains no managed property and no secret",
-  source: "Fabric docs, kafka.rst: retention, leader election, replication and sizes belong together",
+  holds: "`kafkaProperties` must not contain managed properties or secrets",
+  source: "Fabric docs, kafka.rst: retention, leader election, replication and sizes depend on each other",
   check({ kafkaProperties: written }, at) {
     return Object.entries(written).flatMap(([property, value]) => {
       const origin = originOf(property);
@@ -76,7 +76,7 @@ export const kafkaProperties: Rule<KafkaOrderingSettings> = {
         at(["kafkaProperties", property], {
           message: "a managed broker property",
           found: secret ? "(not shown)" : String(value),
-          allowed: `unmanaged properties; this one follows from ${origin}`,
+          allowed: `properties that the stack does not manage; this one is determined by ${origin}`,
           remedy: "remove it",
         }),
       ];

@@ -12,7 +12,7 @@ test.each([
   { brokers: 1, replicas: 1, minInSync: 1, ok: false },
   { brokers: 0, replicas: 3, minInSync: 2, ok: false },
 ])(
-  "$brokers brokers, replication $replicas, $minInSync in sync: $ok",
+  "validates $brokers brokers with $replicas replicas and minInSync $minInSync (valid: $ok)",
   ({ brokers, replicas, minInSync, ok }) => {
     const kafka = Object.fromEntries(
       Array.from({ length: brokers }, (_, index) => [`b${index + 1}`, { server: "k1", id: index + 1 }]),

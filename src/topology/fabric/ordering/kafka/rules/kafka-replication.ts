@@ -5,7 +5,7 @@ import type { Rule } from "../../../../rules/rule.js";
 export const kafkaReplication: Rule<KafkaOrderingSettings> = {
   id: "kafka-replication",
   severity: "error",
-  holds: "1 < minInSync < replicas < brokers, so that one broker may fail",
+  holds: "Kafka must satisfy 1 < minInSync < replicas < brokers, to tolerate a broker failure",
   source: "Fabric docs, kafka.rst: 1 < M < N < K",
   check({ kafka, minInSync, replicas }, at) {
     const brokers = Object.keys(kafka).length;

@@ -26,7 +26,7 @@ notRouted.addSubnet("2001:db8::", 32, "ipv6");
 export const publicAddress: Rule<KafkaStack> = {
   id: "public-address",
   severity: "warning",
-  holds: "ZooKeeper and Kafka are dialled at private addresses",
+  holds: "ZooKeeper and Kafka must use private addresses",
   source: "RFC 1918, 6598 and 4193",
   check({ servers, fabric }, at) {
     const inner = placementsOf(fabric).filter(({ role }) => role === "zookeeper" || role === "kafka");

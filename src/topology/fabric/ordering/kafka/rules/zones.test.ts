@@ -54,7 +54,7 @@ test.each([
   { zones: ["a", "b", "c", "a"], paths: [] },
   { zones: [undefined, undefined, undefined, undefined], paths: [] },
   { zones: ["a", undefined, "c", "a"], paths: ["servers.k2.zone"] },
-])("brokers' servers in zones $zones: $paths", ({ zones, paths }) => {
+])("reports $paths for brokers in the zones $zones", ({ zones, paths }) => {
   const written = zones.map((zone, index) => [`servers.k${index + 1}.zone`, zone]);
   expect(pathsOf(zonePartial, settingsWith(Object.fromEntries(written)) as FabricStack)).toEqual(paths);
 });

@@ -22,8 +22,8 @@ export const singleZone: Rule<KafkaStack> = {
   id: "single-zone",
   needsServers: true,
   severity: "warning",
-  holds: "outside the trial tier, ZooKeeper and Kafka each span at least 3 zones",
-  source: "Kafka docs, broker.rack; own figure: a replica of each block in each of 3 zones",
+  holds: "outside the trial tier, ZooKeeper and Kafka must each span at least 3 zones",
+  source: "Kafka docs, broker.rack; project rule: each block is replicated to 3 zones",
   check(stack, at) {
     if (stack.tier === "trial") return [];
     const few = clusters
@@ -47,7 +47,7 @@ export const zoneMajority: Rule<KafkaStack> = {
   id: "zone-majority",
   needsServers: true,
   severity: "warning",
-  holds: "outside the trial tier, ZooKeeper keeps its majority when any one zone is lost",
+  holds: "outside the trial tier, ZooKeeper must keep its majority when any one zone is lost",
   source: "ZooKeeper docs: an ensemble is available while a majority is up",
   check(stack, at) {
     const zones = zonesOf(stack, "zookeeper");
@@ -71,7 +71,7 @@ export const zoneMajority: Rule<KafkaStack> = {
 export const zonePartial: Rule<KafkaStack> = {
   id: "zone-partial",
   severity: "warning",
-  holds: "the servers of all brokers have a zone, or none has",
+  holds: "the brokers' servers must either all have a zone or all omit it",
   source: "Kafka docs, broker.rack: replicas are not spread if some brokers have no rack",
   check({ servers, fabric }, at) {
     const brokers = placementsOf(fabric).filter(({ role }) => role === "kafka");
@@ -82,7 +82,7 @@ export const zonePartial: Rule<KafkaStack> = {
     if (!some) return [];
     return without.map((name) =>
       at(["servers", name, "zone"], {
-        message: "without it Kafka does not spread replicas across zones",
+        message: "Kafka does not spread replicas across zones unless every broker has a zone",
         found: "no zone, while other brokers' servers have one",
         allowed: "a zone for the server of every broker",
         remedy: "set the server's zone, or accept zone-partial",

@@ -17,11 +17,14 @@ test.each([
   { tier: "trial", count: 2, error: true, warning: false },
   { tier: "trial", count: 3, error: false, warning: false },
   { tier: "trial", count: 4, error: true, warning: false },
-])("$count ZooKeeper servers in $tier: error $error, warning $warning", ({ tier, count, error, warning }) => {
-  const zookeeper = Object.fromEntries(
-    Array.from({ length: count }, (_, index) => [`z${index + 1}`, { server: "zk1", id: index + 1 }]),
-  );
-  const stack = settingsWith({ tier, "fabric.ordering.zookeeper": zookeeper }) as FabricStack;
-  expect(pathsOf(zookeeperQuorum, stack)).toEqual(error ? ["fabric.ordering.zookeeper"] : []);
-  expect(pathsOf(zookeeperSingle, stack)).toEqual(warning ? ["fabric.ordering.zookeeper"] : []);
-});
+])(
+  "validates $count ZooKeeper servers in tier $tier (error: $error, warning: $warning)",
+  ({ tier, count, error, warning }) => {
+    const zookeeper = Object.fromEntries(
+      Array.from({ length: count }, (_, index) => [`z${index + 1}`, { server: "zk1", id: index + 1 }]),
+    );
+    const stack = settingsWith({ tier, "fabric.ordering.zookeeper": zookeeper }) as FabricStack;
+    expect(pathsOf(zookeeperQuorum, stack)).toEqual(error ? ["fabric.ordering.zookeeper"] : []);
+    expect(pathsOf(zookeeperSingle, stack)).toEqual(warning ? ["fabric.ordering.zookeeper"] : []);
+  },
+);

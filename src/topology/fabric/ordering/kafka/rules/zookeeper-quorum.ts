@@ -10,7 +10,7 @@ const path = ["fabric", "ordering", "zookeeper"];
 export const zookeeperQuorum: Rule<KafkaStack> = {
   id: "zookeeper-quorum",
   severity: "error",
-  holds: "an ensemble has 3, 5 or 7 servers (in trial also 1)",
+  holds: "a ZooKeeper ensemble must have 3, 5 or 7 servers (the trial tier also allows 1)",
   source: "Fabric docs, kafka.rst: an even size tolerates no more failures than the odd size below it",
   check({ tier, fabric: { ordering } }, at) {
     const count = Object.keys(ordering.zookeeper).length;
@@ -30,7 +30,7 @@ export const zookeeperQuorum: Rule<KafkaStack> = {
 export const zookeeperSingle: Rule<KafkaStack> = {
   id: "zookeeper-single",
   severity: "warning",
-  holds: "an ensemble survives the loss of a server",
+  holds: "a ZooKeeper ensemble must tolerate the loss of one server",
   source: "ZooKeeper docs",
   check({ tier, fabric: { ordering } }, at) {
     if (tier !== "trial" || Object.keys(ordering.zookeeper).length !== 1) return [];

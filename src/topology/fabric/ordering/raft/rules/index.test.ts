@@ -22,7 +22,7 @@ test.each([
     tier: "production",
     rules: ["orderer-zones"],
   },
-])("$orderers in $tier: $rules", ({ orderers, tier, rules }) => {
+])("reports $rules for orderers $orderers in tier $tier", ({ orderers, tier, rules }) => {
   expect(rulesIn({ tier, "fabric.ordering.orderers": orderers })).toEqual(rules);
 });
 

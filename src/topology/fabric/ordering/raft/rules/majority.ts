@@ -10,7 +10,7 @@ const path = ["fabric", "ordering", "orderers"];
 export const ordererSingle: Rule<FabricStack> = {
   id: "orderer-single",
   severity: "warning",
-  holds: "Raft has at least 3 orderers, so that one may be down",
+  holds: "Raft must have at least 3 orderers, to tolerate an orderer failure",
   source: "Fabric docs, raft_configuration.md: channels need a majority of their consenters",
   check({ fabric }, at) {
     const count = everyOrderer(fabric).length;
@@ -31,7 +31,7 @@ export const ordererZones: Rule<FabricStack> = {
   id: "orderer-zones",
   needsServers: true,
   severity: "warning",
-  holds: "outside the trial tier, the orderers keep their quorum when any one zone is lost",
+  holds: "outside the trial tier, the orderers must keep their quorum when any one zone is lost",
   source: "Fabric docs, raft_configuration.md and bft_configuration.md",
   check({ tier, servers, fabric }, at) {
     const orderers = everyOrderer(fabric);

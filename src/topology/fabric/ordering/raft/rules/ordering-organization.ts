@@ -5,8 +5,8 @@ import type { Rule } from "../../../../rules/rule.js";
 export const orderingOrganization: Rule<RaftOrderingSettings | BftOrderingSettings> = {
   id: "ordering-organization",
   severity: "error",
-  holds: "an ordering organisation has orderers, and its orderers have an organisation",
-  source: "own: an orderer's name and certificates derive from its organisation",
+  holds: "`ordering.organization` and `ordering.orderers` must be set together",
+  source: "project rule: an orderer's name and certificates derive from its organisation",
   check({ organization, orderers }, at) {
     const names = Object.keys(orderers);
     if (!organization && names.length > 0)

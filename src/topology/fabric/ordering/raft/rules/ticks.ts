@@ -5,9 +5,9 @@ import type { Rule } from "../../../../rules/rule.js";
 export const raftTicks: Rule<RaftOrderingSettings> = {
   id: "raft-ticks",
   severity: "error",
-  holds: "the election timeout is longer than the heartbeat interval",
+  holds: "the election timeout must be longer than the heartbeat interval",
   source:
-    "Fabric: orderer/consensus/etcdraft refuses electionTick <= heartbeatTick; raft_configuration.md: 10 times",
+    "Fabric: orderer/consensus/etcdraft rejects electionTick <= heartbeatTick; raft_configuration.md recommends a ratio of 10",
   check({ options: { electionTick, heartbeatTick } }, at) {
     if (electionTick > heartbeatTick) return [];
     return [
