@@ -12,8 +12,8 @@ const withoutLab = {
 };
 
 const generated = ["node_modules/**", ".cache/**", "dist/**"];
-/** Pulumi's mocks apply to a whole process, so these files are isolated. */
-const resources = "test/resources/**/*.test.ts";
+/** Pulumi's mocks and module mocks apply to a whole process, so these files are isolated. */
+const mocked = ["test/resources/**/*.test.ts", "src/cli/runner.test.ts"];
 /** These start the CLI or programs that `npm run setup` installs, such as OpenSSH, OpenSSL and Fabric's. */
 const integration = "**/*.integration.test.ts";
 /** These need the lab: Docker and root. */
@@ -28,7 +28,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["**/*.test.ts"],
-          exclude: [...generated, resources, integration, ...e2e],
+          exclude: [...generated, ...mocked, integration, ...e2e],
           // Loading the same modules for each file would take most of the time.
           isolate: false,
           ...withoutLab,
@@ -37,7 +37,7 @@ export default defineConfig({
       {
         // As in tsconfig.json: the example imports this package by name.
         resolve: { alias: { consortium: join(import.meta.dirname, "components/public.ts") } },
-        test: { name: "program", include: [resources], exclude: generated, ...withoutLab },
+        test: { name: "program", include: mocked, exclude: generated, ...withoutLab },
       },
       {
         test: {

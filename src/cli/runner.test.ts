@@ -135,7 +135,7 @@ const mutating: Record<string, { args: string; shows: string; prompts?: true } |
   "certs revoke": undefined,
   verify: { args: "--write", shows: "transfer 1 from A to B" },
   sdk: undefined,
-  exec: { args: "kafka2 true", shows: "run true in kafka2" },
+  exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
   restart: { args: chaincode, shows: chaincode, prompts: true },
   stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
   start: { args: "kafka1", shows: "to be started: kafka1" },
@@ -160,9 +160,9 @@ test.each([...commands.keys()].filter((name) => !readOnly.includes(name)))(
     if (!example) return;
     const line = `${name} ${example.args}`.trim();
     const before = snapshot();
-    const text = await run(`${line} --dry-run`);
+    const text = await run(`${name} --dry-run ${example.args}`.trim());
     expect(text.stdout + text.stderr).toContain(example.shows);
-    const json = await run(`${line} --dry-run --yes --json`);
+    const json = await run(`${name} --dry-run --yes --json ${example.args}`.trim());
     expect([text.status, json.status, JSON.parse(json.stdout)]).toEqual([0, 0, expect.any(Object)]);
     if (example.prompts)
       expect(await run(line)).toMatchObject({ status: 1, stderr: expect.stringContaining("Pass --yes") });
@@ -193,6 +193,18 @@ test.each([
   },
   120_000,
 );
+
+test("exec does not consume the options of its program", async () => {
+  await expect(run("exec kafka2 tool prune --yes")).rejects.toThrow("put -- before the program");
+});
+
+test("wake --force retains the hibernation record when it cannot acquire the lease", async () => {
+  const { record } = servers;
+  const context = await import("./operations/command-context.js");
+  vi.spyOn(context, "withQuorumLock").mockRejectedValueOnce(new Error("the lease is held"));
+  expect(await run("wake --force")).toMatchObject({ status: 1, stdout: expect.stringContaining("is held") });
+  expect(servers.record).toBe(record);
+});
 
 describe("the help", () => {
   const specific = [

@@ -50,6 +50,12 @@ describe("an endless response", () => {
 });
 
 describe("HTTP", () => {
+  test("a protocol upgrade is an error", async () => {
+    const upgrade = "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
+    const socket = await to((client) => client.once("data", () => client.write(upgrade)));
+    await expect(httpGet(socket, "x", "/")).rejects.toThrow("closed the connection without a response");
+  });
+
   test("returns the status and body", async () => {
     const socket = await to((client) =>
       client.once("data", (request) => {

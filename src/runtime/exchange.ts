@@ -109,6 +109,8 @@ export function responseTo(outgoing: ClientRequest): Promise<IncomingMessage> {
       else if (error.message !== "socket hang up") reject(error);
       else reject(new Error("closed the connection without a response", { cause: error }));
     });
+    // A protocol upgrade emits neither an error nor a response.
+    outgoing.once("close", () => reject(new Error("closed the connection without a response")));
     outgoing.once("response", (response) => {
       // Otherwise a body without a length would end at the failure as if it were complete.
       outgoing.on("error", (error) => response.complete || response.destroy(error));

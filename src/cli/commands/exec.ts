@@ -40,7 +40,12 @@ export const exec: CliCommand = {
     command
       .usage("[options] <service> -- <program> [arguments...]")
       .argument("<service>", "service name or a pattern that matches one service")
-      .argument("<program...>", "the program and its arguments, after --"),
+      .argument("<program...>", "the program and its arguments, after --")
+      .hook("preAction", (self) => {
+        const { json, yes, dryRun } = self.opts();
+        if ((json || yes || dryRun) && !self.parent?.args.includes("--"))
+          throw new UsageError("put -- before the program, so that exec does not consume its options");
+      }),
   dryRun: "show the selected service without running the program",
   json: "print {stack, service, program, status} as JSON; the program's output goes to stderr",
   async run({ place, options }, pattern: string, words: readonly string[]) {

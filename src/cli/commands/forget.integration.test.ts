@@ -18,7 +18,13 @@ test("a refusal is reported as JSON with its reasons", async () => {
   const meant = { place, server: "k9", named: undefined };
   expect(await planForget({}, meant, {})).toEqual({
     status: 1,
-    report: { stack: "acme/prod", server: "k9", refused: ["server k9 is not in the state"], removed: [] },
+    report: {
+      stack: "acme/prod",
+      server: "k9",
+      done: false,
+      refused: ["server k9 is not in the state"],
+      removed: [],
+    },
   });
 });
 

@@ -46,9 +46,11 @@ const lostNode =
 export interface ForgetReport {
   readonly stack: string;
   readonly server: string;
-  /** URNs of the removed resources. */
+  /** Whether the state was changed. False after a refusal and in a dry run. */
+  readonly done: boolean;
+  /** URNs of the resources to remove. */
   readonly removed: readonly string[];
-  /** Empty when the server is forgotten. */
+  /** The preconditions that failed. */
   readonly refused: readonly string[];
   /** Path of the backup of the previous state. */
   readonly backup?: string;
@@ -65,7 +67,7 @@ export const forget: CliCommand<{ readonly withVolumes?: true }> = {
       .argument("<server>", "server name in the stack file")
       .option("--with-volumes", "also remove the server's protected volumes from the state (data is lost)"),
   dryRun: "list the resources without removing them from the state",
-  json: "print the result as JSON {stack, server, removed, refused, backup}",
+  json: "print the result as JSON {stack, server, done, removed, refused, backup}",
   async run({ place, options }, server: string) {
     const plan = requireServerTarget(await loadPlan(place), lostNode);
     const named = plan.servers.find(({ name }) => name === server)?.ssh;
@@ -105,7 +107,7 @@ export async function planForget(
   });
   process.stderr.write(intentText(place, server, forgotten, reasons));
   const removed = reasons.length > 0 ? [] : forgotten.removed.map(({ urn }) => urn);
-  const report: ForgetReport = { stack: place.stack, server, refused: reasons, removed };
+  const report: ForgetReport = { stack: place.stack, server, done: false, refused: reasons, removed };
   if (reasons.length > 0) return { report, status: 1 };
   const change: Change = {
     confirm: { question: "Type the server's name to forget it:", answer: server },
@@ -113,7 +115,7 @@ export async function planForget(
     async apply() {
       const backup = saveStateBackup(place, server, state);
       await importState(place, forgotten.state);
-      return { report: { ...report, backup }, text: doneText(place, server, backup) };
+      return { report: { ...report, done: true, backup }, text: doneText(place, server, backup) };
     },
   };
   return { report, change };

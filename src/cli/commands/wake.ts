@@ -83,8 +83,15 @@ export const wake: CliCommand<WakeOptions> = {
       confirm: false,
       audit: { since, force: options.force === true },
       async apply(withLease) {
-        const report = await wakeUp(context, there, record, options, withLease);
-        if (report.awake || options.force) await deleteHibernationRecord(context);
+        let leased = false;
+        const report = await wakeUp(context, there, record, options, (waves, work) =>
+          withLease(waves, () => {
+            leased = true;
+            return work();
+          }),
+        );
+        // Without the lease, another operator may be hibernating the network.
+        if (report.awake || (options.force && leased)) await deleteHibernationRecord(context);
         return { report, text: wakeText(report, paint), status: report.awake ? 0 : 1 };
       },
     };
