@@ -8,7 +8,7 @@ import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
-import { issuedIn } from "../../src/topology/fabric/pki/issued.js";
+import { type CaDatabase, caDatabaseName, issuedIn } from "../../src/topology/fabric/pki/issued.js";
 import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
@@ -27,7 +27,6 @@ import { couchdbMaterial, messagingPki } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
 import { Organization } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
-import { caDatabase } from "./pki/ca-database.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
 import { publishCrls } from "./revocations.js";
 
@@ -262,4 +261,14 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
 /** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */
 function caBundle(certificates: readonly pulumi.Input<string>[]): pulumi.Output<string> {
   return pulumi.all([...certificates]).apply((known) => known.join(""));
+}
+
+/** Stores the {@link CaDatabase} in the state for the next run. @param certificates PEM */
+function caDatabase(
+  certificates: pulumi.Input<string>[],
+  revoked: CaDatabase["revoked"],
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+  const all = pulumi.all(certificates).apply((known) => [...new Set(known)].sort());
+  return new pulumi.Stash(caDatabaseName, { input: { certificates: all, revoked } }, opts);
 }

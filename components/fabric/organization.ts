@@ -1,4 +1,6 @@
+import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { domainOf, type IdentityKey } from "../../src/topology/fabric/pki/issued.js";
@@ -7,10 +9,11 @@ import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { addressesOf } from "../../src/topology/placement/addresses.js";
 import { sidecarsOf } from "../../src/topology/sidecars.js";
-import type { DeploymentTarget } from "../deployment-target.js";
+import type { DeploymentTarget, PreparedServer } from "../deployment-target.js";
 import type { Gates } from "../gates.js";
+import type { Workload } from "../quorum/member.js";
 import type { Material } from "../service/material.js";
-import { couchdbReady } from "./couchdb.js";
+import { step } from "../step.js";
 import { peerServices } from "./locations.js";
 import { type OrganizationPki, organizationPki } from "./pki/organization-pki.js";
 
@@ -95,4 +98,43 @@ function nodesOf(
     if (orderers.includes(service.name)) return { ...service, role: "orderer" as const };
     return peers.includes(service.name) ? { ...service, role: "peer" as const } : [];
   });
+}
+
+/** Timeout for CouchDB to respond. */
+const deadlineSeconds = 180;
+
+/**
+ * Creates the gate that verifies that a peer's CouchDB is ready for the peer. It runs again when the container is
+ * replaced.
+ * @param password the peer's CouchDB password. Secret
+ */
+function couchdbReady(
+  service: PlannedService,
+  server: PreparedServer,
+  container: Workload,
+  password: pulumi.Input<string>,
+  opts: pulumi.CustomResourceOptions,
+): command.local.Command {
+  const [http] = service.ports;
+  const [volume] = service.volumes;
+  if (!http || !volume) throw new Error(`${service.name} has no port or no volume`);
+  return step(
+    `${service.name}-ready`,
+    {
+      step: "couchdb-ready",
+      spec: {
+        step: "couchdb-ready",
+        name: service.name,
+        server: server.forSteps,
+        container: service.container,
+        port: http.port,
+        user: couchdbUser,
+        volume: volume.name,
+        deadlineSeconds,
+        id: container.id,
+      },
+      secrets: { password },
+    },
+    { ...opts, dependsOn: [container.resource] },
+  );
 }

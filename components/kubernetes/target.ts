@@ -1,17 +1,21 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { endpoint } from "../../src/runtime/endpoint.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
+import { resources } from "../../src/runtime/kubernetes/paths.js";
 import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
 import { serverOf } from "../../src/steps/gates/member.js";
 import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
 import { resolvedImages } from "../../src/topology/kubernetes/images.js";
-import { podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
+import { type PlannedPod, podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
+import { clientPort, routeSpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import {
   budgetSpec,
   deploymentSpec,
   guestBudget,
   loginSecret,
+  statefulSetSpec,
 } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
@@ -27,12 +31,10 @@ import type {
 import { Gates } from "../gates.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { refuseReplacement } from "../previous-state.js";
-import type { Workload } from "../quorum/member.js";
+import type { DescribeMember, Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { step } from "../step.js";
-import { exposePod } from "./external-access.js";
-import { podMembers } from "./member.js";
 import { Namespace } from "./namespace.js";
 import { describePod, type PodContext } from "./pod.js";
 
@@ -173,4 +175,94 @@ function pullSecret({ address, username, password }: RegistryLogin, namespace: N
     },
     namespace.options({ parent: namespace }),
   );
+}
+
+/** Describes quorum members as StatefulSets. Update order per member: files, StatefulSet, deletion of the old pod. */
+function podMembers(around: PodContext, { material, sidecars = [] }: QuorumOptions): DescribeMember {
+  const { plan, namespace, images } = around;
+  return (service, parent, hooks) => {
+    const pod = podOf(plan, service.server);
+    const server = serverOf(plan, service);
+    const { claims, hash, createDependencies: equip } = describePod(around, pod, material, { parent, hooks });
+    return {
+      server,
+      spec: hash,
+      volumes: claims,
+      create({ after, held, guard, quorumStep: asking }) {
+        // The hash is not enough: if a failed change is reverted, the gates' inputs are unchanged and no gate runs.
+        const revision = new random.RandomId(
+          `${pod.name}-revision`,
+          { byteLength: 4, keepers: { hash } },
+          { parent, dependsOn: after, ...(held ? { ignoreChanges: ["keepers"] } : {}) },
+        );
+        const workload = new k8s.apps.v1.StatefulSet(
+          pod.name,
+          {
+            metadata: namespace.metadata(pod.name, pod.labels),
+            spec: statefulSetSpec(plan, pod, images, hash),
+          },
+          namespace.options({ parent, hooks: guard.memberHooks, dependsOn: equip([revision]) }),
+        );
+        const id = pulumi.interpolate`${workload.metadata.uid}/${revision.hex}`;
+        let resource: pulumi.Resource = step(
+          `${service.name}-pod`,
+          {
+            ...asking("replace-pod", { member: service.name, pod: server, spec: hash, container: id }),
+            previousResult: "in PULUMI_COMMAND_STDOUT",
+          },
+          { parent, dependsOn: [workload], hooks: guard.replacementHooks },
+        );
+        for (const { prove } of sidecars.filter((one) => one.service.belongsTo === service.name))
+          resource = prove({ resource, id });
+        return { resource, id };
+      },
+    };
+  };
+}
+
+/**
+ * Exposes a pod outside the cluster, if it has a client port and the stack configures external access. When the access
+ * type changes, the old object remains until the end of the update.
+ * @returns the external `host:port`
+ */
+function exposePod({ plan, namespace }: PodContext, pod: PlannedPod): pulumi.Output<string> | undefined {
+  const { outside } = plan.cluster;
+  const port = clientPort(pod);
+  if (!outside || !port) return undefined;
+  const name = `${pod.name}-${{ LoadBalancer: "balancer", NodePort: "node-port", TLSRoute: "route" }[outside.type]}`;
+  const metadata = namespace.metadata(name, pod.labels);
+  const options = namespace.options({ parent: namespace });
+  const spec = { ...serviceSpec(pod, [port]), type: outside.type };
+  switch (outside.type) {
+    case "TLSRoute": {
+      const route = {
+        apiVersion: resources.TLSRoute[0],
+        kind: "TLSRoute",
+        metadata,
+        spec: routeSpec(pod, port, outside),
+      };
+      new k8s.apiextensions.CustomResource(name, route, options);
+      return pulumi.output(endpoint(outside.host, outside.port));
+    }
+    case "NodePort":
+      return new k8s.core.v1.Service(name, { metadata, spec }, options).spec.apply(({ ports }) =>
+        endpoint(outside.host, ports[0]?.nodePort ?? 0),
+      );
+    case "LoadBalancer": {
+      const annotations = {
+        ...outside.annotations,
+        "pulumi.com/waitFor": "jsonpath={.status.loadBalancer.ingress}",
+      };
+      const { status } = new k8s.core.v1.Service(
+        name,
+        { metadata: namespace.metadata(name, pod.labels, annotations), spec },
+        options,
+      );
+      // The address is unknown during preview.
+      return status.apply((known) => {
+        const [ingress] = known?.loadBalancer?.ingress ?? [];
+        return endpoint(ingress?.hostname ?? ingress?.ip ?? "pending", port.port);
+      });
+    }
+  }
 }

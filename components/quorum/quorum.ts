@@ -6,15 +6,15 @@ import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { quorumRulesOf } from "../../src/topology/networks.js";
 import { unavoidableOutage } from "../../src/topology/quorum/may-restart.js";
+import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
 import type { RebuildDates } from "../deployment-target.js";
+import { Gates } from "../gates.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { requireCurrentState, type StepArgs, step } from "../step.js";
 import { CreationGuard } from "./creation-guard.js";
-import { CreationTracker } from "./creation-tracker.js";
 import { DeletionGuard } from "./deletion-guard.js";
 import type { DescribeMember, MemberUpdate, Workload } from "./member.js";
-import { RolloutOrder } from "./rollout-order.js";
-import { runStep, stepOutput } from "./run-step.js";
+import { resolvedValue, runStep, stepOutput } from "./run-step.js";
 import { InPlaceUpdates } from "./updates.js";
 
 export interface QuorumArgs {
@@ -187,4 +187,84 @@ function announceOutage(quorum: PlannedQuorum): pulumi.ResourceHookBinding {
 function parseRebuildDates(result: string | undefined): Readonly<Record<string, string>> | undefined {
   const { refilled } = JSON.parse(result || "{}") as { readonly refilled?: Readonly<Record<string, string>> };
   return refilled;
+}
+
+/**
+ * Records which resources were created in this run. If all volumes of a quorum are new, its members start in parallel.
+ * Otherwise, they are updated one at a time.
+ */
+class CreationTracker {
+  readonly #created = new Set<string>();
+  readonly #hook: pulumi.ResourceHook;
+
+  /** @param name unique in the program, because all hooks share one registry. */
+  constructor(name: string) {
+    this.#hook = new pulumi.ResourceHook(`${name}-births`, ({ urn }) => {
+      this.#created.add(urn);
+    });
+  }
+
+  /** Hooks that record a resource's creation. */
+  get hooks(): pulumi.ResourceHookBinding {
+    return { afterCreate: [this.#hook] };
+  }
+
+  /** Checks whether all these resources were created in this run. Never waits for values unknown during preview. */
+  async allCreated(resources: readonly pulumi.Resource[]): Promise<boolean> {
+    const urns = await Promise.all(
+      resources.map((resource) => new Promise<string>((resolve) => resource.urn.apply(resolve))),
+    );
+    return urns.every((urn) => this.#created.has(urn));
+  }
+}
+
+/**
+ * The order of a quorum's rolling update. The ready gate chooses the order and stores it in the state, so a resumed
+ * update uses the same order, except for members that have stopped since.
+ */
+class RolloutOrder {
+  /** The order that the ready gate chose. Undefined means the planned order. */
+  readonly order: pulumi.Output<readonly string[] | undefined>;
+  /** The members' in-sync gates. Set them all synchronously. */
+  readonly inSync: Gates = new Gates();
+  readonly #names: pulumi.Output<string[]>;
+  readonly #ready: pulumi.Resource;
+  readonly #advance = new Map<string, () => void>();
+
+  constructor({ members }: PlannedQuorum, ready: command.local.Command) {
+    this.#ready = ready;
+    this.order = ready.stdout.apply(orderIn);
+    this.#names = this.order.apply((order) => inRolloutOrder(members, order));
+  }
+
+  /** Returns the gate that must pass before this member is updated. */
+  before(member: string): pulumi.Output<pulumi.Resource> {
+    const advanced = new Promise<pulumi.Resource>((resolve) => {
+      this.#advance.set(member, () => resolve(this.#ready));
+    });
+    return this.#names.apply((names) =>
+      Promise.race([advanced, this.#lastOf(names.slice(0, names.indexOf(member)))]),
+    );
+  }
+
+  /** Moves a stopped member to the front, because no other member can be stopped until it has recovered. */
+  advance(member: string): void {
+    this.#advance.get(member)?.();
+  }
+
+  /** Returns the gate that passes last. */
+  last(): pulumi.Output<pulumi.Resource> {
+    return this.#names.apply((names) => this.#lastOf(names));
+  }
+
+  /** Waits for the gates of all these members, because a member that was moved to the front may finish out of order. */
+  async #lastOf(members: readonly string[]): Promise<pulumi.Resource> {
+    const gates = members.map((member) => this.inSync.of(member));
+    await Promise.all(gates.map(({ urn }) => resolvedValue(urn)));
+    return gates.at(-1) ?? this.#ready;
+  }
+}
+
+function orderIn(result: string | undefined): readonly string[] | undefined {
+  return (JSON.parse(result || "{}") as { readonly order?: readonly string[] }).order;
 }

@@ -5,15 +5,19 @@ import { labelKey } from "../../src/runtime/stored-names.js";
 import { containerDefaults } from "../../src/topology/container.js";
 import { containerSpecV1 } from "../../src/topology/container-spec.js";
 import { cpusText } from "../../src/topology/docker-format.js";
-import type { PlannedFile, PlannedService, PlannedVolume } from "../../src/topology/model/service.js";
+import type {
+  Healthcheck,
+  PlannedFile,
+  PlannedService,
+  PlannedVolume,
+} from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
 import { sha256 } from "../../src/topology/sha256.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
 import { withStateCheck } from "../step.js";
 import type { Material } from "./material.js";
-import { bindArgs, extraUlimits, packageArgs } from "./package-args.js";
-import { plainEnv, secretArgs, secretFields } from "./secret-args.js";
+import { bindArgs, extraUlimits, healthcheckArgs, packageArgs } from "./package-args.js";
 
 /** The inputs for describing a service's container. */
 export interface ServiceArgs {
@@ -195,4 +199,43 @@ export function createContainer(
     replaceOnChanges: forceReplacement,
     ignoreChanges: [...mergedWithDaemonDefaults, ...(opts.ignoreChanges ?? [])],
   });
+}
+
+/** Container fields that may hold a password from a vendor's package. Each field is secret as a whole. */
+const secretFields = ["envs", "command", "entrypoints", "healthcheck"] as const;
+
+/** Returns container fields with passwords filled in. They replace the planned fields, which omit passwords. */
+function secretArgs(service: PlannedService, material: Material): Partial<docker.ContainerArgs> {
+  const { secrets, env, healthcheck } = service;
+  if (!secrets) return {};
+  const content = (name: string): pulumi.Output<string> => {
+    const found = material.get(name);
+    if (!found) throw new Error(`${service.name}: no material named ${name}`);
+    return pulumi.secret(found);
+  };
+  const words = (name: string) => content(name).apply((text) => JSON.parse(text) as string[]);
+  const hidden = Object.entries(secrets.env);
+  return {
+    ...(hidden.length === 0
+      ? {}
+      : {
+          envs: pulumi
+            .all(hidden.map(([key, name]) => content(name).apply((value) => `${key}=${value}`)))
+            .apply((values) => [...plainEnv(env), ...values].sort()),
+        }),
+    ...(secrets.command === undefined ? {} : { command: words(secrets.command) }),
+    ...(secrets.entrypoint === undefined ? {} : { entrypoints: words(secrets.entrypoint) }),
+    ...(secrets.healthcheck === undefined || !healthcheck
+      ? {}
+      : { healthcheck: words(secrets.healthcheck).apply((test) => checkOf(healthcheck, test)) }),
+  };
+}
+
+function checkOf(healthcheck: Healthcheck, test: readonly string[]) {
+  return healthcheckArgs({ ...healthcheck, test });
+}
+
+/** Formats each variable as `KEY=value`. */
+function plainEnv(env: PlannedService["env"]): string[] {
+  return Object.entries(env).map(([key, value]) => `${key}=${value}`);
 }

@@ -1,18 +1,25 @@
-import type * as command from "@pulumi/command";
+import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import type { UploadText } from "../../src/steps/wefe/place/specs.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { contractsStep, contractVersion, unionContracts } from "../../src/topology/wefe/contracts.js";
-import type { WefePlan, WefeRootOrganization } from "../../src/topology/wefe/types.js";
-import type { DeploymentTarget } from "../deployment-target.js";
+import { isPackageSecret } from "../../src/topology/wefe/secrets.js";
+import type {
+  GeneratedConfig,
+  WefePlacement,
+  WefePlan,
+  WefeRootOrganization,
+} from "../../src/topology/wefe/types.js";
+import type { DeploymentTarget, PreparedServer } from "../deployment-target.js";
 import { Gates } from "../gates.js";
+import type { NetworkIdentity } from "../network-identity.js";
 import type { DeployedNetwork, NetworkComponent, NetworkInputs } from "../network-type.js";
 import type { Workload } from "../quorum/member.js";
 import { dataGuard, guardedData } from "../service/data-guard.js";
 import type { Material } from "../service/material.js";
 import { serviceReady } from "../service/ready.js";
-import { step } from "../step.js";
-import { uploadedFiles } from "./uploaded-files.js";
+import { step, stepCommand } from "../step.js";
 
 /** The plan of a stack that has a federation. */
 export type PlanWithWefe = Plan & { readonly networks: Networks & { readonly wefe: WefePlan } };
@@ -173,4 +180,77 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     if (!found) throw new Error(`the plan has no service ${name}`);
     return found;
   }
+}
+
+interface UploadedFilesArgs {
+  readonly placement: WefePlacement;
+  /** The vendor's package, relative to the project, and its checksum. */
+  readonly package: { readonly path: string; readonly sha256: string };
+  readonly network: NetworkIdentity;
+  readonly server: PreparedServer;
+  /** Content of the files that refer to material. Keys are secret. */
+  readonly material: Material;
+}
+
+/**
+ * Uploads the package files that one server's services mount, overlaid with generated files. An update sends only the
+ * files that differ. Each service's digest determines whether it is replaced. The files are deleted with this resource,
+ * which may be replaced while services still use them.
+ */
+function uploadedFiles(
+  name: string,
+  { placement, package: from, network, server, material }: UploadedFilesArgs,
+  opts: pulumi.CustomResourceOptions & { readonly dependsOn: readonly pulumi.Resource[] },
+): command.local.Command {
+  const { root, sources, texts } = placement;
+  const isSecret = ({ mode, source }: GeneratedConfig) =>
+    mode === "0600" || (source.kind === "material" && isPackageSecret(source.name));
+  const content = ({ path, source }: GeneratedConfig): pulumi.Output<string> => {
+    if (source.kind === "text") return pulumi.output(source.text);
+    const found = material.get(source.name);
+    if (!found) throw new Error(`${path}: no material named ${source.name}`);
+    return found;
+  };
+  const placed = texts.map((text) =>
+    isSecret(text)
+      ? pulumi.output<UploadText>({ path: text.path, mode: text.mode, from: { secret: text.path } })
+      : content(text).apply(
+          (known): UploadText => ({ path: text.path, mode: text.mode, from: { text: known } }),
+        ),
+  );
+  const secret = texts.filter(isSecret);
+  return new command.local.Command(
+    name,
+    {
+      create: stepCommand("place-files"),
+      delete: stepCommand("remove-files"),
+      environment: {
+        CONSORTIUM_STEP: pulumi.jsonStringify({
+          step: "place-files",
+          stack: network.stack,
+          name: "wefe",
+          root,
+          server: server.forSteps,
+          package: from,
+          sources,
+          texts: placed,
+          // The spec does not list the files inside the source directories, but the step must rerun when they change.
+          digest: placement.digest,
+        }),
+      },
+      ...(secret.length === 0
+        ? {}
+        : {
+            stdin: pulumi.secret(
+              pulumi.jsonStringify({
+                texts: Object.fromEntries(secret.map((text) => [text.path, content(text)])),
+              }),
+            ),
+          }),
+      // Deleting a replaced resource must not remove the files that its replacement uploaded.
+      addPreviousOutputInEnv: true,
+      logging: command.local.Logging.Stderr,
+    },
+    { ...opts, dependsOn: [server.prepared, ...opts.dependsOn] },
+  );
 }

@@ -2,21 +2,20 @@ import { parseCpuType } from "../config/cpu-type.js";
 import type { Finding } from "../config/findings.js";
 import type { ServerSettings, StackSettings } from "../config/schema.js";
 import type { SshTarget } from "../runtime/ssh/target.js";
-import type { Packages } from "./context.js";
+import type { Packages, StackBase, StackContext } from "./context.js";
 import { planFlows } from "./flows.js";
 import { planRegistry } from "./images/registry.js";
-import { withLeastPrivilege } from "./least-privilege.js";
-import type { Plan } from "./model/plan.js";
+import type { Networks, Plan } from "./model/plan.js";
 import type { PlannedServer } from "./model/server.js";
+import type { PlannedService } from "./model/service.js";
 import { byName, sortedEntries } from "./names.js";
 import { needsOf, sumOfRows } from "./needs.js";
 import type { NetworkPart } from "./network-type.js";
-import { phases } from "./networks.js";
-import type { PackageSecrets } from "./package-secrets.js";
+import { networkTypes, phases, traitsOf } from "./networks.js";
+import { mergedSecrets, type PackageSecrets } from "./package-secrets.js";
 import { inPods } from "./placement/in-pods.js";
 import { onCluster, planCluster } from "./placement/kubernetes.js";
 import { onServers } from "./placement/servers.js";
-import { planNetworks } from "./plan-networks.js";
 import { PortPlan } from "./ports.js";
 import { servicesOn } from "./services-on.js";
 
@@ -141,4 +140,52 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
     networks: own,
   };
   return { plan, secrets, findings };
+}
+
+/** Plans every network of a stack. Explicit ports are claimed before any port is allocated. */
+function planNetworks(stack: StackBase): Required<NetworkPart> {
+  const context: StackContext = {
+    ...stack,
+    contracts: networkTypes.flatMap((kind) => kind.contracts?.(stack) ?? []),
+    share: (limits, place) =>
+      networkTypes.reduce((left, kind) => kind.share?.(left, stack.settings, place) ?? left, limits),
+  };
+  const planners = networkTypes.flatMap((kind) => kind.planner(context) ?? []);
+  for (const { claimPorts } of planners) claimPorts();
+  const own: Networks = {};
+  const parts = planners.map(({ plan }) => {
+    const part = plan(own);
+    Object.assign(own, part.own);
+    return part;
+  });
+  const finished = (service: PlannedService) =>
+    withLeastPrivilege({ ...service, container: stack.placement.containerOf(service) });
+  return {
+    services: parts.flatMap(({ services }) => services.map(finished)),
+    quorums: parts.flatMap(({ quorums }) =>
+      quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(finished) })),
+    ),
+    bridges: parts.flatMap(({ bridges }) => bridges),
+    own,
+    dials: parts.flatMap(({ dials = [] }) => dials),
+    secrets: mergedSecrets(parts.flatMap(({ secrets = [] }) => secrets)),
+    findings: parts.flatMap(({ findings = [] }) => findings),
+  };
+}
+
+/**
+ * Applies least privilege: drops all capabilities except the role's and sets `no-new-privileges`. Vendor services keep
+ * the settings from their package, because their requirements are unknown.
+ */
+function withLeastPrivilege<T extends PlannedService>(service: T): T {
+  const { packaged, capabilities = [] } = traitsOf(service.role);
+  if (packaged) return service;
+  return {
+    ...service,
+    options: {
+      ...service.options,
+      capabilities: { add: capabilities, drop: ["ALL"] },
+      securityOptions: ["no-new-privileges"],
+    },
+  };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ChainKeys } from "../../components/fisco/chain-keys.js";
+import { ChainKeys } from "../../components/fisco/fisco-chain.js";
 import { fourNodes, planOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
 import { underMocks } from "./program.js";
 

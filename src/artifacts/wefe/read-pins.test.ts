@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { readPins } from "./read-pins.js";
+import { readPins } from "./load-package.js";
 
 const a = "a".repeat(64);
 const b = "b".repeat(64);

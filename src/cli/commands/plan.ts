@@ -1,12 +1,14 @@
-import { readdirSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
+import { checkWithPackages } from "../../artifacts/check.js";
+import { readers } from "../../artifacts/networks.js";
+import { loadStack, readStackFile, throwOnErrors } from "../../config/load.js";
 import { byName } from "../../topology/names.js";
-import { planFiles } from "../../topology/plan-text/plan-text.js";
+import { isPlanFile, type PlanSource, planFiles } from "../../topology/plan-text/plan-text.js";
 import { root } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { type ComparedFile, compareFolder, writeFolder } from "../operations/plan-folder.js";
-import { loadPlanSource, missingPackage } from "../operations/plan-source.js";
+import { unifiedDiff } from "../output/unified-diff.js";
 
 const details = `
 Writes each server's configuration to plans/<stack>/<server>.yaml and network-wide settings to plans/<stack>/network.md.
@@ -135,4 +137,133 @@ function written({ files }: PlanReport): string {
 
 function documentOf({ stack, folder, files }: PlanReport) {
   return { stack, folder, files: files.map(({ name, state, diff }) => ({ name, state, diff })) };
+}
+
+/** One file of a plan, compared with the file on disk. */
+interface ComparedFile {
+  readonly name: string;
+  readonly state: "same" | "changed" | "new" | "gone";
+  /** The `diff -u` from the file on disk to the plan; empty when they are equal. */
+  readonly diff: string;
+  /** The planned content; undefined if the file is no longer part of the plan. */
+  readonly text: string | undefined;
+}
+
+/**
+ * Compares a plan with a directory. Ignores files that were not generated from a plan.
+ * @param shown the directory name in the diffs
+ */
+function compareFolder(
+  folder: string,
+  files: Readonly<Record<string, string>>,
+  shown: string,
+): ComparedFile[] {
+  const present = new Map(
+    (existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : [])
+      .filter((entry) => entry.isFile() && /\.(yaml|md)$/.test(entry.name))
+      .map((entry): [string, string] => [entry.name, readFileSync(join(folder, entry.name), "utf8")])
+      .filter(([name, text]) => files[name] !== undefined || isPlanFile(text)),
+  );
+  return [...new Set([...present.keys(), ...Object.keys(files)])].sort(byName).map((name) => {
+    const before = present.get(name);
+    const text = files[name];
+    return { name, text, state: stateOf(before, text), diff: unifiedDiff(join(shown, name), before, text) };
+  });
+}
+
+/** Syncs the directory with the plan: writes changed files and removes obsolete ones. */
+function writeFolder(folder: string, compared: readonly ComparedFile[]): void {
+  mkdirSync(folder, { recursive: true });
+  for (const { name, state, text } of compared) {
+    if (text === undefined) rmSync(join(folder, name));
+    else if (state !== "same") writeFileSync(join(folder, name), text);
+  }
+}
+
+function stateOf(before: string | undefined, after: string | undefined): ComparedFile["state"] {
+  if (before === undefined) return "new";
+  if (after === undefined) return "gone";
+  return before === after ? "same" : "changed";
+}
+
+/** The inputs for rendering a stack's plan. */
+interface ReviewedStack extends PlanSource {
+  readonly stack: string;
+  /** The project directory. */
+  readonly directory: string;
+}
+
+/**
+ * Reads and plans a stack file, offline. A stack with `consortium:inventory` takes its servers from the first of these:
+ * the file given here; `plans/<stack>.inventory.yaml`, if it is committed; the stack's own inventory. (A lab's own
+ * inventory exists only on one machine and reflects that machine's size.)
+ * @throws ConfigurationError with all errors; UsageError when a file cannot be read
+ */
+async function loadPlanSource(file: string, inventory?: string): Promise<ReviewedStack> {
+  const { stack, directory, raw, findings } = readStackFile(file);
+  if (Object.keys(raw).length === 0 && !findings.some(({ rule }) => rule === "file"))
+    throwOnErrors(stack, findings);
+  const chosen = inventoryOf(raw, { stack, directory, file }, inventory);
+  const loaded = loadStack({ ...raw, ...chosen }, { stack, directory });
+  const checked = await checkWithPackages(
+    { ...loaded, findings: [...findings, ...loaded.findings] },
+    directory,
+    "package",
+  );
+  const unreadable = checked.findings.find(({ rule }) => rule === "file");
+  if (unreadable)
+    throw new UsageError(
+      `${unreadable.path}: ${unreadable.message}${unreadable.path === file ? "" : `; commit an inventory as ${join("plans", committedName(stack))}, or pass --inventory`}`,
+    );
+  throwOnErrors(stack, checked.findings);
+  if (!checked.good) throw new UsageError(`${file}: cannot be planned`);
+  const { plan, settings } = checked.good;
+  return {
+    stack,
+    directory,
+    plan,
+    images: settings.images,
+    files: [
+      relative(directory, resolve(file)),
+      ...(settings.inventory === undefined ? [] : [settings.inventory]),
+    ],
+  };
+}
+
+/**
+ * Returns the path of a vendor's package that the stack file references and that is missing on this machine. Packages
+ * are large and proprietary, so they are not in the repository, and the stack cannot be planned without them.
+ */
+function missingPackage(file: string): string | undefined {
+  const { stack, directory, raw } = readStackFile(file);
+  const { settings } = loadStack(
+    { ...raw, ...inventoryOf(raw, { stack, directory, file }, undefined) },
+    { stack, directory },
+  );
+  if (settings === undefined) return undefined;
+  const paths = readers.flatMap((reader) => reader.path(settings) ?? []);
+  return paths.find((path) => !existsSync(join(directory, path)));
+}
+
+/** Returns the file name of the substitute inventory for a stack whose own inventory is not committed. */
+function committedName(stack: string): string {
+  return `${stack}.inventory.yaml`;
+}
+
+function inventoryOf(
+  raw: Readonly<Record<string, unknown>>,
+  { stack, directory, file }: { readonly stack: string; readonly directory: string; readonly file: string },
+  given: string | undefined,
+): { readonly inventory?: string } {
+  if (given !== undefined) {
+    if (raw.servers !== undefined)
+      throw new UsageError(
+        `${file} defines its servers inline; --inventory requires a stack with consortium:inventory`,
+      );
+    return { inventory: relative(directory, resolve(given)) };
+  }
+  const committed = join("plans", committedName(stack));
+  return raw.inventory !== undefined && existsSync(join(directory, committed))
+    ? { inventory: committed }
+    : {};
 }

@@ -1,15 +1,26 @@
+import { httpGet } from "../../runtime/exchange.js";
+import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { quote } from "../../runtime/ssh/index.js";
+import { labelKey } from "../../runtime/stored-names.js";
+import type { CalledChaincode } from "../../steps/fabric/chaincode-probe.js";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
+import type { AnchorsSpec, ApproveSpec, CommitSpec, JoinSpec } from "../../steps/fabric/specs.js";
+import { serverOf } from "../../steps/gates/member.js";
+import { desiredDefinition } from "../../topology/fabric/definition.js";
+import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
+import { peerCommand } from "../../topology/fabric/peer.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
-import { hasFabric } from "../../topology/fabric/with-fabric.js";
-import type { CommandHooks } from "../command-hooks.js";
-import type { StateExport } from "../operations/state.js";
-import { chaincodesToCall, probeChaincodes } from "./call-chaincodes.js";
+import { hasFabric, type PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { StatusFinding } from "../../topology/status/report.js";
+import type { CallResults, CommandHooks } from "../command-hooks.js";
+import type { StackRef } from "../operations/stack-ref.js";
+import { type StateExport, stepsOf } from "../operations/state.js";
 import { chainDrift } from "./drift-chain.js";
-import { desiredChannels } from "./drift-channels.js";
-import { examinePeers } from "./examine-peers.js";
 import { hasFabricOperations, type StackOperations } from "./operations.js";
-import { dropCommand, dropDatabases } from "./rebuild-state.js";
 
 /** Fabric's hooks for the generic commands. */
 export const fabricCommandHooks: CommandHooks = {
@@ -73,3 +84,197 @@ export const fabricCommandHooks: CommandHooks = {
     };
   },
 };
+
+/** Returns the applied channels from their step specs. A channel can be recreated only with Kafka ordering. */
+export function desiredChannels(state: StateExport): DesiredChannel[] {
+  const steps = stepsOf(state);
+  const specs = <Spec>(step: string) =>
+    steps.filter((one) => one.step === step).map(({ spec }) => spec as unknown as Spec);
+  const channels = [...new Set(specs<JoinSpec>("join").map(({ channel }) => channel))];
+  return channels.map((channel) => {
+    const own = <Spec extends { readonly channel: string }>(step: string) =>
+      specs<Spec>(step).filter((spec) => spec.channel === channel);
+    const joins = own<JoinSpec>("join");
+    const approvals = own<ApproveSpec>("approve-chaincode");
+    const maker = steps.find(({ step, spec }) => step === "channel" && spec.channel === channel);
+    return {
+      name: channel,
+      ...(maker ? { madeBy: maker.name } : {}),
+      server: joins[0]?.place.server.name ?? "",
+      anchors: Object.fromEntries(
+        own<AnchorsSpec>("anchors").map(({ place: { organization }, anchors }) => [
+          organization.name,
+          { mspId: organization.mspId, anchors: anchors.map(({ host, port }) => `${host}:${port}`) },
+        ]),
+      ),
+      members: Object.fromEntries(
+        joins.map(({ place: { organization, server }, peers }) => [
+          organization.name,
+          { server: server.name, peers: peers.map(({ name }) => name) },
+        ]),
+      ),
+      chaincodes: own<CommitSpec>("commit-chaincode").map(({ chaincode }) => ({
+        name: chaincode.name,
+        // Every organisation installs the same package.
+        packageId: approvals.find((one) => one.chaincode.name === chaincode.name)?.packageId ?? "",
+        ...desiredDefinition(chaincode),
+      })),
+    };
+  });
+}
+
+/** Checks that each selected peer is connected to an orderer and to its state database. */
+async function examinePeers(
+  plan: PlanWithFabric,
+  services: readonly PlannedService[],
+  runtime: Runtime,
+): Promise<StatusFinding[]> {
+  const peers = services.filter(({ role }) => role === "peer");
+  // An unreachable peer already has a finding.
+  const found = await Promise.all(peers.map((peer) => examine(plan, peer, runtime).catch(() => [])));
+  return found.flat();
+}
+
+async function examine(
+  plan: PlanWithFabric,
+  peer: PlannedService,
+  runtime: Runtime,
+): Promise<StatusFinding[]> {
+  const service = await runtime.to({ container: peer.container, server: serverOf(plan, peer) });
+  const { status } = await service.state();
+  const subject = peer.name;
+  const says =
+    status === "restarting"
+      ? databaseFailureIn(await service.lastLines())
+      : status === "running" && (await couchdbFailure(service, peer));
+  if (says) return [{ level: "bad", subject, says, alarm: "state-database" }];
+  const { channels, ordering } = plan.networks.fabric;
+  if (status !== "running" || !channels.some(({ peers }) => peers.includes(subject))) return [];
+  // Peers expose no metric for this, and their log output depends on the version and log level.
+  const { code, stdout } = await service.run(["sh", "-c", "ls -l /proc/1/fd && cat /proc/1/net/tcp*"]);
+  const dialled = connectedPorts(stdout);
+  if (code !== 0 || Object.values(ordering.endpoints).some(({ port }) => dialled.includes(port))) return [];
+  return [{ level: "warn", subject, says: "has no connection to an orderer", alarm: "orderer-unreachable" }];
+}
+
+/** Parses the remote ports of a process's connections from its open files followed by the kernel's socket tables. */
+export function connectedPorts(printed: string): number[] {
+  const established = printed.matchAll(/^ *\d+: \S+ \w+:(\w{4}) 01(?: +\S+){5} +(\d+) /gm);
+  return [...established]
+    .filter(([, , inode]) => printed.includes(`socket:[${inode}]`))
+    .map(([, port]) => Number(`0x${port}`));
+}
+
+/** Returns the log line that shows that a peer exited with a database error. */
+export function databaseFailureIn(log: string): string | undefined {
+  return /^(panic|Error): .*(leveldb|couchdb).*/im.exec(log)?.[0].slice(0, 200);
+}
+
+async function couchdbFailure(
+  service: ServiceHandle,
+  { ports, env }: PlannedService,
+): Promise<string | undefined> {
+  const operations = ports.find(({ name }) => name === "operations");
+  if (!operations || env.CORE_LEDGER_STATE_STATEDATABASE !== "CouchDB") return undefined;
+  const socket = await service.dial(operations.address, operations.port);
+  // The peer responds only after its CouchDB has responded, or after 30 s.
+  const response = await httpGet(socket, operations.address, "/healthz").catch(() => undefined);
+  return response && !response.body.includes('"component":"couchdb"')
+    ? undefined
+    : "its CouchDB health check fails";
+}
+
+/**
+ * Returns a script that drops a stopped peer's databases, including CouchDB. It runs the peer binary in a temporary
+ * container with the peer's environment, ledger and files. The peer rebuilds the databases from its blocks on startup.
+ */
+export function dropDatabases(stack: string, { container, env }: PlannedService): string {
+  const command = dropCommand({ env });
+  return [
+    "set -eu",
+    `peer=${quote(container)}`,
+    'work="$peer-rebuild"',
+    'docker rm -f "$work" >/dev/null 2>&1 || true',
+    `trap 'docker rm -f "$work" >/dev/null' EXIT`,
+    `image=$(docker inspect --format '{{.Image}}' "$peer")`,
+    `docker inspect --format '{{range .Config.Env}}{{println .}}{{end}}' "$peer" |`,
+    '  docker create --name "$work" --env-file /dev/stdin --volumes-from "$peer" --network host --log-driver none \\',
+    `    --label ${quote(`${labelKey.stack}=${stack}`)} --label ${labelKey.role}=admin \\`,
+    `    --cap-drop ALL --security-opt no-new-privileges "$image" ${command.map(quote).join(" ")} >/dev/null`,
+    'docker cp "$peer:/etc/hyperledger/peer" - | docker cp - "$work:/etc/hyperledger"',
+    'docker start --attach "$work"',
+    "",
+  ].join("\n");
+}
+
+/** Returns the peer command that drops its databases. */
+function dropCommand({ env }: Pick<PlannedService, "env">): string[] {
+  return peerCommand("rebuild-dbs", "CORE_LEDGER_STATE_COUCHDBCONFIG_USERNAME" in env);
+}
+
+/** Timeout for reading the stack outputs. */
+const outputSeconds = 60;
+
+/** Returns the planned chaincodes per peer, each with its health check call. */
+export function chaincodesToCall({ networks: { fabric }, services }: Plan): CalledChaincode[] {
+  return (fabric?.channels ?? []).flatMap(({ name: channel, chaincodes }) =>
+    chaincodes.flatMap(({ name, check, services: own }) =>
+      services.flatMap(({ name: service, belongsTo: peer }) =>
+        peer !== undefined && own.includes(service)
+          ? [{ service, peer, channel, name, ...(check ? { check } : {}) }]
+          : [],
+      ),
+    ),
+  );
+}
+
+/** Calls the running chaincodes in parallel, as a user of each organisation. */
+export async function probeChaincodes(
+  plan: Plan,
+  place: StackRef,
+  chaincodes: readonly CalledChaincode[],
+  running: Promise<readonly PlannedService[]>,
+): Promise<CallResults> {
+  // Loaded on demand: a stack without chaincodes does not load Fabric's protocol.
+  const [{ readOperations }, { callChaincodes }] = await Promise.all([
+    import("./operations.js"),
+    import("../../steps/fabric/chaincode-probe.js"),
+  ]);
+  const [reported, services] = await Promise.all([
+    readOperations(place, outputSeconds).catch(() => undefined),
+    running,
+  ]);
+  const requested = chaincodes.filter(({ service }) => services.some(({ name }) => name === service));
+  if (requested.length === 0) return { answered: [], unanswered: {}, notShown: [] };
+  if (!reported)
+    return {
+      answered: [],
+      unanswered: {},
+      notShown: ["chaincode health: the stack's secret outputs could not be read"],
+    };
+  const all = await Promise.all(
+    reported.organizations.map(async (organization) => {
+      const own = requested.filter(({ peer }) => organization.peers.some(({ name }) => name === peer));
+      const server = services.find(({ name }) => name === own[0]?.service);
+      if (!server) return { seen: new Map<string, string | undefined>(), notShown: [] };
+      try {
+        const observed = await callChaincodes(reported, organization, serverOf(plan, server), own);
+        return { seen: observed, notShown: [] };
+      } catch (error) {
+        const reason = messageOf(error).replaceAll(/\s*\n\s*/g, ": ");
+        return {
+          seen: new Map<string, string | undefined>(),
+          notShown: [`chaincode health of ${organization.name}: ${reason}`],
+        };
+      }
+    }),
+  );
+  const observed = all.flatMap((one) => [...one.seen]);
+  return {
+    answered: observed.flatMap(([service, problem]) => (problem === undefined ? [service] : [])),
+    unanswered: Object.fromEntries(
+      observed.flatMap(([service, problem]) => (problem === undefined ? [] : [[service, problem]])),
+    ),
+    notShown: all.flatMap(({ notShown }) => notShown),
+  };
+}

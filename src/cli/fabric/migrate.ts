@@ -7,6 +7,7 @@ import {
   type ForwardDirection,
   type MigrationDirection,
   type Phase,
+  type Progress,
   remainingPhases,
 } from "../../topology/fabric/migration/phases.js";
 import { linesToChange, orderingAfter } from "../../topology/fabric/migration/stack-file.js";
@@ -26,10 +27,9 @@ import {
   requireServerTarget,
   type StackRef,
 } from "../operations/stack-ref.js";
+import type { StateExport } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
 import type { Migration } from "./migration/migration.js";
-import { runPhases } from "./migration/run-phases.js";
-import { unprotectKafka } from "./migration/unprotect-kafka.js";
 
 const details = `
 Migrates the ordering service from Kafka to Raft, or from Raft to BFT. Migration to BFT requires Fabric 3.1. Channels,
@@ -245,4 +245,47 @@ function intentText({ from, to }: Target, { stack, way, phases, obstacles }: Mig
 function resultText({ from, to }: Target, { stack, way, next }: MigrateReport): string {
   if (way === "back") return `stack ${stack} was rolled back to ${from}\n`;
   return `${[`stack ${stack} now uses ${to}. Edit the stack file as follows and run pulumi up:`, ...next].join("\n  ")}\n`;
+}
+
+/** Callbacks that run and record phases. */
+interface PhaseCallbacks {
+  /** Records the phase that is about to start, or that all are complete. */
+  record(phase: Progress["phase"]): Promise<void>;
+  /** Deletes the migration record. */
+  forget(): Promise<void>;
+  run(phase: Phase): Promise<void>;
+}
+
+/** Runs the phases in order and records each before it starts. A completed rollback deletes the record. */
+export async function runPhases(
+  phases: readonly Phase[],
+  way: MigrationDirection,
+  { record, forget, run }: PhaseCallbacks,
+): Promise<void> {
+  for (const phase of phases) {
+    await record(phase);
+    await run(phase);
+  }
+  if (way === "back") await forget();
+  else await record("done");
+}
+
+/** Matches the URNs of components that exist only with Kafka ordering. */
+const onlyKafka = /consortium:(fabric:(ZooKeeper|Kafka)|pki:MessagingPki)\$/;
+
+/**
+ * Unprotects the ZooKeeper and Kafka resources, so that `pulumi up` can delete them. Returns undefined if none is
+ * protected. Their volumes are retained on the servers.
+ */
+export function unprotectKafka({ deployment, ...state }: StateExport): StateExport | undefined {
+  const resources = deployment?.resources ?? [];
+  const held = resources.filter(({ urn, protect }) => protect && onlyKafka.test(urn));
+  if (held.length === 0) return undefined;
+  return {
+    ...state,
+    deployment: {
+      ...deployment,
+      resources: resources.map((one) => (held.includes(one) ? { ...one, protect: false } : one)),
+    },
+  };
 }

@@ -1,21 +1,38 @@
+import type { V1PersistentVolumeClaim, V1Pod } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import {
+  describeTerminating,
+  refuseTerminatingClaims,
+  terminatingClaims,
+} from "../../runtime/kubernetes/claims.js";
+import { podLogText } from "../../runtime/kubernetes/logs.js";
+import { objectName } from "../../runtime/kubernetes/names.js";
+import { pathOf } from "../../runtime/kubernetes/paths.js";
+import { deleteAndWait, findPod, workloadPath } from "../../runtime/kubernetes/pods.js";
+import { noRecords, readRecords } from "../../runtime/kubernetes/records.js";
+import type { Pod } from "../../runtime/pod.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { labelKey } from "../../runtime/stored-names.js";
+import { waitUntil } from "../../steps/gates/wait.js";
 import { leaveNamespace } from "../../steps/kubernetes/namespace.js";
 import { checkCluster } from "../../steps/kubernetes/preflight/run.js";
 import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
+import { acceptInCluster } from "../../steps/kubernetes/stored-state.js";
+import { escapeDollars } from "../../topology/kubernetes/containers.js";
 import { configuredPodImages } from "../../topology/kubernetes/images.js";
 import { podOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { StatusFinding } from "../../topology/status/report.js";
 import { UsageError } from "../cli-command.js";
 import type { ServerImages } from "../operations/images-read.js";
 import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
+import type { Replacement } from "../operations/replacement.js";
 import { networkOf, type StateExport } from "../operations/state.js";
 import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";
-import { claimFindings, requireClaims } from "./claims.js";
 import { clusterDrift } from "./drift.js";
 import { inspectPods } from "./inspect.js";
 import { listStackObjects } from "./labelled.js";
-import { runOneOffPod } from "./one-off-pod.js";
-import { namespaceFindings, requireOwnNamespace } from "./own-namespace.js";
-import { resetPodMember } from "./reset-member.js";
 import { measurePods } from "./stats.js";
 import { podSummary } from "./summary.js";
 
@@ -71,4 +88,129 @@ async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Pro
       network &&
       leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }, {}),
   };
+}
+
+const podsOf = (services: readonly PlannedService[]) => [...new Set(services.map(({ server }) => server))];
+
+/** Checks the PVCs before a command terminates pods. @throws ClusterError when a service's PVC is being deleted */
+async function requireClaims({ cluster }: ClusterPlan, services: readonly PlannedService[]): Promise<void> {
+  await refuseTerminatingClaims(cluster.target, podsOf(services));
+}
+
+/** Returns a `status` finding for each PVC that is being deleted. */
+async function claimFindings(
+  { cluster }: ClusterPlan,
+  services: readonly PlannedService[],
+): Promise<StatusFinding[]> {
+  try {
+    const found = await terminatingClaims(cluster.target, podsOf(services));
+    return found.map((claim) => ({
+      level: "bad",
+      subject: claim.pod,
+      says: describeTerminating(claim),
+      alarm: "claim-terminating",
+    }));
+  } catch (error) {
+    return [{ level: "bad", subject: "volume claims", says: messageOf(error), alarm: "unreachable" }];
+  }
+}
+
+/**
+ * Runs a command once, in a copy of a stopped pod with its volumes, files and sidecars.
+ * @throws Error with the last log lines when it fails
+ */
+async function runOneOffPod(
+  stopped: Pod,
+  command: readonly string[],
+  deadlineSeconds: number,
+): Promise<void> {
+  const { cluster } = stopped;
+  const api = await connectApi(cluster);
+  const { workload } = await findPod(stopped);
+  const spec = workload?.spec?.template.spec;
+  const [main] = spec?.containers ?? [];
+  if (!main) throw new Error(`${stopped.workload} ${stopped.name} is missing. Run pulumi up --refresh`);
+  const name = `${stopped.name}-once`;
+  const path = pathOf(cluster.namespace, "Pod", name);
+  // The owner reference ensures that a pod left by an interrupted run is deleted with the stack.
+  const owner = {
+    apiVersion: "apps/v1",
+    kind: stopped.workload,
+    name: stopped.name,
+    uid: workload?.metadata?.uid,
+  };
+  await deleteAndWait(api, path);
+  await api.send("POST", pathOf(cluster.namespace, "Pod"), {
+    metadata: { name, labels: { [labelKey.pod]: name }, ownerReferences: [owner] },
+    spec: {
+      ...spec,
+      restartPolicy: "Never",
+      containers: [{ ...main, args: command.map(escapeDollars), readinessProbe: undefined }],
+    },
+  });
+  try {
+    await waitUntil({
+      deadlineSeconds,
+      logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+      async probe() {
+        const phase = (await api.get<V1Pod>(path))?.status?.phase;
+        if (phase === "Failed")
+          throw new Error(`${name} failed:\n${await podLogText({ name, cluster }, main.name, { tail: 15 })}`);
+        return {
+          unmet: phase === "Succeeded" ? [] : [{ member: name, condition: phase ?? "absent" }],
+          restarts: {},
+        };
+      },
+    });
+  } finally {
+    await deleteAndWait(api, path);
+  }
+}
+
+/**
+ * Returns an error message if the plan's namespace does not belong to this stack. Object names do not include the
+ * stack name, so a copied stack file would otherwise target the original stack's pods.
+ * @throws ClusterError
+ */
+async function checkNamespaceOwner({ stack, cluster }: ClusterPlan): Promise<string | undefined> {
+  const holder = (await readRecords(cluster.target))?.stack;
+  if (holder === undefined) return noRecords(cluster.target);
+  return holder === stack
+    ? undefined
+    : `namespace ${cluster.target.namespace} belongs to stack ${holder}, not ${stack}. Correct cluster.namespace`;
+}
+
+/** Guards mutating commands. @throws UsageError if the namespace does not belong to this stack */
+async function requireOwnNamespace(plan: ClusterPlan): Promise<void> {
+  const reason = await checkNamespaceOwner(plan);
+  if (reason !== undefined) throw new UsageError(reason);
+}
+
+/** Returns the same check as a `status` finding. An unreachable cluster already has a finding. */
+async function namespaceFindings(plan: ClusterPlan): Promise<StatusFinding[]> {
+  const says = await checkNamespaceOwner(plan).catch(() => undefined);
+  return says === undefined ? [] : [{ level: "bad", subject: "records", says }];
+}
+
+/**
+ * Prepares a member's pod for a rebuild. Deletes the StatefulSet first. Otherwise the pod would restart with its old
+ * keys as soon as the data loss is accepted. Also deletes the sidecars' PVCs, which hold only derived data and would
+ * pin the pod to its current node.
+ */
+async function resetPodMember(plan: ClusterPlan, name: string, way: Replacement["way"]): Promise<void> {
+  const pod = podOf(plan, name);
+  const { main, sidecars, cluster } = pod;
+  const api = await connectApi(cluster);
+  await deleteAndWait(api, workloadPath(pod));
+  for (const service of [...sidecars, main])
+    for (const volume of service.volumes) {
+      const path = pathOf(cluster.namespace, "PersistentVolumeClaim", objectName(volume.name));
+      const lost = (await api.get<V1PersistentVolumeClaim>(path))?.status?.phase === "Lost";
+      if (lost || service !== main || way === "delete and begin") await deleteAndWait(api, path);
+    }
+  await acceptInCluster(
+    main.name,
+    main.volumes.map((volume) => volume.name),
+    cluster,
+  );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { desiredChannels } from "../fabric/drift-channels.js";
+import { desiredChannels } from "../fabric/command-hooks.js";
 import { desiredFromState } from "./drift-desired.js";
 import type { StateExport, StateResource } from "./state.js";
 

@@ -7,9 +7,9 @@ import { notInSync } from "../../topology/quorum/in-sync.js";
 import { commandHooks } from "../networks.js";
 import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
-import { withNewKeys } from "./new-keys.js";
 import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
 import { exportState, importState, type StackRef } from "./stack-ref.js";
+import { nameIn, type StateExport } from "./state.js";
 
 /** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
 export async function prepareRebuild(
@@ -72,4 +72,25 @@ export async function waitUntilRebuilt(
 /** Progress goes to stderr, so that --json prints one document. */
 function logProgress(text: string): void {
   process.stderr.write(text);
+}
+
+/**
+ * Taints a service's keys in the state, so that the next `pulumi up` generates new keys and certificates. The taint
+ * survives interrupted updates. Only the old keys are unprotected.
+ */
+export function withNewKeys(state: StateExport, service: string): StateExport {
+  const { resources = [], ...deployment } = state.deployment ?? {};
+  return {
+    ...state,
+    deployment: {
+      ...deployment,
+      resources: resources.map((resource) =>
+        resource.type === "tls:index/privateKey:PrivateKey" &&
+        nameIn(resource.urn).startsWith(`${service}-`) &&
+        resource.delete !== true
+          ? { ...resource, protect: false, taint: true }
+          : resource,
+      ),
+    },
+  };
 }

@@ -1,4 +1,5 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import type { SshHost } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -10,12 +11,21 @@ import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
 import { imagesScript, parseImages } from "../operations/images-read.js";
+import {
+  listStackBridges,
+  listStackContainers,
+  listStackVolumes,
+  removeLabelled,
+} from "../operations/labelled.js";
+import { orphans } from "../operations/orphans.js";
+import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
 import { inspectServer } from "../operations/server-inspection.js";
+import { loadStackServers, type StackRef } from "../operations/stack-ref.js";
+import { networkOf, type StateExport } from "../operations/state.js";
 import { parseStats, statsScript } from "../operations/stats-read.js";
 import { serverSummary } from "../output/summary.js";
-import { dropSeconds, type TargetOperations } from "../target-operations.js";
+import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";
 import { detectServerDrift } from "./drift.js";
-import { findRetainedOnServers } from "./retained.js";
 
 /** Returns the operations for a stack on servers. */
 export function serverOperations(plan: Plan): TargetOperations {
@@ -122,4 +132,42 @@ async function queryEach<T>(servers: readonly PlannedServer[], query: (server: P
     }
   });
   return { found: new Map((await Promise.all(results)).flat()), away };
+}
+
+/** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */
+async function findRetainedOnServers(place: StackRef, state: StateExport): Promise<RetainedData> {
+  const { used, spare } = await loadStackServers(place);
+  const servers = [...used, ...(await serversWithVolumes(place.label, spare))];
+  const [containers, volumes, bridges] = await Promise.all([
+    listStackContainers(place.label, servers),
+    listStackVolumes(place.label, servers),
+    listStackBridges(place.label, servers),
+  ]);
+  return {
+    // Docker networks in the state are removed by `pulumi destroy`.
+    decision: decidePurge(
+      networkOf(state),
+      containers,
+      volumes,
+      orphans(state, "network", bridges).remove,
+      workloadsIn(state),
+    ),
+    async remove(decided) {
+      await removeLabelled("volume", decided.volumes, servers);
+      await removeLabelled("network", decided.bridges, servers);
+    },
+  };
+}
+
+/** Returns the unused servers that still have volumes of the stack. Unreachable ones are skipped with a warning. */
+async function serversWithVolumes(stack: string, spare: readonly SshHost[]): Promise<SshHost[]> {
+  const found = spare.map(async (server) => {
+    const volumes = await listStackVolumes(stack, [server]).catch(() => undefined);
+    if (!volumes)
+      process.stderr.write(
+        `warning: unused server ${server.name} could not be queried; its volumes are not removed\n`,
+      );
+    return volumes?.length ? [server] : [];
+  });
+  return (await Promise.all(found)).flat();
 }

@@ -8,8 +8,8 @@ import { deployTar } from "../../../dev/lab/wefe-package/build.js";
 import { writeManyImages } from "../../artifacts/images/testing/archives.js";
 import { sha256 } from "../../topology/sha256.js";
 import { spawnCli } from "../testing.js";
+import { packageText } from "./wefe-package.js";
 import { readWefePackage } from "./wefe-package-read.js";
-import { packageText } from "./wefe-package-text.js";
 
 let folder = "";
 const at = (name: string) => join(folder, name);

@@ -1,9 +1,12 @@
 import { dirname, relative, resolve } from "node:path";
-import { hasErrors } from "../../config/findings.js";
+import { stringify } from "yaml";
+import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
+import { sanitize } from "../../runtime/sanitize.js";
+import type { VendorPort } from "../../topology/wefe/package/types.js";
 import { root } from "../checkout.js";
 import type { CliCommand } from "../command.js";
-import { readWefePackage } from "./wefe-package-read.js";
-import { packageText } from "./wefe-package-text.js";
+import { type Cell, type Paint, plain, table } from "../output/table.js";
+import { type PackageReport, readWefePackage } from "./wefe-package-read.js";
 
 const details = `
 Reads a vendor package offline, without a stack, and lists:
@@ -47,3 +50,74 @@ export const wefePackage: CliCommand<{ readonly images?: readonly string[] }> = 
     return { report, text: packageText(report, paint), status };
   },
 };
+
+/** Formats the package report as text. */
+export function packageText(report: PackageReport, paint: Paint = plain): string {
+  const { kind, sha256, services, networks, archives, findings, pins } = report;
+  const path = sanitize(report.path);
+  const blocks = [
+    kind === undefined ? [] : [`${path}: ${kind}, sha256 ${sha256}`],
+    rows(
+      ["SERVICE", "IMAGE", ...(archives.length === 0 ? [] : ["ARCHIVES"]), "PORTS", "DATA"],
+      services.map((service) => serviceCells(service, archives)),
+      paint,
+    ),
+    rows(
+      ["NETWORK", "SUBNET", "FILE"],
+      networks
+        .filter(({ owner }) => owner === "package")
+        .map(({ name, subnet, place }) => [name, subnet ?? "-", `${place.file}:${place.line}`]),
+      paint,
+    ),
+    rows(
+      ["ARCHIVE", "ARCH", "IMAGES"],
+      archives.flatMap(({ path: file, images }) =>
+        Object.entries(images).map(([arch, names]) => [file, arch, String(names.length)]),
+      ),
+      paint,
+    ),
+    findings.length === 0 ? [] : [renderFindings(findings).trimEnd()],
+    pinLines(pins),
+    [`${path}: ${findings.length === 0 ? "no findings" : countFindings(findings)}`],
+  ];
+  return `${blocks
+    .filter((block) => block.length > 0)
+    .map((block) => block.join("\n"))
+    .join("\n\n")}\n`;
+}
+
+function rows(head: readonly string[], lines: readonly (readonly Cell[])[], paint: Paint): string[] {
+  return lines.length === 0 ? [] : table([head, ...lines], { paint });
+}
+
+function serviceCells(
+  { name, folder, image, archives: holding, ports, data }: PackageReport["services"][number],
+  archives: PackageReport["archives"],
+): Cell[] {
+  return [
+    folder === name ? name : `${name} (in ${folder === "" ? "the top-level file" : folder})`,
+    image,
+    ...(archives.length === 0 ? [] : [holding.length === 0 ? "none" : holding.join(", ")]),
+    ports.length === 0 ? "-" : ports.map(portText).join(", "),
+    data.length === 0 ? "-" : data.map((mount) => mount.path).join(", "),
+  ];
+}
+
+/** Formats a port in Compose short syntax. */
+function portText({ address, published, target }: VendorPort): string {
+  const mapped = published === target ? String(published) : `${published}:${target}`;
+  return address === undefined ? mapped : `${address}:${published}:${target}`;
+}
+
+function pinLines({ package: pinned, checksums }: PackageReport["pins"]): string[] {
+  if (pinned === undefined) return [];
+  return [
+    "After reviewing the package, pin it in the stack file:",
+    "",
+    stringify({ "consortium:wefe": { package: pinned } }, { lineWidth: 0 }).trimEnd(),
+    "",
+    "or omit `sha256` and put these lines in a file next to the package, referenced by package.checksums:",
+    "",
+    ...checksums,
+  ];
+}

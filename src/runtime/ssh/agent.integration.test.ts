@@ -3,8 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { run } from "../process.js";
-import { describeSkippedKeys } from "./agent.js";
-import { connect } from "./connect.js";
+import { connect, describeSkippedKeys } from "./connect.js";
 import { newKey } from "./test-server.js";
 import { startSshAgent } from "./test-sshd.js";
 

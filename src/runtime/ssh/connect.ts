@@ -1,9 +1,8 @@
 import type { Duplex } from "node:stream";
-import type { Client, ConnectConfig } from "ssh2";
+import type { Client, ConnectConfig, ParsedKey } from "ssh2";
 import { limits } from "../limits.js";
-import { agentKeys, describeSkippedKeys } from "./agent.js";
+import { tryRun } from "../process.js";
 import { messageOf, SshError } from "./errors.js";
-import { explain, loginRefused } from "./explain.js";
 import { algorithmsFor, fingerprint, hostKeyMismatch, pinnedKey } from "./host-key.js";
 import { onAbort } from "./on-abort.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
@@ -114,4 +113,79 @@ async function triedLogins(credentials: SshCredentials): Promise<string> {
   const keys = await agentKeys(agent).catch(() => []);
   const prints = keys.map((key) => fingerprint(key.getPublicSSH())).join(", ");
   return `agent key ${prints}${await describeSkippedKeys(agent)}`;
+}
+
+/** Returns the SSH agent's public keys that the client can log in with. */
+async function agentKeys(socket: string): Promise<ParsedKey[]> {
+  const { default: ssh2 } = await import("ssh2");
+  return new Promise((resolve, reject) => {
+    ssh2.createAgent(socket).getIdentities((error, keys) => {
+      if (error) reject(error);
+      else resolve((keys ?? []) as ParsedKey[]);
+    });
+  });
+}
+
+/**
+ * Describes the agent's keys that the client silently skips, for error messages: ` (not …)`. Returns an empty string if
+ * there are none, or if `ssh-add` is unavailable.
+ */
+export async function describeSkippedKeys(socket: string): Promise<string> {
+  const { stdout } = await tryRun(["ssh-add", "-L"], { env: { SSH_AUTH_SOCK: socket }, timeoutSeconds: 5 });
+  const types = stdout.split("\n").map((line) => line.split(" ", 1)[0] ?? "");
+  const others = [...new Set(types.filter((type) => /^sk-|-cert-/.test(type)))];
+  if (others.length === 0) return "";
+  return ` (not ${others.join(", ")}: certificates and security keys are not supported yet)`;
+}
+
+/** The message with which the server disconnects after MaxAuthTries keys. */
+const tooMany = /too many authentication failures/i;
+
+/** Checks whether a connection failed because the server rejected all credentials. */
+function loginRefused(error: unknown): boolean {
+  return tooMany.test(messageOf(error)) || /authentication methods failed/i.test(messageOf(error));
+}
+
+/** Converts an ssh2 or system error to an SshError with a remedy. `tried` describes the rejected credentials. */
+export function explain(
+  target: SshTarget,
+  error: unknown,
+  { timeoutSeconds, tried }: { readonly timeoutSeconds: number; readonly tried: string },
+): SshError {
+  const server = describeTarget(target);
+  const text = messageOf(error);
+  const { level, code } = error as { readonly level?: string; readonly code?: string | number };
+  const because = (failure: SshError["failure"], message: string) =>
+    new SshError(failure, `${server}: ${message}`, { cause: error });
+  if (tooMany.test(text))
+    return because(
+      "authentication",
+      `the server disconnected after the first few keys (MaxAuthTries, 6 by default; available: ${tried}). ` +
+        `Use an agent that holds only this login's key: eval "$(ssh-agent)" && ssh-add <key file>`,
+    );
+  if (loginRefused(error))
+    return because(
+      "authentication",
+      `the server rejected all credentials (tried ${tried}). ` +
+        `Add the public key to ~${target.user}/.ssh/authorized_keys on the server`,
+    );
+  if (level === "client-timeout" || /timed out while waiting for handshake/i.test(text))
+    return because(
+      "unreachable",
+      `no SSH session within ${timeoutSeconds} s. Check that the server is running, the address and port are correct, and no firewall drops the packets`,
+    );
+  if (code === "ENOTFOUND" || code === "EAI_AGAIN")
+    return because(
+      "unreachable",
+      `cannot resolve the name ${target.host} (${code}). ~/.ssh/config is not read: if the name is an alias there, copy its HostName, Port and User to the stack file`,
+    );
+  if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(String(code)))
+    return because(
+      "unreachable",
+      `cannot be reached (${code}). Check that the server is running, sshd listens on port ${target.port}, and the address is correct`,
+    );
+  return because(
+    "handshake",
+    `the SSH handshake failed (${text}). If this is intermittent, the server is limiting concurrent logins: raise MaxStartups in its sshd_config`,
+  );
 }

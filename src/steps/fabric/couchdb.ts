@@ -1,11 +1,10 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
-import { httpGet, shortReason } from "../../runtime/exchange.js";
+import { type HttpResponse, httpGet, shortReason } from "../../runtime/exchange.js";
 import { Deadline, pollUntil } from "../../runtime/poll.js";
 import { waitForService } from "../gates/wait-for-service.js";
 import type { Step } from "../step.js";
 import { couchdbCheck } from "./couchdb-checks.js";
-import { findCouchDBProblem } from "./foreign-databases.js";
 import type { CouchDBReadySpec, CouchDBSecrets } from "./specs.js";
 
 /** Waits until CouchDB responds, and checks that its peer can start on it. See {@link CouchDBReadySpec}. */
@@ -37,3 +36,26 @@ export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
       return { name: spec.name, state: "up" };
     }),
 };
+
+/** The database in which a peer records its data format version (Fabric, statecouchdb.go). */
+const formatDatabase = "fabric__internal";
+
+/**
+ * Returns the reason why a peer would not start on this CouchDB. A peer accepts an empty instance or one with its
+ * format record. Otherwise it exits with "unexpected format" and recommends `upgrade-dbs`, which does not help.
+ * @param get requests a CouchDB path with the peer's credentials
+ */
+export async function findCouchDBProblem(
+  get: (path: string) => Promise<HttpResponse>,
+): Promise<string | undefined> {
+  const { status, body } = await get("/_all_dbs");
+  if (status === 401) return "rejects the password that its peer will use";
+  if (status !== 200) return `returns status ${status} when its databases are listed`;
+  const names = (JSON.parse(body) as readonly string[]).filter(
+    (name) => !name.startsWith("_") && name !== formatDatabase,
+  );
+  if (names.length === 0) return undefined;
+  if ((await get(`/${formatDatabase}/dataformatVersion`)).status === 200) return undefined;
+  const shown = names.slice(0, 3).join(", ");
+  return `holds databases that its peer did not create (${shown}${names.length > 3 ? ", …" : ""}); a peer needs a dedicated CouchDB that is empty at first start`;
+}

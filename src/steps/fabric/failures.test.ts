@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { afterInit, initState } from "./commit.js";
 import { classify } from "./failures.js";
-import { afterInit, initState } from "./init.js";
 
 /** Shortened Fabric 2.5 error messages, captured on a lab network. */
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type MissingOrderer, ordererJoin } from "./join-action.js";
+import { type MissingOrderer, ordererJoin } from "./channel-orderers.js";
 
 /** Returns the action, or the start of the reason for a rejection. */
 function joinDecision(observed: Omit<MissingOrderer, "name">): string {

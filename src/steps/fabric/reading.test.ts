@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
-import { endorsingOrganizations } from "./endorsers.js";
 import { responsesDiffer } from "./smoke.js";
+import { endorsingOrganizations } from "./verification.js";
 
 test.each([
   { policy: "OR('A.peer','B.peer')", organizations: ["A"] },

@@ -1,8 +1,7 @@
-import { changeRecords, readRecords, recordIn } from "../../runtime/kubernetes/records.js";
+import { changeRecords, type Records, readRecords, recordIn } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
-import type { AcquireResult } from "../gates/lease-scripts.js";
+import { type AcquireResult, type Holder, parseHolder, parseJsonFields } from "../gates/lease-scripts.js";
 import type { RecordReplica, RecordStore } from "../records/record-store.js";
-import { planAcquire, planRelease } from "./lease.js";
 import { readStoredStateInCluster, writeMarkerInCluster } from "./stored-state.js";
 
 /** Returns a record store that is backed by a ConfigMap in the namespace. */
@@ -46,4 +45,66 @@ function keyReplica<Value>(key: string, cluster: ClusterTarget): RecordReplica<V
     },
     write: (value) => changeRecords(cluster, () => ({ [key]: value ? JSON.stringify(value) : undefined })),
   };
+}
+
+interface Held {
+  /** Expiry in ms since 1970, by the holder's clock. */
+  readonly until: number;
+  readonly holder: Holder;
+}
+
+/** Number of events retained: about 150 KB of a ConfigMap's 1 MiB limit. */
+const maxEvents = 1000;
+
+const keyOf = (quorum: string) => `lease.${quorum}`;
+
+/** Parses a quorum's lease. A corrupt record counts as no lease. */
+function leaseIn(records: Records, quorum: string): Held | undefined {
+  const { until, holder } = parseJsonFields(records[keyOf(quorum)] ?? "");
+  return typeof until === "number" ? { until, holder: parseHolder(JSON.stringify(holder)) } : undefined;
+}
+
+/** Acquires or renews the lease of all these quorums, or of none. @returns the outcome and the records to set */
+export function planAcquire(
+  records: Records,
+  quorums: readonly string[],
+  { holder, seconds, now }: { readonly holder: Holder; readonly seconds: number; readonly now: number },
+): { readonly taken: AcquireResult; readonly set: Records } {
+  const heldIn = (quorum: string) => leaseIn(records, quorum);
+  const fresh = quorums.filter((quorum) => heldIn(quorum)?.holder.id !== holder.id);
+  const others = fresh.flatMap((quorum) => heldIn(quorum) ?? []);
+  const held = others.find(({ until }) => until > now);
+  const until = now + seconds * 1000;
+  if (held) {
+    // Cap the expiry at one period, in case the holder's clock is wrong.
+    const tooLong = fresh.filter((quorum) => (heldIn(quorum)?.until ?? 0) > until);
+    return {
+      taken: {
+        held: { seconds: Math.ceil((Math.min(held.until, until) - now) / 1000), holder: held.holder },
+        left: [],
+      },
+      set: Object.fromEntries(
+        tooLong.map((quorum) => [keyOf(quorum), JSON.stringify({ ...heldIn(quorum), until })]),
+      ),
+    };
+  }
+  const { id, process, ...event } = holder;
+  const events = [
+    ...(records.events?.split("\n") ?? []),
+    JSON.stringify({ ...event, quorums: fresh.join(" ") }),
+  ];
+  const lease = JSON.stringify({ until, holder } satisfies Held);
+  return {
+    taken: { left: others.map((one) => one.holder) },
+    set: {
+      ...Object.fromEntries(quorums.map((quorum) => [keyOf(quorum), lease])),
+      ...(fresh.length > 0 ? { events: events.slice(-maxEvents).join("\n") } : {}),
+    },
+  };
+}
+
+/** Returns the records to set when a holder releases its leases. Other operators' leases are unchanged. */
+export function planRelease(records: Records, quorums: readonly string[], { id }: Holder): Records {
+  const own = quorums.filter((quorum) => leaseIn(records, quorum)?.holder.id === id).map(keyOf);
+  return Object.fromEntries(own.map((key) => [key, undefined]));
 }

@@ -1,8 +1,7 @@
 import { byName } from "../names.js";
-import { bridgeDrift } from "./bridges.js";
 import { containerDrift } from "./containers.js";
 import { hostDrift } from "./host.js";
-import type { ActualServers, Desired, Drift } from "./types.js";
+import type { ActualBridge, ActualServers, Desired, Drift } from "./types.js";
 
 /** Returns all differences between the servers and the applied state. Servers that were not inspected are skipped. */
 export function serverDrift(desired: Desired, observed: ActualServers): Drift[] {
@@ -16,4 +15,51 @@ export function serverDrift(desired: Desired, observed: ActualServers): Drift[] 
 /** Sorts drift by server, then name, independent of locale. */
 export function sortDrift(drift: readonly Drift[]): Drift[] {
   return [...drift].sort((a, b) => byName(a.server, b.server) || byName(a.name, b.name));
+}
+
+/** Reports Docker networks that are missing, modified or not in the state. */
+function bridgeDrift({ stack, network, bridges }: Desired, observed: ActualServers): Drift[] {
+  const desired = bridges.flatMap((one) => {
+    const server = observed[one.server];
+    return server ? differences(one, server.bridges[one.name], network) : [];
+  });
+  const known = new Set(bridges.map(({ server, name }) => `${server} ${name}`));
+  const unknown = Object.entries(observed).flatMap(([server, found]) =>
+    Object.keys(found.bridges)
+      .filter((name) => !known.has(`${server} ${name}`))
+      .map(
+        (name): Drift => ({
+          server,
+          kind: "bridge",
+          name,
+          expected: "none",
+          found: "a Docker network with the stack's label",
+          remedy: `./consortium repair --stack ${stack} removes leftovers from an interrupted run`,
+        }),
+      ),
+  );
+  return [...desired, ...unknown];
+}
+
+function differences(
+  { server, name, subnet }: Desired["bridges"][number],
+  found: ActualBridge | undefined,
+  network: string | undefined,
+): Drift[] {
+  const drift = (expected: string, is: string, remedy: string): Drift[] => [
+    { server, kind: "bridge", name, expected, found: is, remedy },
+  ];
+  if (found === undefined) return drift("present", "missing", "pulumi up --refresh recreates it");
+  if (network !== undefined && found.network !== network)
+    return drift(
+      `network ${network}`,
+      found.network === "" ? "no network label" : `network ${found.network}`,
+      `it was created outside this stack; on ${server}, run docker network rm ${name}, then run pulumi up --refresh`,
+    );
+  if (found.subnet === subnet) return [];
+  return drift(
+    `subnet ${subnet}`,
+    `subnet ${found.subnet}`,
+    `pulumi up --replace '**::${name}-on-${server}' recreates it and its services`,
+  );
 }

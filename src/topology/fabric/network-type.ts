@@ -1,23 +1,42 @@
+import type { FabricSettings } from "../../config/fabric/schema.js";
+import { compareVersions, type EngineRange, oldestEngine } from "../engine-range.js";
+import type { KnownReason } from "../model/known-reason.js";
 import type { NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
+import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
-import { engineRange } from "./engine-range.js";
 import { fabricGenesisSettings } from "./genesis-settings.js";
 import { channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
-import { imagesOf } from "./images.js";
-import { nameSpaces } from "./names.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
+import { clustersOf } from "./ordering/clusters.js";
 import { brokerRules } from "./ordering/kafka/broker-rules.js";
 import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
+import { everyOrderer, everyOrganization } from "./organizations.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
 import { ordererRules, peerRules } from "./quorums/ledgers.js";
-import { couchdbReasons } from "./reasons.js";
 import { fabricRoles } from "./roles.js";
 import { fabricRules } from "./rules/index.js";
 import { fabricStatus } from "./status/status.js";
 import { fabricText } from "./text.js";
+
+/** Peer log messages about CouchDB failures (Fabric 2.4 to 3.1), with explanations. */
+const couchdbReasons: readonly KnownReason[] = [
+  {
+    said: /unexpected format\. db info = \[CouchDB for state database\]/,
+    means:
+      "its CouchDB contains databases that it did not create. A peer needs a dedicated CouchDB that is empty at first start; peer node upgrade-dbs does not help",
+  },
+  {
+    said: /Check the admin username and password|Status Code:401/,
+    means: "its CouchDB rejects its password",
+  },
+  {
+    said: /unable to connect to CouchDB, check the hostname and port|error during commit to txmgr.*connection refused/,
+    means: "its CouchDB did not respond",
+  },
+];
 
 /** Hyperledger Fabric. */
 export const fabricNetworkType: NetworkType = {
@@ -56,3 +75,73 @@ export const fabricNetworkType: NetworkType = {
   reasons: couchdbReasons,
   text: ({ networks: { fabric } }) => fabric && fabricText(fabric),
 };
+
+/**
+ * Returns the Docker Engine versions that a Fabric version supports. Chaincode that the peer builds through Docker
+ * fails on engine 29 ("broken pipe") before Fabric 2.5.15 and, in the 3.x line, before 3.1.4 (hyperledger/fabric#5350).
+ * Chaincode as a service does not use the engine.
+ */
+export function engineRange(fabricVersion: string, chaincode: "service" | "docker-built"): EngineRange {
+  if (chaincode === "service")
+    return { minimum: oldestEngine, reason: `Fabric ${fabricVersion}, chaincode as a service` };
+  if (compareVersions(fabricVersion, fixedIn(fabricVersion)) >= 0)
+    return { minimum: oldestEngine, reason: `Fabric ${fabricVersion}` };
+  return {
+    minimum: oldestEngine,
+    below: "29",
+    reason: `Fabric ${fabricVersion} builds chaincode through Docker, which engine 29 breaks (hyperledger/fabric#5350)`,
+  };
+}
+
+function fixedIn(fabricVersion: string): string {
+  return compareVersions(fabricVersion, "3") >= 0 ? "3.1.4" : "2.5.15";
+}
+
+/** Returns the images that a Fabric network needs. */
+function imagesOf(fabric: FabricSettings): RequiredImage[] {
+  const { ordering, organizations, channels } = fabric;
+  const peers = Object.values(organizations).filter(
+    (organization) => Object.keys(organization.peers).length > 0,
+  );
+  const roles = [
+    ...clustersOf(ordering).map(([role, members]) => ({
+      name: `fabric-${role}`,
+      used: Object.keys(members).length > 0,
+    })),
+    { name: "fabric-orderer", used: everyOrderer(fabric).length > 0 },
+    { name: "fabric-peer", used: peers.length > 0 },
+    { name: "couchdb", used: peers.some(({ stateDatabase }) => stateDatabase === "couchdb") },
+  ];
+  return [
+    ...roles.filter(({ used }) => used).map(({ name }) => referenced(name)),
+    ...Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
+      Object.entries(chaincodes)
+        .filter(([, { image }]) => !image.includes("@sha256:"))
+        .map(([chaincode, { image }]) => ({
+          name: image,
+          byContent: true as const,
+          path: ["fabric", "channels", channel, "chaincodes", chaincode, "image"],
+        })),
+    ),
+  ];
+}
+
+/** Returns the names in a Fabric network, in groups within which they must be unique. */
+function nameSpaces(fabric: FabricSettings): Named[][] {
+  const organizations = everyOrganization(fabric);
+  return [
+    clustersOf(fabric.ordering).flatMap(([role, members]) => named(["fabric", "ordering", role], members)),
+    organizations.map(({ name, path: [base = "", own = ""] }) => ({
+      name,
+      path: ["fabric", base, own, ...(base === "ordering" ? ["name"] : [])],
+    })),
+    named(["fabric", "channels"], fabric.channels),
+    ...organizations.flatMap(({ nodes, users, path }) => [
+      nodes.map((node) => ({ name: node.name, path: ["fabric", ...node.path] })),
+      [
+        { name: "Admin", path: [] },
+        ...users.map((user, index) => ({ name: user, path: ["fabric", ...path, "users", index] })),
+      ],
+    ]),
+  ];
+}

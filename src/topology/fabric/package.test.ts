@@ -2,8 +2,7 @@ import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
 import { extract } from "tar-stream";
 import { expect, test } from "vitest";
-import { gzipStored } from "./archive.js";
-import { chaincodePackage } from "./package.js";
+import { chaincodePackage, gzipStored } from "./package.js";
 
 async function untar(gzipped: Uint8Array) {
   const files: { name: string; mtime: number; uid: number; mode: number; content: Buffer }[] = [];

@@ -1,9 +1,15 @@
 import { formatSize } from "../../config/units.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
 import type { NetworkText } from "../plan-text/text.js";
-import { bftText } from "./ordering/bft/text.js";
 import { hasSystemChannel, isByzantine, usesBrokers } from "./ordering/traits.js";
-import type { FabricPlan, OrderingPlan, PlannedChannel, PlannedOrganization, RaftPlan } from "./types.js";
+import type {
+  BftPlan,
+  FabricPlan,
+  OrderingPlan,
+  PlannedChannel,
+  PlannedOrganization,
+  RaftPlan,
+} from "./types.js";
 
 /** Renders the plan text of a Fabric network: its members, genesis settings and channels. */
 export function fabricText(fabric: FabricPlan): NetworkText {
@@ -98,4 +104,14 @@ function channelText({ organizations: members, chaincodes }: PlannedChannel): st
 
 function call(called: { readonly function: string; readonly args: readonly string[] } | undefined): string {
   return called ? code(`${called.function}(${called.args.join(", ")})`) : "";
+}
+
+/** Formats the BFT timing as one line of a plan. */
+function bftText({ options }: BftPlan): string {
+  const { leaderHeartbeatTimeout, leaderHeartbeatCount, requestForwardTimeout, requestComplainTimeout } =
+    options;
+  return [
+    `BFT: a new leader after ${leaderHeartbeatTimeout} ms without a heartbeat or when a transaction waits for ${requestForwardTimeout + requestComplainTimeout} ms`,
+    `a heartbeat every ${leaderHeartbeatTimeout / leaderHeartbeatCount} ms`,
+  ].join(", ");
 }

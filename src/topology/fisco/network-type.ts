@@ -1,8 +1,13 @@
+import { memberIdentity, type PlannedIdentity } from "../identities.js";
+import type { Plan } from "../model/plan.js";
 import type { NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
+import { markdownTable } from "../plan-text/markdown.js";
+import type { NetworkText } from "../plan-text/text.js";
 import { referenced, runRules } from "../rules/rule.js";
+import { groupedBy } from "../services-on.js";
+import { faultTolerance } from "./fault-tolerance.js";
 import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
-import { fiscoIdentities } from "./identities.js";
 import { certificateIdIn, certificateName } from "./material.js";
 import { placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
@@ -10,7 +15,7 @@ import { sealerRules } from "./quorum/sealer.js";
 import { fiscoRoles } from "./roles.js";
 import { fiscoStackRules } from "./rules/index.js";
 import { fiscoStatus } from "./status/status.js";
-import { fiscoText } from "./text.js";
+import type { FiscoPlan } from "./types.js";
 
 /** The FISCO BCOS network type. */
 export const fiscoNetworkType: NetworkType = {
@@ -74,3 +79,76 @@ export const fiscoNetworkType: NetworkType = {
     certificate.startsWith("fisco ") ? "raise fisco.certificates.validityDays, then pulumi up" : undefined,
   text: ({ networks: { fisco } }) => fisco && fiscoText(fisco),
 };
+
+/** Returns the identities of a chain's agencies and nodes. */
+function fiscoIdentities(plan: Plan): PlannedIdentity[] {
+  const nodes = plan.networks.fisco?.nodes ?? [];
+  // Without fault tolerance the sealers are only checked together, after all of them have the new endpoint.
+  const endpoint =
+    faultTolerance(nodes.length).mayFail > 0
+      ? { ports: { p2pPort: "p2p" } }
+      : { ports: {}, address: "free" as const };
+  return [...groupedBy(nodes, ({ agency }) => agency)].flatMap(([agency, own]) => [
+    {
+      id: `agency ${agency}`,
+      path: `fisco.agencies.${agency}`,
+      fixed: {},
+      traits: own.map(({ name }) => `agency of ${name}`),
+      within: [],
+      reason: "its CA has signed the certificates of its nodes",
+      instead: "other agencies need a new chain",
+    },
+    ...own.map(({ name }) =>
+      memberIdentity(plan, name, {
+        path: `fisco.agencies.${agency}.nodes.${name}`,
+        within: [`agency ${agency}`],
+        ...endpoint,
+        reason: "the genesis block holds its key, and the running sealers dial its current endpoint",
+        instead: "a new machine can take over the old address (docs/guides/teardown.md)",
+      }),
+    ),
+  ]);
+}
+
+/** Describes a chain: its agencies, nodes, fault tolerance and genesis settings. */
+function fiscoText(fisco: FiscoPlan): NetworkText {
+  return {
+    title: `FISCO BCOS ${fisco.version}`,
+    sections: [
+      ["Nodes", nodes(fisco)],
+      ["Chain", chain(fisco)],
+    ],
+    afterPhases: [],
+  };
+}
+
+function nodes({ nodes: all }: FiscoPlan): string {
+  return markdownTable(
+    ["node", "agency", "server", "p2p", "channel", "RPC", "dials"],
+    all.map(({ name, agency, server, address, p2pPort, channelPort, rpcAddress, rpcPort, dials }) => [
+      name,
+      agency,
+      server,
+      `${address}:${p2pPort}`,
+      `${address}:${channelPort}`,
+      `${rpcAddress}:${rpcPort}`,
+      dials.join(", "),
+    ]),
+  );
+}
+
+function chain({ tolerance, chainId, groupId, genesis, sdkCertificate, validityDays }: FiscoPlan): string {
+  const { sealers, mayFail, needed } = tolerance;
+  return markdownTable(
+    ["", ""],
+    [
+      ["sealers", `${sealers}, of which ${mayFail} may fail: ${needed} must agree on a block`],
+      ["chain, group (frozen)", `${chainId}, ${groupId}`],
+      ["transactions per block (frozen)", `at most ${genesis.maxTransactions}`],
+      ["gas per transaction (frozen)", `at most ${genesis.gasLimit}`],
+      ["consensus timeout (frozen)", `${genesis.timeoutMs / 1000} s`],
+      ["SDK certificates", sdkCertificate],
+      ["certificate validity", `${validityDays} days`],
+    ],
+  );
+}

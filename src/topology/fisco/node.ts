@@ -2,10 +2,9 @@ import { containerOf, dataVolume, limitsOf } from "../context.js";
 import type { PlannedFile, PlannedService } from "../model/service.js";
 import { certificateId } from "./certificates/planned.js";
 import type { FiscoContext } from "./context.js";
-import { groupConfigFile } from "./group-config.js";
+import { iniText } from "./ini.js";
 import { fiscoMaterial } from "./material.js";
 import { nodeConfigFile } from "./node-config.js";
-import { startScript } from "./start-script.js";
 import type { FiscoNode } from "./types.js";
 
 /** Name of the quorum of a chain's nodes. */
@@ -99,4 +98,70 @@ function text(path: string, content: string): PlannedFile {
 
 function material(path: string, mode: "0600" | "0644", name: string): PlannedFile {
   return { path: `${nodeDirectory}/${path}`, mode, source: { kind: "material", name } };
+}
+
+/**
+ * Renders `group.N.ini`, a node's group settings, with build_chain.sh's values. It is identical on every node, because
+ * enable_prepare_with_txsHash and the two `…_by_tree` settings must not differ.
+ */
+function groupConfigFile(): string {
+  return iniText({
+    consensus: [
+      ["ttl", 2],
+      ["min_block_generation_time", 500],
+      ["enable_dynamic_block_size", true],
+      ["enable_ttl_optimization", true],
+      ["enable_prepare_with_txsHash", true],
+    ],
+    storage: [
+      ["type", "rocksdb"],
+      ["binary_log", false],
+      ["cached_storage", true],
+      ["max_capacity", 32],
+      ["max_forward_block", 10],
+    ],
+    tx_pool: [
+      ["limit", 150_000],
+      ["memory_limit", 512],
+      ["notify_worker_num", 2],
+      ["txs_expiration_time", 600],
+    ],
+    sync: [
+      ["max_block_sync_memory_size", 512],
+      ["idle_wait_ms", 200],
+      ["sync_block_by_tree", true],
+      ["send_txs_by_tree", true],
+      ["gossip_interval_ms", 1000],
+      ["gossip_peers_number", 3],
+    ],
+    // Any key in these sections would enable the feature.
+    flow_control: [],
+    sdk_allowlist: [],
+  });
+}
+
+/** Options of the script that replaces the node image's entrypoint. */
+interface StartScript {
+  /** The node's directory, which contains config.ini. */
+  readonly folder: string;
+  /** Program and arguments; no shell characters. */
+  readonly program: readonly string[];
+  /** Age in minutes at which a log file is deleted. */
+  readonly keepMinutes: number;
+}
+
+/**
+ * Renders a script that runs the node and deletes old log files hourly. The node never deletes them, and can write
+ * 10 to 20 GB a day (FISCO-BCOS issue 443). `exec` makes the node PID 1, so that it receives SIGTERM; the background
+ * loop exits with it. `-exec rm` is used because busybox's find has no `-delete`.
+ */
+export function startScript({ folder, program, keepMinutes }: StartScript): string {
+  return `#!/bin/sh
+cd ${folder} || exit 1
+while :; do
+  find log -maxdepth 1 -type f -name 'log_*' -mmin +${keepMinutes} -exec rm -f {} +
+  sleep 3600
+done &
+exec ${program.join(" ")}
+`;
 }

@@ -38,7 +38,7 @@ export interface FiscoSdk {
   readonly material: { readonly ca: string; readonly certificate: string; readonly key: string };
 }
 
-/** The purpose of a certificate. certificates/profiles.ts defines the extensions for each. */
+/** The purpose of a certificate. certificates/certificate.ts defines the extensions for each. */
 export type CertificateUse = "authority" | "node" | "channel";
 
 /** A certificate to be issued, with its issuer. CAs precede the certificates that they sign. */

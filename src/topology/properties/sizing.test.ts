@@ -5,7 +5,7 @@ import { formatSize, parseSize } from "../../config/units.js";
 import type { Plan } from "../model/plan.js";
 import { planNetwork } from "../plan.js";
 import { runRules } from "../rules/rule.js";
-import { serverFits } from "../rules/server-fits.js";
+import { serverFits } from "../rules/servers.js";
 import { stacks } from "../testing/arbitrary-stacks.js";
 import { settingsOf } from "../testing/stack.js";
 

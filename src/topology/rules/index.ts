@@ -1,5 +1,4 @@
-import type { Finding, Path, RuleDescription } from "../../config/findings.js";
-import { formatPath } from "../../config/findings.js";
+import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { schemaRules } from "../../config/schema-rules.js";
 import { locate } from "../../config/servers.js";
@@ -9,25 +8,14 @@ import type { Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
 import { placementOf } from "../placement/addresses.js";
 import { acceptRule, acceptUnused } from "./accept.js";
-import { addressFamily } from "./address-family.js";
-import { addressTwice } from "./address-twice.js";
-import { addressUsable } from "./address-usable.js";
-import { bridgeSubnet } from "./bridge-subnet.js";
+import { addressFamily, addressTwice, addressUsable, bridgeSubnet, hostEntries } from "./addresses.js";
 import { clusterRules } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
-import { hostEntries } from "./host-entries.js";
 import { archiveArchitecture, imageSource, registryUnused } from "./images.js";
-import { jumpHost } from "./jump-host.js";
-import { loginTwice } from "./login-twice.js";
-import { nameTwice } from "./name-twice.js";
-import { networkMissing } from "./network-missing.js";
-import { portExposure } from "./port-exposure.js";
-import { portOwn } from "./port-own.js";
-import { portTwice } from "./port-twice.js";
+import { nameTwice, networkMissing, serviceTwice } from "./names.js";
+import { portExposure, portOwn, portTwice } from "./ports.js";
 import { type Rule, type RuleGroup, runRules } from "./rule.js";
-import { serverFits } from "./server-fits.js";
-import { serviceTwice } from "./service-twice.js";
-import { unknownServer } from "./unknown-server.js";
+import { jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
 
 const stackRules: readonly Rule<LoadedSettings>[] = [
   addressTwice,

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { statusOf } from "./evaluate.js";
-import { machinesAtRisk } from "./machines.js";
+import { machinesAtRisk, statusOf } from "./evaluate.js";
 import type { ObservedContainer, ObservedServer } from "./observed.js";
 import { container, healthyObservation, observedServer, plan, withServer } from "./testing.js";
 

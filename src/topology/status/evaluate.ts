@@ -5,7 +5,6 @@ import { leafLifetime } from "../networks.js";
 import { unmetQuorumConditions } from "../quorum/in-sync.js";
 import { heightsOf } from "./heights.js";
 import { hibernationOf } from "./hibernation.js";
-import { machinesAtRisk } from "./machines.js";
 import type { Observation, ObservedQuorum } from "./observed.js";
 import type {
   CertificateStatus,
@@ -15,7 +14,7 @@ import type {
   StatusFinding,
   StatusReport,
 } from "./report.js";
-import { serviceStatus } from "./services.js";
+import { serviceStatus, settledSeconds } from "./services.js";
 import { alarms, networkStatusRules } from "./statuses.js";
 
 /** Disk usage thresholds in percent: `warn` needs attention, and at `bad` the service is about to stop. */
@@ -226,4 +225,34 @@ function notShown({ outputs, servers, away, notAsked = [] }: Observation): strin
     ...notAsked,
     ...(silent.length === 0 ? [] : [`data from ${silent.join(", ")} (no response)`]),
   ];
+}
+
+/** Memory usage thresholds in percent. Source: Huawei BCS user guide, table 2-9. */
+const memoryLevels = { warn: 80, bad: 90 } as const;
+
+/** Reports servers and nodes that are low on memory or recently restarted. Each node is reported once. */
+export function machinesAtRisk({ servers }: Pick<Observation, "servers">): StatusFinding[] {
+  const found = Object.entries(servers).flatMap(
+    ([server, { node, memoryPercent = 0, bootedSeconds = settledSeconds }]) => {
+      const subject = node === undefined ? server : `node ${node}`;
+      const level = memoryPercent > memoryLevels.bad ? "bad" : "warn";
+      const short: StatusFinding = {
+        level,
+        subject,
+        says: `${memoryPercent} % of its memory is in use`,
+        alarm: "node-memory",
+      };
+      const booted: StatusFinding = {
+        level: "warn",
+        subject,
+        says: `restarted ${bootedSeconds} s ago`,
+        alarm: "node-restarted",
+      };
+      return [
+        ...(memoryPercent > memoryLevels.warn ? [short] : []),
+        ...(bootedSeconds < settledSeconds ? [booted] : []),
+      ];
+    },
+  );
+  return [...new Map(found.map((one) => [`${one.subject} ${one.alarm}`, one])).values()];
 }

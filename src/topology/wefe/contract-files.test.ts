@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { findContracts } from "./contract-files.js";
+import { describe, expect, test } from "vitest";
+import { findContracts, importsOf } from "./contract-files.js";
 import { packageOf } from "./package/testing/package.js";
 
 const console = "fisco/console/contracts/solidity";
@@ -82,4 +82,21 @@ test("contracts that import different files of the same name are rejected", () =
   expect(findings.map(({ message }) => message)).toEqual([
     "the package has several files Table.sol, and they differ",
   ]);
+});
+
+describe("solidity imports", () => {
+  test.each([
+    { source: 'pragma solidity ^0.4.25;\nimport "./Table.sol";\n', found: ["./Table.sol"] },
+    { source: "import './Table.sol';", found: ["./Table.sol"] },
+    { source: 'import "./Table.sol" as t;', found: ["./Table.sol"] },
+    { source: 'import * as t from "./lib/Table.sol";', found: ["./lib/Table.sol"] },
+    { source: 'import {\n  A, // "./No.sol"\n  B as C\n} from "./Table.sol";', found: ["./Table.sol"] },
+    { source: 'import "./A.sol";import "./B.sol";\nimport "./A.sol";', found: ["./A.sol", "./B.sol"] },
+    { source: '// import "./A.sol";\n/* import "./B.sol"; */\ncontract C {}', found: [] },
+    { source: "contract C { string s = 'import \"./A.sol\"'; }", found: [] },
+    { source: 'contract C { string s = "// "; }\nimport "./B.sol";', found: ["./B.sol"] },
+    { source: "contract important { }", found: [] },
+  ])("$source imports $found", ({ source, found }) => {
+    expect(importsOf(source)).toEqual(found);
+  });
 });

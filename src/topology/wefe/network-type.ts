@@ -1,15 +1,47 @@
+import { commonTier } from "../../config/enums.js";
+import type { StackSettings } from "../../config/schema.js";
+import { chainNodeMiB } from "../../config/wefe/tiers.js";
+import type { Shared } from "../context.js";
+import type { RoleTraits } from "../model/role-traits.js";
+import type { Limits } from "../model/service.js";
 import type { NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { runRules } from "../rules/rule.js";
-import { limitsOnUnionServer } from "./chain-limits.js";
 import { contractFilesOf } from "./contract-files.js";
 import { wefePlanRules } from "./findings.js";
 import { wefeNeedsOf } from "./needs.js";
 import { packageRules } from "./package/findings.js";
 import { wefePlanner } from "./plan.js";
-import { wefeRoles } from "./roles.js";
 import { wefeStackRules } from "./rules/index.js";
 import { wefeText } from "./text.js";
+
+/**
+ * The roles of a federation. Services dial WeFe's own host names, which resolve to servers. The planner creates a
+ * volume for each data path in the compose files.
+ */
+const wefeRoles: Readonly<Record<string, RoleTraits>> = {
+  // Only its own server dials it (WeFe deployment manual, 3.3, 5, 7.13).
+  "wefe-data": { title: "WeFe data", packaged: true, published: "on its server" },
+  "wefe-service": {
+    title: "WeFe services",
+    packaged: true,
+    callers: {
+      union: ["wefe-service", "clients"],
+      manager: ["wefe-website"],
+      gateway: ["wefe-service", "clients"],
+      serving: ["clients"],
+      query: ["clients"],
+    },
+    dialsAs: [{ role: "fisco-node", port: "channel", host: "fisco.service" }],
+    published: "anywhere",
+  },
+  "wefe-website": {
+    title: "WeFe websites",
+    packaged: true,
+    callers: { portal: ["clients"], "manager-pages": ["wefe-website"] },
+    published: "anywhere",
+  },
+};
 
 /** The WeFe network type. It has its own rule for unknown servers, and its images come from the package's archives. */
 export const wefeNetworkType: NetworkType = {
@@ -75,3 +107,18 @@ export const wefeNetworkType: NetworkType = {
   },
   text: ({ networks: { wefe }, services }) => wefe && wefeText(wefe, services),
 };
+
+/**
+ * Returns a chain node's limits. WeFe's sizing for a union includes the chain, so nodes on the union's server share
+ * the remaining memory. Limits on other servers are unchanged.
+ */
+export function limitsOnUnionServer(
+  limits: Limits,
+  { tier, wefe }: Pick<StackSettings, "tier" | "wefe">,
+  { server, beside, role }: Shared,
+): Limits {
+  if (role !== "fisco-node") return limits;
+  if (!wefe || wefe.union.server !== server) return limits;
+  const memoryMiB = chainNodeMiB(wefe.union.tier ?? commonTier(tier), beside);
+  return { ...limits, memoryMiB: Math.min(limits.memoryMiB, memoryMiB) };
+}

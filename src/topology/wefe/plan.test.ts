@@ -3,12 +3,11 @@ import { serversOf, wefeChain } from "../fisco/testing/chain.js";
 import { flowsOutput } from "../flows.js";
 import type { Plan } from "../model/plan.js";
 import { planStack } from "../plan.js";
-import { bridgeSubnet } from "../rules/bridge-subnet.js";
+import { bridgeSubnet } from "../rules/addresses.js";
 import { dataVolume } from "../rules/data-volume.js";
-import { portExposure } from "../rules/port-exposure.js";
-import { portTwice } from "../rules/port-twice.js";
+import { portExposure, portTwice } from "../rules/ports.js";
 import { runRules } from "../rules/rule.js";
-import { serverFits } from "../rules/server-fits.js";
+import { serverFits } from "../rules/servers.js";
 import { contractsStep } from "./contracts.js";
 import { archivesOf, type fixturePackage, planOf, settingsOf, wefeStack } from "./testing/stack.js";
 

@@ -25,7 +25,7 @@ export type Message = z.infer<typeof message>;
 /** The node services that a group depends on. */
 export interface GroupContext {
   readonly nodeId: string;
-  /** Settings that must match on all nodes; see group-config.ts. */
+  /** Settings that must match on all nodes; see src/topology/fisco/node.ts. */
   readonly alike: string;
   send(to: string, message: Message): void;
   log(level: "info" | "warning" | "error", text: string): void;

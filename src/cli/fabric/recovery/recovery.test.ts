@@ -10,7 +10,7 @@ import {
 } from "../../../steps/fabric/testing/stored-network.js";
 import { examineLedgers } from "../examine-ledgers.js";
 import { assess } from "./assess.js";
-import { cloneVolume } from "./clone.js";
+import { cloneVolume } from "./run.js";
 
 const old = extended(newChain("etcdraft"), 2);
 const current = extended(old, 3);

@@ -4,7 +4,6 @@ import { ignoring } from "../../../runtime/kubernetes/errors.js";
 import { namespacePath, type ObjectKind, pathOf, resources } from "../../../runtime/kubernetes/paths.js";
 import { type Records, readRecords } from "../../../runtime/kubernetes/records.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
-import { requiredRbacRules } from "./rbac.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
 /** The part of a Gateway that preflight reads. */
@@ -113,4 +112,37 @@ async function dryRunSamplePods(api: Api, { target, samples }: ClusterCheckSpec)
   );
   // A sample pod counts in addition to the running pods, so ignore quota errors. Quotas are checked separately.
   return (await Promise.all(requested)).flat().filter((output) => !output.includes("exceeded quota"));
+}
+
+/** A rule of a Role. */
+interface RbacRule {
+  readonly apiGroups: readonly [string];
+  readonly resources: readonly string[];
+  readonly verbs: readonly string[];
+}
+
+const read = ["get", "list", "watch"];
+const write = [...read, "create", "update", "patch", "delete"];
+
+/** Returns the RBAC rules that the operator needs in the namespace. The `edit` role covers all but the routes. */
+function requiredRbacRules({ outside }: Pick<ClusterCheckSpec, "outside">): RbacRule[] {
+  const routes: RbacRule = {
+    apiGroups: ["gateway.networking.k8s.io"],
+    resources: ["tlsroutes"],
+    verbs: write,
+  };
+  return [
+    {
+      apiGroups: [""],
+      resources: ["configmaps", "persistentvolumeclaims", "pods", "secrets", "services"],
+      verbs: write,
+    },
+    { apiGroups: [""], resources: ["events", "resourcequotas", "pods/log"], verbs: read },
+    { apiGroups: [""], resources: ["pods/exec", "pods/portforward"], verbs: ["get", "create"] },
+    { apiGroups: ["apps"], resources: ["deployments", "statefulsets"], verbs: write },
+    { apiGroups: ["apps"], resources: ["deployments/scale", "statefulsets/scale"], verbs: ["patch"] },
+    { apiGroups: ["networking.k8s.io"], resources: ["networkpolicies"], verbs: write },
+    { apiGroups: ["policy"], resources: ["poddisruptionbudgets"], verbs: write },
+    ...(outside?.type === "TLSRoute" ? [routes] : []),
+  ];
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { PackageEntry } from "../../../topology/wefe/package/types.js";
-import { collectUploadFiles } from "./files.js";
+import { collectUploadFiles } from "./upload.js";
 
 const file = (path: string, mode = 0o644): PackageEntry => ({
   kind: "file",

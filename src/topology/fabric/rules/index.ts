@@ -11,33 +11,28 @@ import { bftFindings, bftRuleGroup } from "../ordering/bft/rules/index.js";
 import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
 import { raftFindings, raftRuleGroup } from "../ordering/raft/rules/index.js";
 import { revocationRules } from "../pki/revocation.js";
-import { anchorMissing, anchorUnknown } from "./anchors.js";
 import { batchPreferred, batchSizes } from "./batch.js";
-import { certificateName } from "./certificate-name.js";
 import { certificateLifetime, revokedOrganization } from "./certificates.js";
-import { chaincodeEnv } from "./chaincode-env.js";
-import { chaincodeIndex } from "./chaincode-index.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
+import { chaincodeEnv, chaincodeIndex } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
-import { consensusVersion } from "./consensus-version.js";
-import { bftQuorum, consenterSurplus } from "./consenters.js";
-import { duplicateDomain, duplicateMspId } from "./duplicate-identity.js";
-import { editionLimit } from "./edition.js";
-import { explicitPortRequired } from "./explicit-port.js";
-import { hostName } from "./host-name.js";
+import { editionLimit, unsupportedSettings } from "./edition.js";
 import { imageVersion } from "./image-version.js";
-import { nameLength } from "./name-length.js";
-import { nameReserved } from "./name-reserved.js";
-import { ordererCount } from "./orderer-count.js";
-import { ordererNames } from "./orderer-names.js";
-import { organizationPeers } from "./organization-peers.js";
+import {
+  certificateName,
+  duplicateDomain,
+  duplicateMspId,
+  hostName,
+  nameLength,
+  nameReserved,
+} from "./names.js";
+import { bftQuorum, consensusVersion, consenterSurplus, ordererCount, ordererNames } from "./orderers.js";
+import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
+import { explicitPortRequired, sharedServer } from "./placement.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
-import { sharedServer } from "./shared-server.js";
 import type { FabricStack } from "./stack.js";
-import { stateDatabaseMixed } from "./state-database.js";
-import { unsupportedSettings } from "./unsupported.js";
 
 const stackRules: readonly Rule<FabricStack>[] = [
   ordererCount,

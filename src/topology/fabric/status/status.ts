@@ -1,7 +1,16 @@
-import type { NetworkStatusRules } from "../../status/network-status.js";
-import { fabricAlarms } from "./alarms.js";
-import { type BftStatus, bftLine, bftOf, orderersAtRisk } from "./bft.js";
-import { ledgersBehind } from "./ledgers.js";
+import type { Plan } from "../../model/plan.js";
+import { isUp } from "../../quorum/health.js";
+import { heightsOf, laggingLedgers } from "../../quorum/heights.js";
+import type { Health } from "../../quorum/rules.js";
+import type { Alarms } from "../../status/alarms.js";
+import type { NetworkStatusRules, ObservedQuorums } from "../../status/network-status.js";
+import type { Observation, ObservedQuorum } from "../../status/observed.js";
+import type { StatusFinding } from "../../status/report.js";
+import { targets } from "../migration/targets.js";
+import { type BftResponse, bftRules } from "../ordering/bft/quorum-rules.js";
+import { bftQuorum } from "../ordering/quorum-size.js";
+import { raftRules } from "../ordering/raft/quorum-rules.js";
+import { ordererRules, peerRules } from "../quorums/ledgers.js";
 import {
   type KafkaStatus,
   kafkaLine,
@@ -11,8 +20,70 @@ import {
   zookeeperLine,
   zookeeperOf,
 } from "./messaging.js";
-import { migrationFindings } from "./migration.js";
 import { channelsAtRisk, orderersWithoutVote, type RaftStatus, raftLine, raftOf } from "./raft.js";
+
+const withLedgers = [ordererRules, raftRules, bftRules, peerRules].map(({ kind }) => kind);
+
+/** Reports peers that have not joined a planned channel, and ledgers that lag behind other nodes. */
+function ledgersBehind(plan: Plan, { quorums, heights: target }: ObservedQuorums): StatusFinding[] {
+  const ledgers = quorums.filter(({ health: { rules } }) => withLedgers.includes(rules.kind));
+  return ledgers.flatMap(({ quorum, health }) =>
+    quorum.members
+      .filter((member) => isUp(member, health))
+      .flatMap(({ name }) => {
+        const isPeer = health.rules.kind === peerRules.kind;
+        const heights = heightsOf(health, name);
+        // A node cannot lag in a channel that it has not joined. Orderers on Kafka are in all channels.
+        const inAll = health.rules.kind === ordererRules.kind;
+        const desired = Object.entries(target).filter(([channel]) => inAll || channel in heights);
+        return [
+          ...(isPeer ? notJoined(plan, name, heights) : []),
+          ...laggingLedgers(health, name, heights, Object.fromEntries(desired)).map(
+            ({ condition }): StatusFinding => ({
+              level: "bad",
+              subject: name,
+              says: condition,
+              alarm: "ledger-behind",
+            }),
+          ),
+        ];
+      }),
+  );
+}
+
+function notJoined(
+  { networks: { fabric } }: Plan,
+  peer: string,
+  heights: Readonly<Record<string, number>>,
+): StatusFinding[] {
+  const missing = (fabric?.channels ?? []).filter(
+    ({ name, peers }) => !(name in heights) && peers.includes(peer),
+  );
+  return missing.map(({ name }) => ({
+    level: "bad",
+    subject: peer,
+    says: `has not joined channel ${name}; pulumi up joins it`,
+  }));
+}
+
+/** Fabric alarms. Source: Huawei BCS guide, table 2-9 and chapters 3.1.1.2.5 and 3.1.1.4.2. */
+const fabricAlarms = {
+  "orderer-unreachable": {
+    cause: "the orderers are down, or a firewall or policy blocks them; the peer receives no new blocks",
+    action:
+      "start the orderers or restore connectivity. If their disks are lost, follow docs/guides/recover-quorum.md. Do not restore a backup, because that can fork the chain. After a long outage, run ./consortium restart PEER to reconnect immediately",
+  },
+  "state-database": {
+    cause: "its CouchDB is down, or the files of its state database are damaged",
+    action:
+      "./consortium restart 'couchdb-PEER'; if it is damaged, ./consortium restart PEER --rebuild-state",
+  },
+  "ledger-behind": {
+    cause:
+      "it is catching up, or receives no blocks from the orderers; peers do not get blocks through gossip",
+    action: "check again; if its height does not increase, ./consortium restart SERVICE",
+  },
+} as const satisfies Alarms;
 
 /** Fabric's parts of a status report. */
 export interface FabricStatus {
@@ -60,3 +131,77 @@ export const fabricStatus: NetworkStatusRules = {
   alarms: fabricAlarms,
   behind: ledgersBehind,
 };
+
+/** The status of a BFT ordering service. */
+interface BftStatus {
+  /** Orderers that are up, and how many are planned. */
+  readonly orderers: number;
+  readonly planned: number;
+  /** Orderers that must sign each block. */
+  readonly needed: number;
+  /** The leader of each channel. Empty while unknown: a new leader is reported only with the next block. */
+  readonly leaders: Readonly<Record<string, string>>;
+}
+
+/** Returns the status of the BFT orderers, or undefined if they were not probed. */
+function bftOf(quorums: readonly ObservedQuorum[]): BftStatus | undefined {
+  const observed = quorums.find(({ health }) => health.rules.kind === bftRules.kind);
+  if (!observed) return undefined;
+  const { members } = observed.quorum;
+  const responses = (observed.health as Health<BftResponse>).members;
+  const up = members.filter((member) => isUp(member, observed.health));
+  return {
+    orderers: up.length,
+    planned: members.length,
+    needed: bftQuorum(members.length),
+    leaders: Object.fromEntries(
+      up.flatMap(({ name }) =>
+        Object.entries(responses[name]?.consents ?? {}).flatMap(([channel, { leads }]) =>
+          leads ? [[channel, name]] : [],
+        ),
+      ),
+    ),
+  };
+}
+
+/** Reports when the number of running orderers is at or below the quorum. */
+function orderersAtRisk({ orderers, planned, needed }: BftStatus): StatusFinding[] {
+  const subject = "orderers";
+  const says = `${orderers} of ${planned} are up, and ${needed} must sign each block`;
+  if (orderers < needed) return [{ level: "bad", subject, says: `${says}: nothing is ordered` }];
+  // 1 to 3 orderers never have a spare, which `validate` already reports.
+  if (orderers > needed || orderers === planned) return [];
+  return [{ level: "warn", subject, says: `${says}: one more failure stops ordering` }];
+}
+
+/** Formats the BFT status as one line. */
+function bftLine({ orderers, planned, leaders }: BftStatus): string {
+  const each = Object.entries(leaders).map(([channel, leader]) => `${channel} led by ${leader}`);
+  return `BFT: ${[`${orderers} of ${planned} orderers`, ...each].join("; ")}`;
+}
+
+/** Reports a migration or rollback that is in progress, or complete but not yet reflected in the stack file. */
+export function migrationFindings(
+  { networks }: Plan,
+  { servers }: Pick<Observation, "servers">,
+): StatusFinding[] {
+  const type = networks.fabric?.ordering.consensus.type;
+  const found = Object.entries(targets).find(([, target]) => target.type === type);
+  if (!found) return [];
+  const [way, { from, to, command }] = found;
+  const records = Object.values(servers).flatMap(({ migration }) => migration ?? []);
+  const begun = records.find(({ phase }) => phase !== "done");
+  const subject = "ordering";
+  if (begun) {
+    const { phase, since, by } = begun;
+    const [action, resume] =
+      begun.way === "back"
+        ? [`rolling back from ${to} to ${from}`, `${command} --back`]
+        : [`migrating from ${from} to ${to}`, command];
+    const says = `${action} since ${since} by ${by}, in phase ${phase}; resume with ./consortium ${resume}`;
+    return [{ level: "bad", subject, says }];
+  }
+  if (!records.some((record) => record.way === way)) return [];
+  const says = `it runs on ${to}, but the stack file specifies ${from}; ./consortium ${command} prints the required changes`;
+  return [{ level: "bad", subject, says }];
+}

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { runRules } from "../../rules/rule.js";
 import { faultTolerance } from "../fault-tolerance.js";
 import { serversOf } from "../testing/chain.js";
-import { enoughSealers, sealerSurplus } from "./quorum.js";
+import { enoughSealers, sealerSurplus } from "./index.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";
 import { onServers, stackWith } from "./testing/stack.js";
 

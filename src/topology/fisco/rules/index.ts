@@ -1,12 +1,190 @@
-import type { Rule } from "../../rules/rule.js";
+import type { Path } from "../../../config/findings.js";
+import { type Rule, repeated } from "../../rules/rule.js";
+import { faultTolerance } from "../fault-tolerance.js";
+import { placementsOf } from "../placements.js";
 import { agencyName, agencyNodes, consoleAgency, uniqueNodeNames } from "./agencies.js";
-import { imageVersion } from "./image-version.js";
-import { logLevel } from "./log-level.js";
-import { portRange, uniqueNodePorts } from "./ports.js";
-import { enoughSealers, sealerSurplus } from "./quorum.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";
 import type { FiscoStack } from "./subject.js";
-import { supportedFiscoVersion } from "./supported-version.js";
+
+const supportedVersions = ["2.9.0", "2.9.1"];
+
+/** Rejects other versions, which differ in file names, keys, TLS, RPC or quorum rules. */
+export const supportedFiscoVersion: Rule<FiscoStack> = {
+  id: "fisco-not-built",
+  severity: "error",
+  holds: "the chain's version must be 2.9.0 or 2.9.1",
+  source: "project rule: 3.x has different files, keys, TLS and RPC, and a weighted quorum",
+  check({ fisco: { version } }, at) {
+    if (supportedVersions.includes(version)) return [];
+    return [
+      at(["fisco", "version"], {
+        message: `FISCO BCOS ${version} is not supported yet`,
+        found: version,
+        allowed: supportedVersions.join(" and "),
+        remedy: 'use "2.9.1", or wait for a release that supports this version',
+      }),
+    ];
+  },
+};
+
+const path = ["fisco", "agencies"];
+
+/** PBFT needs 4 nodes to tolerate one fault. A smaller chain must be accepted explicitly. */
+export const enoughSealers: Rule<FiscoStack> = {
+  id: "fisco-quorum",
+  severity: "error",
+  holds: "a chain must have at least 4 nodes, or at least 1 if `acceptNoFaultTolerance` is set",
+  source:
+    "FISCO-BCOS libconsensus, ConsensusEngineBase.cpp: f = (n - 1) / 3 nodes may fail, and n - f must agree",
+  check({ fisco }, at) {
+    const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);
+    if (mayFail > 0 || (fisco.acceptNoFaultTolerance && sealers > 0)) return [];
+    return [
+      at(path, {
+        message: sealers === 0 ? "the chain has no node" : "the chain stops if one node fails",
+        found: `${sealers} ${sealers === 1 ? "node" : "nodes"}`,
+        allowed: "4 or more; 7 tolerate two failures",
+        remedy:
+          sealers === 0
+            ? "add nodes to agencies.NAME.nodes"
+            : "configure 4 nodes on separate servers, or set acceptNoFaultTolerance: true",
+      }),
+    ];
+  },
+};
+
+/** Nodes beyond 3f + 1 add cost and slow down consensus, but do not allow more failures. */
+export const sealerSurplus: Rule<FiscoStack> = {
+  id: "fisco-surplus",
+  severity: "warning",
+  holds: "a chain of 4 or more nodes should have 3f + 1 nodes: 4, 7, 10, …",
+  source: "FISCO BCOS operation manual: N = 3F + 1",
+  check({ fisco }, at) {
+    const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);
+    const enough = 3 * mayFail + 1;
+    if (mayFail === 0 || sealers === enough) return [];
+    return [
+      at(path, {
+        message: `the chain would tolerate as many failures with ${enough} nodes`,
+        found: `${sealers} nodes, of which ${mayFail} may fail`,
+        allowed: `${enough}, or ${enough + 3} to tolerate one more failure`,
+        remedy: "use one of these node counts, or accept fisco-surplus",
+      }),
+    ];
+  },
+};
+
+interface ExplicitPort {
+  readonly node: string;
+  readonly server: string;
+  readonly key: "p2pPort" | "channelPort" | "rpcPort";
+  readonly port: number;
+  readonly path: Path;
+}
+
+/** Lists the explicitly configured ports. */
+function explicitPorts({ fisco }: Pick<FiscoStack, "fisco">): ExplicitPort[] {
+  return placementsOf(fisco).flatMap(({ name, settings, path }) =>
+    (["p2pPort", "channelPort", "rpcPort"] as const).flatMap((key) => {
+      const port = settings[key];
+      return port === undefined
+        ? []
+        : [{ node: name, server: settings.server, key, port, path: [...path, key] }];
+    }),
+  );
+}
+
+/** A node does not start with a port outside of this range. */
+export const portRange: Rule<FiscoStack> = {
+  id: "fisco-port-range",
+  severity: "error",
+  holds: "node ports must be between 1025 and 65535",
+  source: "FISCO-BCOS libinitializer/Common.h: isValidPort, which also rejects 1024",
+  check(stack, at) {
+    return explicitPorts(stack)
+      .filter(({ port }) => port <= 1024)
+      .map(({ port, path }) =>
+        at(path, {
+          message: "a node does not start with this port",
+          found: String(port),
+          allowed: "1025 to 65535",
+          remedy: "use another port, or omit it to get the next free one",
+        }),
+      );
+  },
+};
+
+/** Explicitly configured ports must be unique per server. */
+export const uniqueNodePorts: Rule<FiscoStack> = {
+  id: "fisco-port-twice",
+  severity: "error",
+  holds: "the configured ports of a chain's nodes must be unique per server",
+  source: "project rule",
+  check(stack, at) {
+    return repeated(explicitPorts(stack), ({ server, port }) => `${server} ${port}`).flatMap(
+      ([first, ...others]) =>
+        others.map(({ port, server, path }) =>
+          at(path, {
+            message: `the port is already in use on ${server}`,
+            found: String(port),
+            allowed: `a unique port; ${first?.node} uses it as ${first?.key}`,
+            remedy: "use another port, or omit it to get the next free one",
+          }),
+        ),
+    );
+  },
+};
+
+const noisy = ["trace", "debug"];
+
+/** Production nodes should log at level info. At more verbose levels, a node can write 10 to 20 GB a day. */
+export const logLevel: Rule<FiscoStack> = {
+  id: "fisco-log-level",
+  severity: "warning",
+  holds: "in the production tier, nodes should not log at level trace or debug",
+  source:
+    "FISCO BCOS operation manual: use info in production; FISCO-BCOS issue 443: verbose logs reach 10 to 20 GB a day",
+  check({ tier, fisco }, at) {
+    if (tier !== "production") return [];
+    const levels: { readonly level: string | undefined; readonly path: Path }[] = [
+      { level: fisco.logs.level, path: ["fisco", "logs", "level"] },
+      ...placementsOf(fisco).map(({ settings, path }) => ({
+        level: settings.logLevel,
+        path: [...path, "logLevel"],
+      })),
+    ];
+    return levels
+      .filter(({ level }) => level !== undefined && noisy.includes(level))
+      .map(({ level, path }) =>
+        at(path, {
+          message: "this level fills the disk and slows down the node",
+          found: level ?? "",
+          allowed: "info or less verbose",
+          remedy: "set it to info, or accept fisco-log-level while debugging",
+        }),
+      );
+  },
+};
+
+/** A binary older than `supported_version` does not start. Other release lines use different files. */
+export const imageVersion: Rule<FiscoStack> = {
+  id: "fisco-image-version",
+  severity: "error",
+  holds: "if the node image's tag contains a version, it must match `fisco.version`",
+  source: "FISCO-BCOS libinitializer/GlobalConfigureInitializer.cpp: InvalidSupportedVersion",
+  check({ fisco, images }, at) {
+    const [, tag] = /:v?(\d+\.\d+\.\d+)[^/:@]*@/.exec(images.references["fisco-bcos"] ?? "") ?? [];
+    if (tag === undefined || tag === fisco.version) return [];
+    return [
+      at(["images", "references", "fisco-bcos"], {
+        message: "the image version does not match the chain",
+        found: tag,
+        allowed: `${fisco.version}, as in fisco.version`,
+        remedy: "use the matching image; change both tag and digest, because the digest selects the image",
+      }),
+    ];
+  },
+};
 
 export type { FiscoStack } from "./subject.js";
 

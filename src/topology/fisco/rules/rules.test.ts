@@ -2,11 +2,14 @@ import { describe, expect, test } from "vitest";
 import { repeated, runRules } from "../../rules/rule.js";
 import { serversOf } from "../testing/chain.js";
 import { agencyName, agencyNodes, consoleAgency, uniqueNodeNames } from "./agencies.js";
-import { imageVersion } from "./image-version.js";
-import { fiscoStackRules } from "./index.js";
-import { logLevel } from "./log-level.js";
-import { portRange, uniqueNodePorts } from "./ports.js";
-import { supportedFiscoVersion } from "./supported-version.js";
+import {
+  fiscoStackRules,
+  imageVersion,
+  logLevel,
+  portRange,
+  supportedFiscoVersion,
+  uniqueNodePorts,
+} from "./index.js";
 import { stackWith } from "./testing/stack.js";
 
 test("a fault-tolerant chain on separate servers has no findings", () => {

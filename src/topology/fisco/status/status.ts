@@ -1,7 +1,11 @@
 import type { NetworkStatusRules } from "../../status/network-status.js";
-import type { ChainHealth } from "../health/evaluate.js";
+import type { Observation } from "../../status/observed.js";
+import type { StatusFinding } from "../../status/report.js";
+import { type ChainHealth, evaluateChain } from "../health/evaluate.js";
+import type { ChainReading, NodeReading } from "../health/readings.js";
+import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
-import { chainFindings, evaluateChainStatus } from "./chain.js";
+import type { FiscoPlan } from "../types.js";
 
 /** The status of a chain. It is evaluated as a whole, because the chain may tolerate a node that is down. */
 export const fiscoStatus: NetworkStatusRules = {
@@ -18,3 +22,51 @@ export const fiscoStatus: NetworkStatusRules = {
     return chain ? chainFindings(chain, output) : [];
   },
 };
+
+/** Evaluates the chain's health from its sealers' readings. Returns undefined if they were not probed. */
+export function evaluateChainStatus(
+  fisco: FiscoPlan | undefined,
+  { quorums, outputs }: Pick<Observation, "quorums" | "outputs">,
+): ChainHealth | undefined {
+  const health = quorums.find((one) => one.health.rules.kind === sealerRules.kind)?.health;
+  if (!fisco || !health) return undefined;
+  const { members } = health as SealerHealth;
+  const reading = (which: "first" | "last"): ChainReading =>
+    Object.fromEntries(Object.entries(members).map(([name, response]) => [name, readingOf(response, which)]));
+  const output = Object.fromEntries(
+    Object.entries(members).map(([name, { readings }]) => [name, readings?.last.nodeId]),
+  );
+  // Without the stack's outputs, the expected node IDs are unknown.
+  return evaluateChain(
+    { version: fisco.version, nodes: (outputs?.nodeIds as typeof output | undefined) ?? output },
+    reading("first"),
+    reading("last"),
+  );
+}
+
+/** Returns findings for the whole chain, and for nodes that have no finding yet. */
+export function chainFindings(chain: ChainHealth, output: ReadonlySet<string>): StatusFinding[] {
+  return [
+    ...(chain.state === "healthy"
+      ? []
+      : [
+          {
+            level: chain.state === "quorum lost" ? ("bad" as const) : ("warn" as const),
+            subject: "chain",
+            says: chain.summary,
+          },
+        ]),
+    ...Object.entries(chain.nodes)
+      .filter(([name]) => !output.has(name))
+      .flatMap(([name, { works, problems }]) =>
+        problems.map((says): StatusFinding => ({ level: works ? "warn" : "bad", subject: name, says })),
+      ),
+  ];
+}
+
+function readingOf({ container, problem, readings }: SealerResponse, which: "first" | "last"): NodeReading {
+  if (readings) return { kind: "answers", answers: readings[which] };
+  if (container.status === "running" || container.status === "unknown")
+    return { kind: "silent", problem: problem ?? "no response" };
+  return { kind: "no container", state: container.status };
+}

@@ -4,12 +4,18 @@ import { serversOf } from "../../fisco/testing/chain.js";
 import { type Rule, repeated, runRules } from "../../rules/rule.js";
 import { wefePlanRules } from "../findings.js";
 import { settingsOf, type WefeInput, wefeStack } from "../testing/stack.js";
-import { existingAddress, noLoopback } from "./addresses.js";
-import { armLevel, partArchitecture } from "./architecture.js";
-import { chainKind, chainMissing, consoleMissing } from "./chain.js";
-import { defaultLogins } from "./credentials.js";
-import { hardware } from "./hardware.js";
-import { wefeStackRules } from "./index.js";
+import {
+  armLevel,
+  chainKind,
+  chainMissing,
+  consoleMissing,
+  defaultLogins,
+  existingAddress,
+  hardware,
+  noLoopback,
+  partArchitecture,
+  wefeStackRules,
+} from "./index.js";
 import {
   memberName,
   memberServer,

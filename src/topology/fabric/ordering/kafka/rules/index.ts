@@ -1,16 +1,202 @@
+import { BlockList, isIPv6 } from "node:net";
 import type { KafkaOrderingSettings } from "../../../../../config/fabric/ordering.js";
 import type { Finding } from "../../../../../config/findings.js";
-import { type Rule, type RuleGroup, runRules } from "../../../../rules/rule.js";
+import { limitsFor, rowName } from "../../../../../config/tiers.js";
+import { formatSize } from "../../../../../config/units.js";
+import { type Rule, type RuleGroup, repeated, runRules } from "../../../../rules/rule.js";
+import { placementsOf } from "../../../placements.js";
 import type { FabricStack } from "../../../rules/stack.js";
 import { type KafkaStack, onKafka } from "../context.js";
-import { duplicateId } from "./duplicate-id.js";
-import { kafkaHeap } from "./kafka-heap.js";
-import { kafkaPlaintext } from "./kafka-plaintext.js";
+import { usesMessagingTls } from "../messaging.js";
 import { kafkaProperties } from "./kafka-properties.js";
-import { kafkaReplication } from "./kafka-replication.js";
-import { publicAddress } from "./public-address.js";
 import { singleZone, zoneMajority, zonePartial } from "./zones.js";
-import { zookeeperQuorum, zookeeperSingle } from "./zookeeper-quorum.js";
+
+const path = ["fabric", "ordering", "zookeeper"];
+
+/**
+ * A ZooKeeper ensemble has 3, 5 or 7 servers: an even number survives no more failures than one less (Fabric docs,
+ * kafka.rst).
+ */
+export const zookeeperQuorum: Rule<KafkaStack> = {
+  id: "zookeeper-quorum",
+  severity: "error",
+  holds: "a ZooKeeper ensemble must have 3, 5 or 7 servers (the trial tier also allows 1)",
+  source: "Fabric docs, kafka.rst: an even size tolerates no more failures than the odd size below it",
+  check({ tier, fabric: { ordering } }, at) {
+    const count = Object.keys(ordering.zookeeper).length;
+    if ([3, 5, 7].includes(count) || (tier === "trial" && count === 1)) return [];
+    return [
+      at(path, {
+        message: "not a valid size for a fault-tolerant ensemble",
+        found: `${count} ZooKeeper servers`,
+        allowed: tier === "trial" ? "1, 3, 5 or 7" : "3, 5 or 7",
+        remedy: "define 3 ZooKeeper servers, each on a separate machine",
+      }),
+    ];
+  },
+};
+
+/** A single ZooKeeper server has no fault tolerance and is suitable for the trial tier only. */
+export const zookeeperSingle: Rule<KafkaStack> = {
+  id: "zookeeper-single",
+  severity: "warning",
+  holds: "a ZooKeeper ensemble must tolerate the loss of one server",
+  source: "ZooKeeper docs",
+  check({ tier, fabric: { ordering } }, at) {
+    if (tier !== "trial" || Object.keys(ordering.zookeeper).length !== 1) return [];
+    return [
+      at(path, {
+        message: "ordering stops when this server is down",
+        found: "1 ZooKeeper server",
+        allowed: "3, to survive the loss of a server",
+        remedy: "define 3 servers, or accept zookeeper-single",
+      }),
+    ];
+  },
+};
+
+/**
+ * Addresses that the Internet does not route (RFC 1918, 6598, 4193), and addresses for documentation (RFC 5737, 3849).
+ */
+const notRouted = new BlockList();
+for (const [network, prefix] of [
+  ["10.0.0.0", 8],
+  ["172.16.0.0", 12],
+  ["192.168.0.0", 16],
+  ["100.64.0.0", 10],
+  ["192.0.2.0", 24],
+  ["198.51.100.0", 24],
+  ["203.0.113.0", 24],
+  // For benchmarks (RFC 2544).
+  ["198.18.0.0", 15],
+] as const)
+  notRouted.addSubnet(network, prefix, "ipv4");
+notRouted.addSubnet("fc00::", 7, "ipv6");
+notRouted.addSubnet("2001:db8::", 32, "ipv6");
+
+/** ZooKeeper and Kafka are internal services. At a public address, one missing firewall rule exposes them. */
+export const publicAddress: Rule<KafkaStack> = {
+  id: "public-address",
+  severity: "warning",
+  holds: "ZooKeeper and Kafka must use private addresses",
+  source: "RFC 1918, 6598 and 4193",
+  check({ servers, fabric }, at) {
+    const inner = placementsOf(fabric).filter(({ role }) => role === "zookeeper" || role === "kafka");
+    return [...new Set(inner.map(({ server }) => server))].flatMap((name) => {
+      const address = servers[name]?.address;
+      if (address === undefined || notRouted.check(address, isIPv6(address) ? "ipv6" : "ipv4")) return [];
+      const services = inner.filter(({ server }) => server === name).map((one) => one.name);
+      return [
+        at(["servers", name, "address"], {
+          message: "internal services listen on a public address",
+          found: `${address}, of ${services.join(", ")}`,
+          allowed: "a private address, e.g. in 10.0.0.0/8",
+          remedy:
+            "set the server's private address and keep the public one as ssh.host; or restrict its firewall to the flows of the plan, then accept public-address",
+        }),
+      ];
+    });
+  },
+};
+
+/** A broker may fail without losing acknowledged blocks or stopping channel creation (Fabric docs, kafka.rst). */
+export const kafkaReplication: Rule<KafkaOrderingSettings> = {
+  id: "kafka-replication",
+  severity: "error",
+  holds: "Kafka must satisfy 1 < minInSync < replicas < brokers, to tolerate a broker failure",
+  source: "Fabric docs, kafka.rst: 1 < M < N < K",
+  check({ kafka, minInSync, replicas }, at) {
+    const brokers = Object.keys(kafka).length;
+    if (1 < minInSync && minInSync < replicas && replicas < brokers) return [];
+    return [
+      at(["kafka"], {
+        message: "a broker failure would stop ordering or lose blocks",
+        found: `${brokers} brokers, replicas ${replicas}, minInSync ${minInSync}`,
+        allowed: "1 < minInSync < replicas < brokers",
+        remedy: "define at least 4 brokers and leave replicas at 3 and minInSync at 2",
+      }),
+    ];
+  },
+};
+
+/** Reports missing TLS between orderers, brokers and ZooKeeper until the operator accepts the finding. */
+export const kafkaPlaintext: Rule<KafkaStack> = {
+  id: "kafka-plaintext",
+  severity: "warning",
+  holds: "Kafka and ZooKeeper traffic must be encrypted and authenticated",
+  source: "Fabric docs, kafka.rst: TLS is highly recommended",
+  check({ tier, fabric: { ordering } }, at) {
+    if (usesMessagingTls(tier, ordering)) return [];
+    return [
+      at(["fabric", "ordering", "tls"], {
+        message: "traffic between orderers, Kafka and ZooKeeper is neither encrypted nor authenticated",
+        found:
+          ordering.tls === undefined
+            ? `plain listeners, the default of tier ${tier}`
+            : "plain listeners, bound to the servers' own addresses",
+        allowed: "mutual TLS, or a private network that only these servers are on",
+        remedy:
+          "set tls: true before the network is created; or restrict ports 2181, 2888, 3888 and 9092 in the firewalls to the stack output `flows`, and accept kafka-plaintext",
+      }),
+    ];
+  },
+};
+
+const MiB = 1024 ** 2;
+
+/**
+ * The number of maximum-size messages that a broker's heap must hold. A broker holds one for the producer, one per
+ * follower and, because orderers use an older message format, a converted copy per reading orderer. With 3 replicas and
+ * 7 orderers that is 11; the rest is for the broker itself. This is an estimate: the Fabric documentation only
+ * recommends a 1 GiB heap for 10 MiB messages.
+ */
+const messagesInHeap = 16;
+
+/** A broker's heap fits all maximum-size messages that it may hold at a time. */
+export const kafkaHeap: Rule<KafkaStack> = {
+  id: "kafka-heap",
+  severity: "warning",
+  holds: "a broker's heap must fit 16 maximum-size messages",
+  source: "project rule; Fabric docs, kafka.rst: 1 GiB for messages of 10 MiB",
+  check({ tier, fabric: { ordering } }, at) {
+    const heapMiB = limitsFor(tier, "kafka").heapMiB ?? 0;
+    const { absoluteMaxBytes } = ordering.batch;
+    if ((absoluteMaxBytes + MiB) * messagesInHeap <= heapMiB * MiB) return [];
+    return [
+      at(["fabric", "ordering", "batch", "absoluteMaxBytes"], {
+        message: "a few concurrent blocks of this size would exhaust a broker's heap",
+        found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
+        allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
+        remedy: "lower it, use a higher tier, or accept kafka-heap",
+      }),
+    ];
+  },
+};
+
+/** `myid` and `broker.id` are unique in their cluster: a second member with the same id is refused. */
+export const duplicateId: Rule<KafkaOrderingSettings> = {
+  id: "id-twice",
+  severity: "error",
+  holds: "`myid` and `broker.id` must be unique in their cluster",
+  source: "ZooKeeper and Kafka docs",
+  check(ordering, at) {
+    return (["zookeeper", "kafka"] as const).flatMap((cluster) =>
+      repeated(Object.entries(ordering[cluster]), ([, { id }]) => String(id)).flatMap(([first, ...others]) =>
+        others.map(([name, { id }]) =>
+          at([cluster, name, "id"], {
+            message: "duplicate member id",
+            found: `${id}, which is also used by ${first?.[0]}`,
+            allowed: `a unique id; taken: ${Object.values(ordering[cluster])
+              .map((member) => member.id)
+              .sort((a, b) => a - b)
+              .join(", ")}`,
+            remedy: "give the newer member an unused id; a member with data must keep its id",
+          }),
+        ),
+      ),
+    );
+  },
+};
 
 const stackRules: readonly Rule<KafkaStack>[] = [
   zookeeperQuorum,

@@ -1,0 +1,64 @@
+import { describe, expect, test } from "vitest";
+import { type ForgetRequest, forgetRefusals } from "./forget.js";
+
+describe("forget refusal", () => {
+  const machine = { host: "10.0.0.14", port: 22, user: "root", hostKey: "ssh-ed25519 OLD comment" };
+  const removed: ForgetRequest = {
+    server: "k4",
+    known: machine,
+    named: undefined,
+    answering: { kind: "nothing" },
+    protectedNames: [],
+    protectedToo: "no",
+  };
+
+  test.each<{ title: string; question: Partial<ForgetRequest>; reasons: string[] }>([
+    { title: "an unreachable server that is not in the stack file is forgotten", question: {}, reasons: [] },
+    {
+      title: "a server whose address another machine uses is forgotten",
+      question: { answering: { kind: "another machine" } },
+      reasons: [],
+    },
+    {
+      title: "a server that a new machine replaces under the same name is forgotten",
+      question: { named: { ...machine, hostKey: "ssh-ed25519 NEW" } },
+      reasons: [],
+    },
+    {
+      title: "a server that is not in the state is refused",
+      question: { known: undefined },
+      reasons: ["server k4 is not in the state"],
+    },
+    {
+      title: "a reachable server is refused",
+      question: { answering: { kind: "the server" } },
+      reasons: ["k4 is reachable: remove its services from the stack file and run pulumi up to delete them"],
+    },
+    {
+      title: "a server is refused when no server responds",
+      question: { answering: { kind: "unknown", reason: "this machine may be cut off" } },
+      reasons: ["cannot determine whether k4 is lost: this machine may be cut off"],
+    },
+    {
+      title: "a server whose host key is still in the stack file is refused, regardless of the key's comment",
+      question: { named: { ...machine, hostKey: "ssh-ed25519 OLD" } },
+      reasons: [
+        "the stack file still assigns services to k4 with the lost machine's host key: move them to another server, or set hostKey to the new machine's key",
+      ],
+    },
+    {
+      title: "a server with protected volumes is refused",
+      question: { protectedNames: ["prod-kafka4-data"] },
+      reasons: [
+        "protected resources on the server: prod-kafka4-data. Pass --with-volumes if their data is permanently lost",
+      ],
+    },
+    {
+      title: "a server with protected volumes is forgotten with --with-volumes",
+      question: { protectedNames: ["prod-kafka4-data"], protectedToo: "yes" },
+      reasons: [],
+    },
+  ])("$title", ({ question, reasons }) =>
+    expect(forgetRefusals({ ...removed, ...question })).toEqual(reasons),
+  );
+});

@@ -1,0 +1,20 @@
+import { describe, expect, test } from "vitest";
+import { preparationScripts } from "./repair.js";
+
+describe("rerun preparation", () => {
+  const stamping = `set -eu\nprintf '%s\\n' 'script ${"a".repeat(64)}' >/var/lib/consortium/prod/stamps/prepare.$$\n`;
+  const prepare = (server: string, stdin: unknown) => ({
+    urn: `urn:pulumi:prod::consortium::command:remote:Command::${server}-prepare`,
+    type: "command:remote:Command",
+    inputs: { stdin },
+  });
+
+  test("the last applied scripts are returned, except those that write no marker", () => {
+    const resources = [
+      prepare("k1", stamping),
+      prepare("k2", "set -eu\necho ready\n"),
+      { ...prepare("k3", stamping), type: "command:local:Command" },
+    ];
+    expect([...preparationScripts({ deployment: { resources } })]).toEqual([["k1", stamping]]);
+  });
+});

@@ -1,0 +1,112 @@
+import { spawnSync } from "node:child_process";
+import { describe, expect, test } from "vitest";
+import { planNetwork } from "../../topology/plan.js";
+import { referenceStack, settingsOf, withCouchdb } from "../../topology/testing/stack.js";
+import {
+  chaincodesToCall,
+  connectedPorts,
+  databaseFailureIn,
+  dropDatabases,
+  probeChaincodes,
+} from "./command-hooks.js";
+
+describe("examine peers", () => {
+  test("only the process's own established connections count, because the host network is shared", () => {
+    const socket = (port: string, state: string, inode: number) =>
+      `   1: 0401F40A:D2F0 EE3C600A:${port} ${state} 00000000:00000000 02:000004B4 00000000  1000        0 ${inode} 2 0000 20 4`;
+    const printed = [
+      "7 -> socket:[11]",
+      "8 -> socket:[12]",
+      socket("1B8B", "01", 11),
+      socket("1B8A", "02", 12),
+      socket("1B8A", "01", 1),
+    ];
+    expect(connectedPorts(printed.join("\n"))).toEqual([7051]);
+  });
+
+  test.each([
+    [
+      "INFO starting\npanic: Error opening leveldb: manifest corrupted",
+      "panic: Error opening leveldb: manifest corrupted",
+    ],
+    ["INFO [leveldbhelper] DB is empty\npanic: no MSP", undefined],
+  ])("%j", (log, line) => {
+    expect(databaseFailureIn(log)).toBe(line);
+  });
+});
+
+describe("rebuild state", () => {
+  const { services } = planNetwork(settingsOf(withCouchdb(referenceStack())), { stack: "dev" });
+
+  /** A Docker stub that prints its arguments. `inspect` returns the peer's image and environment. */
+  const docker = `
+docker() {
+  case "$1" in
+    inspect) case "$3" in *Image*) echo sha256:aaa ;; *) printf 'A={"b":"c d"}\\n\\n' ;; esac ;;
+    create) echo "$*" >&2; cat >&2 ;;
+    cp) if [ "$3" = - ]; then echo files; else cat >/dev/null; echo "$*" >&2; fi ;;
+    *) echo "$*" >&2; [ "$1" != start ] || return "$STATUS" ;;
+  esac
+}
+`;
+
+  test.each([
+    {
+      peer: "peer0.org1.example.com",
+      command:
+        "sh -c CORE_LEDGER_STATE_COUCHDBCONFIG_PASSWORD=$(cat /etc/hyperledger/peer/couchdb-password) exec peer node rebuild-dbs",
+      status: 0,
+    },
+    { peer: "bar.org5.example.com", command: "peer node rebuild-dbs", status: 3 },
+  ])(
+    "the databases of $peer are dropped by rebuild-dbs in a temporary container, status $status",
+    ({ peer, command, status }) => {
+      const service = services.find(({ name }) => name === peer);
+      if (!service) throw new Error(`no ${peer}`);
+      const done = spawnSync("sh", ["-s"], {
+        input: `${docker}${dropDatabases("dev", service)}`,
+        env: { ...process.env, STATUS: String(status) },
+        encoding: "utf8",
+      });
+      const work = `dev-${peer}-rebuild`;
+      expect(done.stderr.split("\n")).toEqual([
+        `create --name ${work} --env-file /dev/stdin --volumes-from dev-${peer} --network host --log-driver none --label consortium.stack=dev --label consortium.role=admin --cap-drop ALL --security-opt no-new-privileges sha256:aaa ${command}`,
+        'A={"b":"c d"}',
+        "",
+        `cp - ${work}:/etc/hyperledger`,
+        `start --attach ${work}`,
+        `rm -f ${work}`,
+        "",
+      ]);
+      expect(done.status).toBe(status);
+    },
+  );
+});
+
+describe("call chaincodes", () => {
+  const plan = planNetwork(settingsOf(referenceStack()), { stack: "test" });
+  const place = { stack: "test", label: "test", folder: "/nowhere", file: "/nowhere/Pulumi.test.yaml" };
+
+  test("each chaincode's health check is called on each peer of its channel", () => {
+    const check = { function: "query", args: ["A"] };
+    expect(chaincodesToCall(plan)).toEqual(
+      ["bar.org5.example.com", "foo27.org5.example.com", "peer0.org1.example.com"].map((peer) => ({
+        ...{ service: `mycc-mychannel-${peer}`, peer, channel: "mychannel", name: "mycc", check },
+      })),
+    );
+  });
+
+  test.each([
+    {
+      running: plan.services,
+      notShown: ["chaincode health: the stack's secret outputs could not be read"],
+    },
+    { running: [], notShown: [] },
+  ])(
+    "without the stack outputs the report lists the skipped checks: $notShown",
+    async ({ running, notShown }) => {
+      const called = await probeChaincodes(plan, place, chaincodesToCall(plan), Promise.resolve(running));
+      expect(called).toEqual({ answered: [], unanswered: {}, notShown });
+    },
+  );
+});

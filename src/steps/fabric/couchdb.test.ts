@@ -1,0 +1,41 @@
+import { describe, expect, test } from "vitest";
+import { findCouchDBProblem } from "./couchdb.js";
+
+describe("foreign databases", () => {
+  const listed = (...names: string[]) => ({ "/_all_dbs": { status: 200, body: JSON.stringify(names) } });
+  const note = { "/fabric__internal/dataformatVersion": { status: 200, body: '{"Version":"2.0"}' } };
+
+  test.each([
+    { what: "empty", answers: listed("_replicator", "_users"), unfit: undefined },
+    {
+      what: "partly initialised by a peer",
+      answers: listed("_users", "fabric__internal"),
+      unfit: undefined,
+    },
+    {
+      what: "populated by a peer",
+      answers: { ...listed("fabric__internal", "mychannel_", "mychannel_mycc"), ...note },
+      unfit: undefined,
+    },
+    {
+      what: "with foreign databases",
+      answers: listed("_users", "a", "b", "c", "d"),
+      unfit:
+        "holds databases that its peer did not create (a, b, c, …); a peer needs a dedicated CouchDB that is empty at first start",
+    },
+    {
+      what: "written to by a running peer after data loss",
+      answers: listed("fabric__internal", "mychannel_"),
+      unfit:
+        "holds databases that its peer did not create (mychannel_); a peer needs a dedicated CouchDB that is empty at first start",
+    },
+    {
+      what: "with a different password",
+      answers: { "/_all_dbs": { status: 401, body: "{}" } },
+      unfit: "rejects the password that its peer will use",
+    },
+  ])("a peer can start only on an empty CouchDB or its own: $what", async ({ answers, unfit }) => {
+    const known: Readonly<Record<string, { status: number; body: string }>> = answers;
+    expect(await findCouchDBProblem(async (path) => known[path] ?? { status: 404, body: "{}" })).toBe(unfit);
+  });
+});

@@ -1,0 +1,91 @@
+import type { FabricSettings } from "../../../config/fabric/schema.js";
+import { redactCredentials } from "../../../config/findings.js";
+import type { Rule } from "../../rules/rule.js";
+import { serverEnvironment } from "../chaincode-env.js";
+
+/** Variables that the plan sets for every chaincode. */
+const own = Object.keys(serverEnvironment({ port: 0, packageId: "", mspId: "" }));
+
+/** Variable names that indicate a secret. */
+const secretName = /password|passwd|secret|token|credential|private_?key/i;
+
+/**
+ * A chaincode's environment must not override the variables that its peer relies on, or contain secrets. Every channel
+ * member runs the same chaincode, so no value would stay secret.
+ */
+export const chaincodeEnv: Rule<FabricSettings> = {
+  id: "chaincode-env",
+  severity: "error",
+  holds: `a chaincode's \`env\` must not contain secrets or set ${own.join(", ")}`,
+  source: "project rule: these variables are derived from the chaincode's package, port and organisation",
+  check({ channels }, at) {
+    return Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
+      Object.entries(chaincodes).flatMap(([chaincode, { env }]) =>
+        Object.entries(env).flatMap(([name, value]) => {
+          const path = ["channels", channel, "chaincodes", chaincode, "env", name];
+          if (own.includes(name))
+            return [
+              at(path, {
+                message: "a reserved variable that is set for every chaincode",
+                found: name,
+                allowed: "any other name",
+                remedy: "remove it; the plan shows its value",
+              }),
+            ];
+          if (!secretName.test(name) && redactCredentials(value) === value) return [];
+          return [
+            at(path, {
+              message: "a variable that holds a secret",
+              found: "(not shown)",
+              allowed: "non-sensitive values: they appear in the plan and in the container's environment",
+              remedy: "remove it, and change the secret if this file was committed",
+            }),
+          ];
+        }),
+      ),
+    );
+  },
+};
+
+/** A chaincode's indexes refer to an existing CouchDB and collection. Otherwise peers silently ignore them. */
+export const chaincodeIndex: Rule<FabricSettings> = {
+  id: "chaincode-index",
+  severity: "error",
+  holds: "chaincode indexes require a peer with CouchDB and must refer only to that chaincode's collections",
+  source: "Fabric docs, couchdb_tutorial.rst",
+  check({ organizations, channels }, at) {
+    return Object.entries(channels).flatMap(([channel, { organizations: members, chaincodes }]) => {
+      const indexed = members.some((name) => {
+        const member = Object.hasOwn(organizations, name) ? organizations[name] : undefined;
+        // The state database of an unknown or foreign organisation cannot be determined.
+        return !member || member.foreign || member.stateDatabase === "couchdb";
+      });
+      return Object.entries(chaincodes).flatMap(([chaincode, { indexes, collections }]) => {
+        const path = ["channels", channel, "chaincodes", chaincode, "indexes"];
+        const names = collections.map(({ name }) => name);
+        if (Object.keys(indexes).length === 0) return [];
+        if (!indexed)
+          return [
+            at(path, {
+              message: "no peer of this channel has a CouchDB in which to create the indexes",
+              found: Object.keys(indexes).join(", "),
+              allowed: "indexes where an organisation of the channel has stateDatabase: couchdb",
+              remedy: "remove them, or give an organisation of the channel stateDatabase: couchdb",
+            }),
+          ];
+        return Object.entries(indexes).flatMap(([index, { collection }]) =>
+          collection === undefined || names.includes(collection)
+            ? []
+            : [
+                at([...path, index, "collection"], {
+                  message: "not a collection of this chaincode",
+                  found: collection,
+                  allowed: names.join(", ") || "none: it has no collections",
+                  remedy: "specify one of its collections, or omit it to index the channel state",
+                }),
+              ],
+        );
+      });
+    });
+  },
+};

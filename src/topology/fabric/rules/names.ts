@@ -1,0 +1,239 @@
+import type { FabricSettings } from "../../../config/fabric/schema.js";
+import type { Path } from "../../../config/findings.js";
+import type { Plan } from "../../model/plan.js";
+import { nodeName } from "../../names.js";
+import { addressesOf } from "../../placement/addresses.js";
+import { hostNameProblem } from "../../rules/host-name.js";
+import { type Named, type Rule, repeated } from "../../rules/rule.js";
+import { certificateNames } from "../certificate-names.js";
+import { clustersOf } from "../ordering/clusters.js";
+import { operator } from "../ordering/kafka/messaging.js";
+import { everyOrganization, type WrittenOrganization } from "../organizations.js";
+import { hasFabric, type PlanWithFabric } from "../with-fabric.js";
+
+/** Longest common name of a certificate (RFC 5280, ub-common-name). */
+const longest = 64;
+
+/** Every name that becomes a certificate's common name is short enough for it. */
+export const nameLength: Rule<FabricSettings> = {
+  id: "name-length",
+  severity: "error",
+  holds:
+    "a name including its domain must not exceed 64 characters, the limit for a certificate's common name",
+  source: "RFC 5280, ub-common-name",
+  check(fabric, at) {
+    const names = everyOrganization(fabric).flatMap(({ domain, path, nodes, users }): Named[] => [
+      // The longest name that every organisation needs.
+      { name: `Admin@${domain}`, path: [...path, "domain"] },
+      ...nodes.map((node) => ({ name: nodeName(node.name, domain), path: node.path })),
+      ...users.map((user, index) => ({ name: `${user}@${domain}`, path: [...path, "users", index] })),
+    ]);
+    return names
+      .filter(({ name }) => name.length > longest)
+      .map(({ name, path }) =>
+        at(path, {
+          message: "too long for a certificate's common name",
+          found: `${name} (${name.length} characters)`,
+          allowed: `${longest} characters with its domain`,
+          remedy: "shorten the name or the domain",
+        }),
+      );
+  },
+};
+
+/** First labels of an organisation's CA names: ca.example.com, tlsca.example.com, adminca.example.com. */
+const caNames = ["ca", "tlsca", "adminca"];
+
+/**
+ * A node must not have the name of its organisation's CA, nor a cluster member that of the health check client. Their
+ * certificates would have the same subject.
+ */
+export const nameReserved: Rule<FabricSettings> = {
+  id: "name-reserved",
+  severity: "error",
+  holds:
+    "orderers and peers must not be named ca, tlsca or adminca. Brokers and ZooKeeper servers must not be named operator",
+  source: "Fabric's cryptogen: an organisation's CAs are ca.DOMAIN and tlsca.DOMAIN; project rule",
+  check(fabric, at) {
+    const nodes = everyOrganization(fabric).flatMap((organization) => organization.nodes);
+    const members = clustersOf(fabric.ordering).flatMap(([role, cluster]) =>
+      Object.keys(cluster).map((name) => ({ name, path: ["ordering", role, name] })),
+    );
+    const complaints = (named: readonly Named[], taken: readonly string[], owner: string) =>
+      named
+        .filter(({ name }) => taken.includes(name.toLowerCase()))
+        .map(({ name, path }) =>
+          at(path, {
+            message: `the name of ${owner}`,
+            found: name,
+            allowed: `any name but ${taken.join(" and ")}`,
+            remedy: "rename it",
+          }),
+        );
+    return [
+      ...complaints(nodes, caNames, "the organisation's CA"),
+      ...complaints(members, [operator], "the clusters' health check client"),
+    ];
+  },
+};
+
+interface HostName {
+  readonly name: string;
+  readonly path: Path;
+  /** A suggested valid name. */
+  readonly instead: string;
+}
+
+/** ZooKeeper and Kafka use unqualified host names. Orderer and peer names include their organisation's domain. */
+export const hostName: Rule<FabricSettings> = {
+  id: "host-name",
+  severity: "error",
+  holds: "a service's host name must not parse as an IP address or be reserved for the local machine",
+  source: "inet_aton and Java's InetAddress; RFC 6761; Docker's /etc/hosts",
+  check(fabric, at) {
+    const names: HostName[] = [
+      ...clustersOf(fabric.ordering).flatMap(([role, members]) =>
+        Object.entries(members).map(([name, { id }]) => ({
+          name,
+          path: ["ordering", role, name],
+          instead: `${role}${id}`,
+        })),
+      ),
+      ...everyOrganization(fabric).flatMap(namesBelow),
+    ];
+    return names.flatMap(({ name, path, instead }) => {
+      const reason = hostNameProblem(name);
+      return reason === undefined
+        ? []
+        : [
+            at(path, {
+              message: "a name that would not resolve to the service",
+              found: `${name}: ${reason}`,
+              allowed: "a name that resolves only through the stack's host entries",
+              remedy: `rename it, e.g. ${instead}`,
+            }),
+          ];
+    });
+  },
+};
+
+/** Returns the names of an organisation's nodes, or only the domain if it makes all of them invalid. */
+function namesBelow({ domain, path, nodes }: WrittenOrganization): HostName[] {
+  if (hostNameProblem(nodeName("node", domain)) !== undefined)
+    return [{ name: nodeName("node", domain), path: [...path, "domain"], instead: "org1.example.com" }];
+  return nodes.map((node) => ({
+    name: nodeName(node.name, domain),
+    path: node.path,
+    instead: `node${node.name}`,
+  }));
+}
+
+/**
+ * Every advertised endpoint must belong to a node and use a name from that node's certificate.
+ */
+export const certificateName: Rule<Plan> = {
+  id: "certificate-name",
+  severity: "error",
+  holds: "every orderer and peer endpoint must use a name or address in the node's TLS certificate",
+  source: "Fabric release notes 2.0 (Go 1.15): a server is identified only by its subject alternative names",
+  check(plan, at) {
+    if (!hasFabric(plan)) return [];
+    const known = plan.services
+      .filter(({ role }) => role === "orderer" || role === "peer")
+      .flatMap((node) => {
+        const { dnsNames, ipAddresses } = certificateNames(node.name, addressesOf(plan, node.server));
+        const ports = node.ports.filter(({ name }) => name === "grpc");
+        return ports.flatMap(({ port }) => [...dnsNames, ...ipAddresses].map((name) => `${name}:${port}`));
+      });
+    return endpointsOf(plan)
+      .filter(({ endpoint }) => !known.includes(endpoint))
+      .map(({ endpoint, by }) =>
+        at(["fabric"], {
+          message: `${by} would dial an endpoint that is in no certificate`,
+          found: endpoint,
+          allowed: "a node's name or its server's address, with its port",
+          remedy: "report this as a bug: the planner generated this endpoint",
+        }),
+      );
+  },
+};
+
+/** Returns every advertised `name:port` with its recipients. */
+function endpointsOf({ services, networks: { fabric } }: PlanWithFabric) {
+  const reported = (by: string, text: string | undefined) =>
+    (text ?? "")
+      .split(" ")
+      .filter((endpoint) => endpoint !== "")
+      .map((endpoint) => ({ endpoint, by }));
+  return [
+    ...Object.values(fabric.ordering.endpoints).flatMap(({ host, port }) =>
+      reported("clients and peers", `${host}:${port}`),
+    ),
+    ...fabric.organizations.flatMap(({ name, anchors }) =>
+      anchors.flatMap(({ host, port }) =>
+        reported(`the other organisations' peers (anchors of ${name})`, `${host}:${port}`),
+      ),
+    ),
+    ...services.flatMap(({ role, name, env }) =>
+      role === "peer"
+        ? [
+            ...reported(name, env.CORE_PEER_GOSSIP_BOOTSTRAP),
+            ...reported("other peers", env.CORE_PEER_GOSSIP_EXTERNALENDPOINT),
+            ...reported("other peers", env.CORE_PEER_ADDRESS),
+          ]
+        : [],
+    ),
+  ];
+}
+
+interface Owned {
+  readonly owner: string;
+  readonly value: string;
+  readonly path: Path;
+}
+
+/** No two organisations share a membership service id: either could sign as the other. */
+export const duplicateMspId: Rule<FabricSettings> = {
+  id: "msp-id-twice",
+  severity: "error",
+  holds: "MSP ids must be unique, or one organisation could sign as another",
+  source: "Fabric docs, msp.rst",
+  check(fabric, at) {
+    const ids = everyOrganization(fabric).map(
+      ({ name, mspId, path }): Owned => ({ owner: name, value: mspId, path: [...path, "mspId"] }),
+    );
+    return repeated(ids, ({ value }) => value).flatMap(([first, ...others]) =>
+      others.map(({ value, path }) =>
+        at(path, {
+          message: "the MSP id of another organisation",
+          found: `${value}, which is also used by ${first?.owner}`,
+          allowed: "a unique id",
+          remedy: "change the mspId of one of the organisations",
+        }),
+      ),
+    );
+  },
+};
+
+/** No two organisations share a domain: their nodes and certificates would have the same names. */
+export const duplicateDomain: Rule<FabricSettings> = {
+  id: "domain-twice",
+  severity: "error",
+  holds: "domains must be unique, because node and certificate names include them",
+  source: "project rule",
+  check(fabric, at) {
+    const domains = everyOrganization(fabric).map(
+      ({ name, domain, path }): Owned => ({ owner: name, value: domain, path: [...path, "domain"] }),
+    );
+    return repeated(domains, ({ value }) => value).flatMap(([first, ...others]) =>
+      others.map(({ value, path }) =>
+        at(path, {
+          message: "the domain of another organisation",
+          found: `${value}, which is also used by ${first?.owner}`,
+          allowed: "a unique domain",
+          remedy: `change the domain of one of the organisations, e.g. to a subdomain of ${value}`,
+        }),
+      ),
+    );
+  },
+};

@@ -1,0 +1,73 @@
+import { type Rule, repeated } from "../../rules/rule.js";
+import { placementsOf, type ServiceOnServer } from "../placements.js";
+import { rolePorts } from "../roles.js";
+import type { FabricStack } from "./stack.js";
+
+const mainPort: Readonly<Record<ServiceOnServer["role"], number>> = {
+  zookeeper: rolePorts.zookeeper.client,
+  kafka: rolePorts.kafka.client,
+  orderer: rolePorts.orderer.grpc,
+  peer: rolePorts.peer.grpc,
+};
+
+/**
+ * Services of one role that share a server need explicit ports. The planner allocates ports in name order, so a new
+ * service with an earlier name would shift the ports of the existing ones.
+ */
+export const explicitPortRequired: Rule<FabricStack> = {
+  id: "port-unwritten",
+  needsServers: true,
+  severity: "error",
+  holds: "outside the trial tier, services that share a role and a server must have explicit ports",
+  source:
+    "project rule: adding a service can change automatically assigned ports, which channels and clients store",
+  check({ tier, fabric }, at) {
+    if (tier === "trial") return [];
+    return repeated(placementsOf(fabric), ({ role, server }) => `${role} ${server}`).flatMap((group) => {
+      const taken = new Set(group.flatMap(({ port }) => port ?? []));
+      return group
+        .filter(({ port }) => port === undefined)
+        .map(({ name, server, role, path }) => {
+          const free = nextFree(mainPort[role], taken);
+          return at([...path, "port"], {
+            message: `${name} has an automatically assigned port, which can change if you add another ${role} to ${server}`,
+            found: "nothing",
+            allowed: "an explicit port",
+            remedy: `set it, e.g. { server: ${server}, port: ${free} }; its other ports keep their offsets from it`,
+          });
+        });
+    });
+  },
+};
+
+function nextFree(first: number, taken: Set<number>): number {
+  let port = first;
+  while (taken.has(port)) port += 1000;
+  taken.add(port);
+  return port;
+}
+
+/** Quorum members must run on separate servers, so that a server failure stops only one of them. */
+export const sharedServer: Rule<FabricStack> = {
+  id: "shared-server",
+  needsServers: true,
+  severity: "warning",
+  holds: "outside the trial tier, the members of a quorum must run on separate servers",
+  source: "project rule: one server failure would stop several quorum members",
+  check({ tier, fabric }, at) {
+    if (tier === "trial") return [];
+    const members = placementsOf(fabric).filter(({ role }) => role !== "peer");
+    return members.flatMap(({ role, server, name, path }, index) => {
+      const earlier = members.slice(0, index).find((other) => other.role === role && other.server === server);
+      if (!earlier) return [];
+      return [
+        at([...path, "server"], {
+          message: `one server failure would stop both ${name} and ${earlier.name}`,
+          found: `both on ${server}`,
+          allowed: "a separate server for each member",
+          remedy: "move one of them, or accept shared-server",
+        }),
+      ];
+    });
+  },
+};

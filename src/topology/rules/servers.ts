@@ -1,0 +1,125 @@
+import type { LoadedSettings } from "../../config/load.js";
+import { reserveFor } from "../../config/tiers.js";
+import { formatSize } from "../../config/units.js";
+import type { Plan } from "../model/plan.js";
+import type { NeedRow } from "../need.js";
+import { needsOf } from "../needs.js";
+import { unknownServerViolation } from "./not-known.js";
+import { type Rule, repeated } from "./rule.js";
+import { serverReferences } from "./server-references.js";
+
+export const jumpHost: Rule<LoadedSettings> = {
+  id: "jump-host",
+  severity: "error",
+  holds: "every referenced jump host must be defined in `jumpHosts`",
+  source: "project rule: jump host keys are pinned like server keys",
+  check({ servers, jumpHosts }, at) {
+    const known = Object.keys(jumpHosts);
+    return Object.entries(servers).flatMap(([name, { ssh }]) =>
+      ssh.jump === undefined || known.includes(ssh.jump)
+        ? []
+        : [
+            at(["servers", name, "ssh", "jump"], {
+              message: "unknown jump host",
+              found: ssh.jump,
+              allowed: known.length > 0 ? known.join(", ") : "an entry of `jumpHosts`; none is defined",
+              remedy: `add jumpHosts.${ssh.jump} with host, user and hostKey, or correct the name`,
+            }),
+          ],
+    );
+  },
+};
+
+export const loginTwice: Rule<LoadedSettings> = {
+  id: "login-twice",
+  severity: "error",
+  holds: "each server must have a unique SSH endpoint",
+  source: "project rule: two entries for one machine would make conflicting changes",
+  check({ servers }, at) {
+    const logins = Object.entries(servers).map(([name, { address, ssh }]) => ({
+      name,
+      written: ssh.host !== undefined,
+      // Behind different jump hosts, the same address may belong to two machines.
+      login: `${ssh.host ?? address}:${ssh.port}${ssh.jump === undefined ? "" : ` through ${ssh.jump}`}`,
+    }));
+    return repeated(logins, ({ login }) => login)
+      .filter((group) => group.some(({ written }) => written))
+      .flatMap(([first, ...others]) =>
+        others.map(({ name, login }) =>
+          at(["servers", name, "ssh", "host"], {
+            message: "duplicate SSH endpoint",
+            found: `${login}, also used by ${first?.name}`,
+            allowed: "a unique combination of host, port and jump host",
+            remedy: "correct one of the entries, or merge them into one server",
+          }),
+        ),
+      );
+  },
+};
+
+const MiB = 1024 ** 2;
+
+const figures = [
+  { key: "cpus", of: "cpus", show: (amount: number) => `${amount} CPUs`, what: "CPUs" },
+  { key: "memory", of: "memoryMiB", show: (amount: number) => formatSize(amount * MiB), what: "memory" },
+  { key: "disk", of: "diskMiB", show: (amount: number) => formatSize(amount * MiB), what: "disk" },
+] as const;
+
+/** Compares the sum of the services' tier rows with the server's declared capacity. */
+export const serverFits: Rule<Plan> = {
+  id: "server-fits",
+  severity: "error",
+  holds:
+    "each server must have enough CPUs, memory and disk for its services in the selected tier, plus the system reserve",
+  source: "the tier tables in configuration.md, which list their sources",
+  check(plan, at) {
+    return plan.servers.flatMap((server) => {
+      const { rows, system } = needsOf(plan, server.name);
+      if (rows.length === 0) return [];
+      return figures.flatMap(({ key, of, show, what }) => {
+        const reserved = of === "memoryMiB" && system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
+        const needed = server.needs[of] + reserved;
+        if (needed <= server[of]) return [];
+        // The wefe-hardware rule reports a server that is below WeFe's own minimum (the first row).
+        if (system === "included" && (rows[0]?.[of] ?? 0) > server[of]) return [];
+        const kept = reserved > 0 ? `, ${show(reserved)} for the system` : "";
+        return [
+          at(["servers", server.name, key], {
+            message: `not enough ${what} for the server's services`,
+            found: show(server[of]),
+            allowed: `${show(needed)} or more: ${sumOf(rows, of, show)}${kept}`,
+            remedy:
+              plan.tier === "trial"
+                ? "move a service to another server, or use a larger server"
+                : `move a service to another server, use a larger server, or choose a lower tier than ${plan.tier}`,
+          }),
+        ];
+      });
+    });
+  },
+};
+
+/** `2 x production/kafka 6GiB, production/zookeeper 2GiB`. */
+function sumOf(
+  rows: readonly NeedRow[],
+  of: (typeof figures)[number]["of"],
+  show: (amount: number) => string,
+): string {
+  return rows
+    .map(({ name, count, [of]: figure }) => `${count > 1 ? `${count} x ` : ""}${name} ${show(figure)}`)
+    .join(", ");
+}
+
+export const unknownServer: Rule<LoadedSettings> = {
+  id: "unknown-server",
+  severity: "error",
+  holds: "every service must reference a server that the stack defines",
+  source: "project rule",
+  needsServers: true,
+  check(settings, at) {
+    const known = Object.keys(settings.servers);
+    return serverReferences(settings)
+      .filter(({ server }) => !known.includes(server))
+      .map(({ server, path }) => at(path, unknownServerViolation(server, known)));
+  },
+};
