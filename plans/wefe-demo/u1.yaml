@@ -230,8 +230,8 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpuWeight: 64
-      memory: 1GiB
+      cpuWeight: 128
+      memory: 2GiB
       openFiles: 16384
     ports:
       tcp-8087: 0.0.0.0:8087 public, 8080 in the container
@@ -274,8 +274,8 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpuWeight: 64
-      memory: 1GiB
+      cpuWeight: 128
+      memory: 2GiB
       openFiles: 16384
     ports:
       manager: 0.0.0.0:8085 public, 8080 in the container

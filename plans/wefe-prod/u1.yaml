@@ -184,8 +184,8 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpuWeight: 64
-      memory: 2GiB
+      cpuWeight: 128
+      memory: 4GiB
       openFiles: 100000
     ports:
       tcp-8087: 0.0.0.0:8087 public, 8080 in the container
@@ -228,8 +228,8 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpuWeight: 64
-      memory: 2GiB
+      cpuWeight: 128
+      memory: 4GiB
       openFiles: 100000
     ports:
       manager: 0.0.0.0:8085 public, 8080 in the container
