@@ -18,7 +18,7 @@ export interface JoinedOrganization extends ChannelOrganization {
 
 /** One of a chaincode's servers. */
 export interface ChaincodeServerGate {
-  /** The organisation of the peer that it serves. */
+  /** The organisation of the peer that calls this chaincode. */
   readonly owner: string | undefined;
   /** Its readiness gate. */
   readonly ready: pulumi.Resource;

@@ -60,7 +60,7 @@ function report(): void {
 
 const node = [process.execPath, "--import", "tsx"] as const;
 
-/** Returns the context for `pulumi`. The lab must have been started once, because the agent holds its key. */
+/** Returns the context for `pulumi`. Requires the lab's SSH key, which is created when the lab first starts. */
 async function demoContext(): Promise<DemoContext> {
   await mkdir(stateFolder, { recursive: true });
   return { checkout: checkoutPath(), env: await labEnvironment() };

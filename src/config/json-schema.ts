@@ -49,7 +49,7 @@ function adapt({ zodSchema, jsonSchema }: { zodSchema: z.core.$ZodTypes; jsonSch
   delete jsonSchema.secret;
   // For a transformed field, zod treats examples as output values. These are input values.
   if (examples !== undefined) jsonSchema.examples = [...examples];
-  // A map with a transform also has a string shorthand: `orderer0: o1`.
+  // An object schema with a preprocess transform also accepts a string shorthand, e.g. `orderer0: o1`.
   if (zodSchema instanceof z.ZodPipe && zodSchema.in instanceof z.ZodTransform) {
     const { $schema: _schema, ...long } = inputSchema(zodSchema.out);
     replace(jsonSchema, [{ type: "string" }, long]);

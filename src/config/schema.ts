@@ -9,7 +9,7 @@ import { host, hostKey, name, port, server, user } from "./server-schema.js";
 export const stackSchema = z.strictObject({
   tier: tier.default("production").meta({
     description:
-      "Sets the minimum hardware and resource limits of each role. `trial`, `economy` and `production` apply to every network type. `professional` and `enterprise` size Fabric like the Huawei BCS editions of the same names.",
+      "Sets the minimum hardware and resource limits of each role. `trial`, `economy` and `production` apply to every network type. `professional` and `enterprise` match the editions of the same names in Huawei Cloud Blockchain Service (BCS), and apply only to the network type that BCS offers.",
   }),
   data: dataPolicy.default("keep").meta({
     description:

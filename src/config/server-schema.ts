@@ -139,7 +139,7 @@ export const server = z.strictObject({
     .optional()
     .meta({
       description:
-        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run the WeFe vendor package, otherwise Docker's default.",
+        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
     }),
   ssh: ssh.prefault({}),
 });

@@ -3,15 +3,21 @@
  * container labels. Changing one replaces resources.
  */
 
-/** Matches the URN of the resource that holds the network ID. Its name starts with that of its parent, if it has one. */
+/**
+ * Matches the URN of the resource that holds the network ID. If the resource has a parent, its name starts with the
+ * parent's name.
+ */
 export const networkIdUrn = /::(fabric|network)-id$/;
 
-/** The role-specific parts of version 1 of the text that is hashed into the container label `consortium.spec`. */
+/**
+ * Role-specific serialisation rules for the container spec (version 1). The `consortium.spec` label is a hash of this
+ * spec.
+ */
 export const specV1 = {
-  /** Fields of the services that have them, in hash order. */
+  /** Optional role-specific fields, in serialisation order. */
   roleFields: ["clientPort", "organization", "grpcPort", "operationsPort", "chaincodeHost", "httpPort"],
-  /** Its member ID is omitted, because its files contain it. */
+  /** The role whose spec omits the member ID, because the service's files already contain the ID. */
   roleWithoutId: "fisco-node",
-  /** Its `ready` field precedes `options`. For all other roles it follows them. */
+  /** The role whose spec serialises `ready` before `options`. All other roles serialise `ready` after `options`. */
   roleWithReadyFirst: "fisco-console",
 } as const;

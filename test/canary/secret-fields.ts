@@ -24,7 +24,10 @@ export interface Planted {
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** Plants a unique value in every secret field under the stack's keys, and generates any required sibling fields. */
+/**
+ * Sets a unique canary value in every secret field of the top-level sections that the stack defines, and generates any
+ * required sibling fields.
+ */
 export function withSecrets(schema: z.ZodType, stack: Readonly<Record<string, unknown>>): Planted {
   let raw: unknown = structuredClone(stack);
   const values: Record<string, string> = {};

@@ -11,7 +11,7 @@ export interface TarMember {
   readonly linksTo?: string;
 }
 
-/** The kind of a tar member. `other`: a kind that archives of files or images never need (sparse files, volumes). */
+/** The kind of a tar member. `other` covers unsupported entry types, such as sparse files and volume headers. */
 export type TarKind = "file" | "directory" | "hard link" | "symbolic link" | "device" | "fifo" | "other";
 
 /** A tar header exactly as written. All fields are untrusted input. */

@@ -27,8 +27,7 @@ Compares the deployed resources with the Pulumi state from the last pulumi up, w
   images         missing images, and image references that now point to a different image
   volumes        volumes that are missing or belong to another deployment
   bridges        Docker networks that are missing, have a different subnet or are not in the state
-  hosts          changes to apt package holds, and to the files that record stack ownership, server preparation
-                 and quorum bootstrap
+  hosts          changes to apt package holds, the ownership record and marker files
   objects        Kubernetes objects that are missing, modified, stopped or not in the state (Kubernetes stacks only)
   channels       changes to a channel's organisations, nodes, settings or smart contracts
   certificates   certificates that are due for renewal (by default, those that expire within 30 days)
@@ -86,7 +85,7 @@ async function detectDrift(place: StackRef): Promise<DriftReport> {
     ...(missing === undefined
       ? []
       : [
-          `${["images", "keys", ...commandHooks.flatMap((kind) => kind.driftSubject?.(plan) ?? [])].join(", ")} and certificates: ${missing}`,
+          `${["images", "keys", ...commandHooks.flatMap((kind) => kind.driftSubject?.(plan) ?? [])].join(", ")} and certificates, because ${missing}`,
         ]),
     ...networks.flatMap((one) => one.notShown),
   ];
@@ -118,7 +117,7 @@ async function exportDecryptedState({
   const state = JSON.parse(stdout) as StateExport;
   return (state.deployment?.resources ?? []).length > 0
     ? { state }
-    : { missing: "the state is empty: pulumi up was not run" };
+    : { missing: "the Pulumi state is empty. Run pulumi up first" };
 }
 
 const none: NetworkDrift = { drift: [], notAsked: [], notShown: [] };

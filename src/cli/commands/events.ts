@@ -18,8 +18,9 @@ ${audited.map((name) => `\n  ${name}`).join("")}
 Secrets are never recorded. For exec, the program name is recorded but its arguments are not. To see Pulumi's own
 operations, run pulumi stack history.
 
-With --servers, the command reads the audit log that is stored on the servers or in the Kubernetes namespace. That log
-records the user and the quorum for each change, including changes made by pulumi up or from other workstations.
+With --servers, the command reads the audit log that is stored on the servers or in the Kubernetes namespace. Each
+entry shows the user, the command and the affected quorums. The log includes pulumi up and commands that were run from
+other workstations.
 
 Examples:
   ./consortium events --stack prod

@@ -22,7 +22,7 @@ the state. It does not modify the server's disks. To remove protected volumes fr
 The command fails if:
 
   - the server still responds
-  - the stack file still assigns services to the lost machine
+  - the stack file still assigns services to the server, and its hostKey is unchanged
   - no other server responds, which can mean that your workstation is offline
 
 Afterwards, run pulumi up. If an existing quorum member would start with an empty data volume, the update fails and

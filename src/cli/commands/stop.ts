@@ -20,8 +20,8 @@ Containers and data are retained. The containers stay stopped until you run ./co
 
 Unless you pass --force, the command fails if stopping the services would leave:
 
-  - a quorum without a majority, with too few in-sync replicas, or with no running member
-  - an organisation with no node that runs one of its smart contracts
+  - a quorum in which too few members are running or in sync
+  - a smart contract with no running instance in an organisation
 
 To stop the whole network, use ./consortium hibernate. It saves the block heights so that ./consortium wake can verify
 them.

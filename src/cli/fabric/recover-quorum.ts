@@ -58,7 +58,7 @@ export const recoverQuorum: CliCommand<Options> = {
       .requiredOption("--from <orderer>", "the surviving orderer to copy the data from")
       .option(
         "--ignore-peer <peer...>",
-        "skip these peers in the comparison (blocks that exist only on these peers are lost)",
+        "do not compare these peers' ledgers with the surviving orderer's (blocks that only they have are lost)",
       ),
   dryRun: "compare the ledgers and show the steps without changing anything",
   json: "print the result as JSON; progress goes to stderr",

@@ -47,7 +47,7 @@ export const fiscoTiers = {
       memoryMiB: 8 * GiB,
       diskMiB: 100 * GiB,
       source:
-        "FISCO BCOS hardware_requirements.md: the recommended memory and half the cores, so that 2 nodes use half of a WeFe production server. On a WeFe union server, nodes get less memory (see wefe.md)",
+        "The memory and half of the CPU cores that FISCO BCOS recommends (hardware_requirements.md). At this size, two nodes use half of a production-tier WeFe server. On a WeFe union server, nodes get less memory (see wefe.md)",
     },
     "fisco-console": {
       cpus: 0.5,

@@ -13,7 +13,7 @@ export interface SshTarget {
   readonly jump?: SshTarget;
 }
 
-/** The credentials of a login; by default the agent behind `SSH_AUTH_SOCK`. Never part of a stack's plain data. */
+/** SSH credentials; by default the agent behind `SSH_AUTH_SOCK`. Never part of a stack's plain data. */
 export interface SshCredentials {
   /** Socket of an ssh agent. Default: `SSH_AUTH_SOCK`. */
   readonly agentSocket?: string;

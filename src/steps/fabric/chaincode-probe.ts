@@ -19,7 +19,10 @@ export interface CalledChaincode {
 /** Timeout for one call. A chaincode responds in milliseconds. */
 const callSeconds = 10;
 
-/** A call that few chaincodes implement. Fabric forwards it only to a committed, installed and ready chaincode. */
+/**
+ * The default probe. The chaincode need not implement this function, because an error response also proves that it is
+ * running: Fabric forwards a call only to a committed, installed and ready chaincode.
+ */
 const defaultProbeCall: Call = { function: "isInitialized", args: [] };
 
 /**

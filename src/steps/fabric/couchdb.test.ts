@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { findCouchDBProblem } from "./couchdb.js";
 
-describe("foreign databases", () => {
+describe("unknown databases", () => {
   const listed = (...names: string[]) => ({ "/_all_dbs": { status: 200, body: JSON.stringify(names) } });
   const note = { "/fabric__internal/dataformatVersion": { status: 200, body: '{"Version":"2.0"}' } };
 
@@ -18,7 +18,7 @@ describe("foreign databases", () => {
       unfit: undefined,
     },
     {
-      what: "with foreign databases",
+      what: "with unknown databases",
       answers: listed("_users", "a", "b", "c", "d"),
       unfit:
         "holds databases that its peer did not create (a, b, c, …); a peer needs a dedicated CouchDB that is empty at first start",

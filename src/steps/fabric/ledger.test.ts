@@ -38,7 +38,7 @@ function peer(client: () => Promise<Duplex>): ServiceHandle {
   return { dial } as unknown as ServiceHandle;
 }
 
-test("a peer that is still rebuilding its state database listens but does not serve", async () => {
+test("a peer that is still rebuilding its state database listens but is not ready", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const requested = queryPeer(
     peer(() => Promise.resolve(connection())),

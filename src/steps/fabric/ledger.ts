@@ -13,9 +13,9 @@ import type { GateMember } from "../specs.js";
 import { probeTls } from "../tls-over.js";
 
 /**
- * Queries an orderer: whether its client port accepts connections, its heights, and the channels for which it has not
- * posted to Kafka since it started. An orderer listens before its chains are connected, and rejects their messages
- * until then. Avoids `/healthz`, because on Kafka each such call writes to the topic. Never throws: an unresponsive
+ * Returns an orderer's reachability, its block heights, and the channels that have not connected to Kafka yet. An
+ * orderer opens its port before its channels connect to Kafka, and rejects a channel's transactions until that channel
+ * is connected. Avoids `/healthz`, because on Kafka each such call writes to the topic. Never throws: an unresponsive
  * orderer is reported as a finding.
  */
 function queryOrderer(service: ServiceHandle, member: GateMember): Promise<MemberResponse<OrdererResponse>> {
@@ -31,7 +31,7 @@ function queryOrderer(service: ServiceHandle, member: GateMember): Promise<Membe
 }
 
 /**
- * Queries a peer: whether it serves, its heights, and its gossip membership count. A peer listens, reports heights and
+ * Returns a peer's readiness, block heights and gossip membership count. A peer listens, reports heights and
  * responds to `/healthz` while it is still rebuilding its state database. It completes TLS handshakes only afterwards.
  */
 export async function queryPeer(
@@ -124,7 +124,8 @@ export const peerProbe: QuorumProbe<PeerResponse> = {
   rules: peerRules,
   silent: unreachableResponse,
   expiry: tlsExpiry,
-  // If the chaincodes cannot be listed, the peer's state is unknown. Reporting it as down would allow stopping it.
+  // If the chaincodes cannot be listed, the peer's state is unknown. Throw instead of reporting the peer as down,
+  // because the quorum check allows a member that is down to be stopped.
   async query(service, member) {
     const response = await queryPeer(service, member);
     if (!response.serves) return response;

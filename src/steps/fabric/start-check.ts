@@ -215,7 +215,9 @@ async function isGapInKafka(
       `for file in $(ls -r ${channel}-0/*.log 2>/dev/null | head -n 1); do head -c 23 "$file"; done`,
     );
     if (batch[16] === 2 && (batch[22] ?? 0) & 7) {
-      process.stderr.write(`warning: topic ${channel} is compressed and was not compared with the peers\n`);
+      process.stderr.write(
+        `warning: cannot verify that Kafka topic ${channel} contains the peers' latest transactions, because its records are compressed\n`,
+      );
       return true;
     }
     if (batch.length > 0) behind++;

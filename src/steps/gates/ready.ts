@@ -150,7 +150,9 @@ function allUp(quorum: GateQuorum, health: Health): boolean {
   return quorum.members.every((member) => isUp(member, health));
 }
 
-/** Returns the members that may be starting: their container is running or their pod pending, but they do not serve. */
+/**
+ * Returns the members that may be starting: their container is running or their pod pending, but they are not ready.
+ */
 function startingMembers(quorum: GateQuorum, health: Health) {
   const begins = (name: string) => {
     if (health.members[name]?.expired) return false;

@@ -84,7 +84,8 @@ export function planPeer(
   const { placement } = context;
   const own = placement.ownAddress();
   const organization = context.fabric.organizations[peer.organization];
-  if (!organization) throw new Error(`peer ${peer.name} of unknown organisation ${peer.organization}`);
+  if (!organization)
+    throw new Error(`peer ${peer.name} references the unknown organisation ${peer.organization}`);
   const mspId = organization.mspId ?? defaultMspId(peer.organization);
   const password: PlannedFile[] = couchdb
     ? [

@@ -313,6 +313,6 @@ describe("a certificate", () => {
 test("without the stack outputs, the report lists what was not checked", () => {
   const { outputs: _, ...rest } = healthyObservation();
   expect(statusOf(plan, plan.services, rest).notShown).toEqual([
-    "user and CA certificates that are not on any server: the stack's outputs could not be read",
+    "user and CA certificates that are stored only in the stack outputs, because the outputs could not be read",
   ]);
 });

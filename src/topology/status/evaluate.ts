@@ -40,7 +40,7 @@ export function statusOf(
   // In a hibernated network, all quorums are expected to be down.
   const quorums = hibernated ? [] : observed.quorums;
   const awake = { ...observed, quorums };
-  // After a fork, a lower height is not lag that waiting or a restart would fix.
+  // Suppress `ledger-behind` after a fork, because a forked node cannot catch up.
   const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
   const findings = [
     ...Object.entries(observed.away).map(
@@ -221,7 +221,9 @@ function notShown({ outputs, servers, away, notAsked = [] }: Observation): strin
   return [
     ...(outputs?.certificates
       ? []
-      : ["user and CA certificates that are not on any server: the stack's outputs could not be read"]),
+      : [
+          "user and CA certificates that are stored only in the stack outputs, because the outputs could not be read",
+        ]),
     ...notAsked,
     ...(silent.length === 0 ? [] : [`data from ${silent.join(", ")} (no response)`]),
   ];

@@ -72,8 +72,8 @@ export function cycleFindings(
     keyFinding("compose-dependency", vendor.place, `services.${vendor.name}.depends_on`, {
       message: `${vendor.name} is part of a dependency cycle`,
       found: [first, second, ...others, first].join(" waits for "),
-      allowed: "services that start before it",
-      remedy: `remove ${vendorOf(second)?.name} from depends_on: services start in the order data, services, followers, websites`,
+      allowed: `dependencies that start before ${vendor.name}`,
+      remedy: `remove ${vendorOf(second)?.name} from depends_on. Data stores start first, then application services, then the services that depend on them, then websites`,
     }),
   ];
 }

@@ -96,7 +96,7 @@ function missingCertPath({ name, place }: VendorService, file: string, found: st
     message: `${name} does not specify a directory for the chain's certificates`,
     ...(found === undefined ? {} : { found }),
     allowed: "a key that ends in certPath or cert-path, with an absolute path",
-    remedy: `find this release's key (${place.file}) and set it in ${file}, or use an existing chain (wefe.union.existing.fisco)`,
+    remedy: `set the certificate directory property in ${file} (its name depends on the WeFe release; see ${place.file}), or use an existing chain (wefe.union.existing.fisco)`,
   });
 }
 
@@ -117,7 +117,7 @@ export function chainProperties({ file, text }: ChainProperties, { node, groupId
     message: `the file has no key for the channel port, and ${node.name} does not use the default port`,
     found: String(node.channelPort),
     allowed: String(defaultChannelPort),
-    remedy: `set channelPort: ${defaultChannelPort} for ${node.name}, or add this release's key to ${file}`,
+    remedy: `set channelPort: ${defaultChannelPort} for ${node.name}, or set the port property in ${file} (its name depends on the WeFe release)`,
   });
   return { ...overlaid, findings: [...overlaid.findings, finding] };
 }

@@ -6,7 +6,7 @@ import { fetchChannelConfigs, updateChannelManually } from "../orderers.js";
 import type { Scenario } from "../scenario.js";
 import type { TestEnvironment } from "../test-environment.js";
 
-/** Sets the batch timeout to 1s and adds a foreign root CA to Org1, bypassing the stack. */
+/** Sets the batch timeout to 1s and adds an unmanaged root CA to Org1, bypassing the stack. */
 function changeManually(testEnv: TestEnvironment): Promise<unknown> {
   return updateChannelManually(testEnv, (to) => {
     const timeout = new orderer.BatchTimeout();

@@ -22,7 +22,7 @@ export const message = z.discriminatedUnion("type", [
 ]);
 export type Message = z.infer<typeof message>;
 
-/** The node services that a group depends on. */
+/** The node's identity, transport, logger and clock, which are injected into a group. */
 export interface GroupContext {
   readonly nodeId: string;
   /** Settings that must match on all nodes; see src/topology/fisco/node.ts. */
@@ -180,7 +180,7 @@ export class Group {
     }
     const known = this.#peers.has(from);
     this.#peers.set(from, { number: output.number, hash: output.hash, view: output.view });
-    // The peer ignored all messages that arrived before it received this node's genesis hash.
+    // Send the status back to a new peer: it ignores this node's messages until it has verified the genesis hash.
     if (!known) this.#around.send(from, this.#status());
     if (output.view > this.#view) this.#raiseView(output.view);
     if (output.number > this.#ledger.tip.number)

@@ -9,7 +9,7 @@ export interface BackupSpec {
   readonly network: string;
   /** Part of the backup name, so that backups of different migrations can coexist. */
   readonly way: ForwardDirection;
-  /** Physical names. */
+  /** Docker volume names. */
   readonly volumes: readonly string[];
 }
 
@@ -20,7 +20,8 @@ function backupName(volume: string, way: ForwardDirection): string {
 
 /**
  * Shell functions: `at` prints a volume's mount point, `hash` hashes a directory, `copy` copies and verifies a volume.
- * Paths are assigned before use, because only an assignment makes the script exit when the volume is missing.
+ * Assign each path to a variable first: `set -e` ignores a failed command substitution in an argument, but not in an
+ * assignment.
  */
 const tools = `set -eu
 at() { docker volume inspect --format '{{.Mountpoint}}' "$1"; }

@@ -20,7 +20,7 @@ export interface RegistryDouble extends TestRegistry {
   readonly requests: string[];
   /** `repository/digest` of every blob. */
   readonly blobs: Set<string>;
-  /** Text by `repository/digest`. */
+  /** Manifest bodies, keyed by `repository/digest`. */
   readonly manifests: Map<string, string>;
   /** Number of upcoming blob uploads that lose their connection midway. */
   breakUploads: number;
@@ -31,7 +31,10 @@ export interface RegistryDouble extends TestRegistry {
 const username = "consortium";
 const password = "canary-password";
 
-/** Starts an in-memory registry with TLS and a login that implements the push part of the Registry HTTP API v2. */
+/**
+ * Starts an in-memory registry that implements the push endpoints of the Registry HTTP API v2, with TLS and basic
+ * authentication.
+ */
 export async function registryDouble(): Promise<RegistryDouble> {
   const { caCertificate, certificate, key } = await serverIdentity("127.0.0.1");
   const double: Omit<RegistryDouble, "port" | "close"> = {

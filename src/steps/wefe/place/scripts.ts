@@ -60,7 +60,7 @@ export function compareCommand(placement: UploadRoot, base = ""): string {
     '  [ "$(readlink -f -- "$path")" = "$real/$path" ] || seen=',
     '  if [ "$seen" = "$mode" ] && [ "$(sha256sum -- "$path" 2>/dev/null | cut -c1-64)" = "$sum" ]; then continue; fi',
     "  word=differs",
-    // An empty directory holds no foreign files; a non-empty one makes the move fail.
+    // An empty directory holds no unmanaged files; a non-empty one makes the move fail.
     '  if [ -L "$path" ] || { [ -e "$path" ] && [ ! -d "$path" ]; }; then',
     `    printf '%s\n' "$ours" | grep -qxF -- ${root}/"$path" || word=foreign`,
     "  fi",
@@ -83,7 +83,7 @@ export function parseCompared(printed: string): Compared {
  * Returns a command that unpacks a tar from standard input into a temporary directory under the root and verifies it
  * against the included marker. Only then does it move the files into place, so a broken transfer changes nothing. Files
  * that only the previous marker lists are removed. During the move the marker lists both old and new files, so that the
- * run after a killed one does not treat them as foreign.
+ * run after a killed one does not treat them as unmanaged.
  */
 export function unpackCommand(placement: UploadRoot, base = ""): string {
   const stamp = uploadMarkerFile(placement, base);

@@ -95,7 +95,7 @@ function foreignText({ stack, root, server }: UploadFilesSpec, foreign: readonly
   return [
     `${server.name}: ${root} has files that stack ${stack} did not upload and that differ from the planned files; nothing was changed:`,
     ...foreign.map((path) => `  ${root}/${path}`),
-    `Another installation or stack created them. Stop the services that use them and move them elsewhere, e.g. on ${server.name}: sudo mv ${root} ${root}.before`,
+    `Another installation or stack created these files. Stop the services that use the files, then move the directory, e.g. on ${server.name}: sudo mv ${root} ${root}.before`,
     "Then run pulumi up again.",
   ].join("\n");
 }
@@ -159,9 +159,9 @@ export type UploadFile = WantedFile & {
 };
 
 /**
- * Returns the files to upload, sorted by path: the named parts of the package, overlaid with the generated files. A
- * symbolic link in the package is resolved to its target: a file, or a directory with all its contents.
- * @throws Error for a source without a file, or a secret that was not passed
+ * Returns the files to upload, sorted by path: the package files under `sources` and the generated files, which take
+ * precedence. A symbolic link in the package is resolved to its target: a file, or a directory with all its contents.
+ * @throws Error if a source path contains no files or a required secret is missing
  */
 export function collectUploadFiles(
   { sources, texts }: Pick<UploadFilesSpec, "sources" | "texts">,

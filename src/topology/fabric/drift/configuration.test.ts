@@ -69,7 +69,7 @@ test.each<[string, string, string, Edit | Partial<Genesis>]>([
 });
 
 test.each([raftChannel, bftChannel])(
-  "a missing and a foreign consenter are reported on $ordering.consensus.type",
+  "reports missing and unexpected consenters ($ordering.consensus.type)",
   (channel) => {
     const all = channelRoot(channel);
     const fewer = withoutOrderer(all, "10.0.1.31:7050")?.to ?? all;
@@ -79,7 +79,7 @@ test.each([raftChannel, bftChannel])(
   },
 );
 
-test("a foreign consenter is reported even at the address of one of the stack's consenters", () => {
+test("reports a consenter that has an expected address but an unknown certificate", () => {
   const { consensus } = ordering;
   if (consensus.type !== "etcdraft") throw new Error("the channel is on Raft");
   const consenters = [

@@ -17,7 +17,7 @@ export interface ConsenterResponse<View extends ChannelView> extends LedgerRespo
 
 /**
  * Builds the quorum rules for Raft and BFT orderers. An orderer is in sync when it has caught up and participates in
- * every channel again. An orderer that is not a consenter only has to serve.
+ * every channel again. An orderer that is not a consenter only has to be ready.
  * @param apart returns why a channel's running consenters disagree, given their views by name and the
  *   number of members that are down
  */

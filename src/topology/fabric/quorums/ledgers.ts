@@ -72,7 +72,7 @@ export const ordererRules: QuorumRules<OrdererResponse> = {
 
 /**
  * A peer is in sync when it has caught up on its channels and has discovered as many peers through gossip as the other
- * members. A new peer without a channel only has to serve.
+ * members. A new peer without a channel only has to be ready.
  */
 export const peerRules: QuorumRules<PeerResponse> = {
   kind: "peer",
@@ -80,7 +80,7 @@ export const peerRules: QuorumRules<PeerResponse> = {
   refillsExternally: true,
   backWhen: "it has caught up and gossip has discovered the other peers",
   refill:
-    "the same pulumi up rejoins it to its channels and installs its chaincodes. The peer fetches the ledger from the orderers. Private data can be recovered only from other peers.",
+    "pulumi up then rejoins the peer to its channels and installs its chaincodes. The peer fetches the ledger from the orderers. Private data can be recovered only from other peers.",
   ledger: "channel ",
   serves: ({ name }, { members }) => members[name]?.serves ?? false,
   ...anyServes("peer"),
@@ -151,7 +151,7 @@ const toleratedLag = 50;
 /** A package id is `name_version:hash`. */
 const chaincodeName = (packageId: string) => packageId.replace(/_[^_]*$/, "");
 
-/** Checks for chaincodes that only these peers serve. */
+/** Checks for chaincodes that run only on these peers. */
 function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<PeerResponse>): Loss {
   const { quorum, health } = walk;
   const warnings: string[] = [];

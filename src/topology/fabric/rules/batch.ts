@@ -66,7 +66,7 @@ export const batchPreferred: Rule<OrderingSettings> = {
         message: "larger than Fabric advises for Kafka",
         found: formatSize(preferredMaxBytes),
         allowed: "at most 1MiB",
-        remedy: "lower it, or accept preferred-size",
+        remedy: "lower it, or add preferred-size to consortium:accept",
       }),
     ];
   },

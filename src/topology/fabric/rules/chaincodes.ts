@@ -57,7 +57,7 @@ export const chaincodeIndex: Rule<FabricSettings> = {
     return Object.entries(channels).flatMap(([channel, { organizations: members, chaincodes }]) => {
       const indexed = members.some((name) => {
         const member = Object.hasOwn(organizations, name) ? organizations[name] : undefined;
-        // The state database of an unknown or foreign organisation cannot be determined.
+        // The state database of an unknown or external organisation cannot be determined.
         return !member || member.foreign || member.stateDatabase === "couchdb";
       });
       return Object.entries(chaincodes).flatMap(([chaincode, { indexes, collections }]) => {

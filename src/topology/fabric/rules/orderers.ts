@@ -102,7 +102,7 @@ export const consenterSurplus: Rule<FabricStack> = {
         message: `fault tolerance would be the same with ${many} fewer`,
         found: `${count} orderers in ${ordering.type}`,
         allowed: `${count - many}, or ${isByzantine(ordering) ? count - many + 3 : count + 1} to tolerate one more failure`,
-        remedy: "use one of the allowed orderer counts, or accept consenter-surplus",
+        remedy: "use one of the allowed orderer counts, or add consenter-surplus to consortium:accept",
       }),
     ];
   },

@@ -65,7 +65,7 @@ export const anchorMissing: Rule<FabricSettings> = {
           message: "other organisations cannot discover its peers",
           found: "no anchors",
           allowed: Object.keys(peers).join(", "),
-          remedy: "list one of its peers as an anchor, or accept anchor-missing",
+          remedy: "list one of its peers as an anchor, or add anchor-missing to consortium:accept",
         }),
       );
     const outside = Object.entries(channels)

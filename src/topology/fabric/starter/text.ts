@@ -45,10 +45,10 @@ export function starterText(responses: Answers, placement: StarterPlacement, to:
 }
 
 function titleOf({ topology, organizations }: Answers, { zookeeper, kafka, orderers }: StarterPlacement) {
-  const peers = `peers of ${organizations.map(({ name }) => name).join(", ")}`;
+  const peers = `peers for ${organizations.map(({ name }) => name).join(", ")}`;
   return topology === "raft"
-    ? `A Hyperledger Fabric network on Raft: ${orderers.length} orderers, ${peers}.`
-    : `A Hyperledger Fabric network on Kafka: ${zookeeper.length} ZooKeeper, ${kafka.length} Kafka, ${orderers.length} orderers, ${peers}.`;
+    ? `A Hyperledger Fabric network with ${orderers.length} Raft orderers, and ${peers}.`
+    : `A Hyperledger Fabric network with ${zookeeper.length} ZooKeeper servers, ${kafka.length} Kafka brokers, ${orderers.length} orderers, and ${peers}.`;
 }
 
 function serverLines(responses: Answers, placement: StarterPlacement): string[] {

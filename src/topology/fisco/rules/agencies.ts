@@ -19,7 +19,7 @@ export const agencyNodes: Rule<FiscoStack> = {
           message: "a single node failure disconnects the agency's applications",
           found: Object.keys(nodes).join(", ") || "no node",
           allowed: "2 nodes or more",
-          remedy: "add a node, or accept fisco-agency-nodes",
+          remedy: "add a node, or add fisco-agency-nodes to consortium:accept",
         }),
       );
   },

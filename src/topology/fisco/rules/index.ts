@@ -68,7 +68,7 @@ export const sealerSurplus: Rule<FiscoStack> = {
         message: `the chain would tolerate as many failures with ${enough} nodes`,
         found: `${sealers} nodes, of which ${mayFail} may fail`,
         allowed: `${enough}, or ${enough + 3} to tolerate one more failure`,
-        remedy: "use one of these node counts, or accept fisco-surplus",
+        remedy: "use one of these node counts, or add fisco-surplus to consortium:accept",
       }),
     ];
   },
@@ -160,7 +160,7 @@ export const logLevel: Rule<FiscoStack> = {
           message: "this level fills the disk and slows down the node",
           found: level ?? "",
           allowed: "info or less verbose",
-          remedy: "set it to info, or accept fisco-log-level while debugging",
+          remedy: "set it to info, or add fisco-log-level to consortium:accept while debugging",
         }),
       );
   },

@@ -52,7 +52,7 @@ test.each([
   { agency: "node-a", node: "b", sdkCertificate: "rsa" as const, paths: [] },
   { agency: "union", node: "a", sdkCertificate: "rsa" as const, paths: [] },
 ])(
-  "agency $agency and node $node with $sdkCertificate: $paths",
+  "reports $paths as name collisions for agency $agency and node $node with sdkCertificate $sdkCertificate",
   ({ agency, node, sdkCertificate, paths }) => {
     const agencies = { [agency]: { nodes: {} }, bank: { nodes: { [node]: "b1" } } };
     const stack = stackWith({ agencies, sdkCertificate });

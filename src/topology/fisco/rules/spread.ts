@@ -40,7 +40,8 @@ export const serverFaults: Rule<FiscoStack> = {
   id: "fisco-server-faults",
   severity: "error",
   holds: "a chain must tolerate the loss of any one server, unless `acceptNoFaultTolerance` is set",
-  source: "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F",
+  source:
+    "FISCO BCOS operation manual: a failure domain should contain no more consensus nodes than the chain can lose (f)",
   check: (stack, at) => spreadFindings(stack, byServer(stack), "server", at),
 };
 
@@ -50,7 +51,7 @@ export const zoneFaults: Rule<FiscoStack> = {
   severity: "error",
   holds: "a chain must tolerate the loss of any one zone, unless `acceptNoFaultTolerance` is set",
   source:
-    "FISCO BCOS operation manual: consensus nodes in one partition should not exceed F; 4 nodes need 4 zones",
+    "FISCO BCOS operation manual: a failure domain should contain no more consensus nodes than the chain can lose (f); 4 nodes need 4 zones",
   check: (stack, at) => spreadFindings(stack, byZone(stack), "zone", at),
 };
 
@@ -71,7 +72,7 @@ export const singleServer: Rule<FiscoStack> = {
         message: "every replica of the ledger is on one server",
         found: `all on ${first}`,
         allowed: "2 servers or more",
-        remedy: "move a node to another server, or accept fisco-single-server",
+        remedy: "move a node to another server, or add fisco-single-server to consortium:accept",
       }),
     ];
   },

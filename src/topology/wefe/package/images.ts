@@ -10,7 +10,7 @@ type Architecture = "amd64" | "arm64";
 
 /** An image that the package's services run, with the architectures of their servers. */
 export interface NeededVendorImage {
-  /** As the compose file writes it. */
+  /** The image reference from the Compose file, not normalised. */
   readonly reference: string;
   /** A service that runs it. `place` is the service's location. */
   readonly service: string;
@@ -48,7 +48,7 @@ function formatTags(tags: readonly string[]): string {
   return tags.length > 3 ? `${tags.slice(0, 3).join(", ")} …` : tags.join(", ");
 }
 
-/** Finds each needed image by its compose name in the archives of its architecture. */
+/** Looks up each required image reference in the archives for each required architecture. */
 export function findVendorImages(
   needed: readonly NeededVendorImage[],
   archives: readonly VendorArchive[],

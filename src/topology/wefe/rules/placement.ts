@@ -116,7 +116,7 @@ export const sharedServer: Rule<WefeStack> = {
           message: "a member shares the server of the union, which all members depend on",
           found: `${member.name} on ${member.server}`,
           allowed: "a separate server",
-          remedy: "move the member to another server, or accept wefe-shared-server",
+          remedy: "move the member to another server, or add wefe-shared-server to consortium:accept",
         }),
       );
   },

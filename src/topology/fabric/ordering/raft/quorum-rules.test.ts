@@ -115,7 +115,7 @@ describe("an orderer is in sync", () => {
   });
 });
 
-test("a new quorum without channels is bootstrapped as soon as all orderers serve", () => {
+test("a new quorum without channels is bootstrapped as soon as all orderers are ready", () => {
   expect(unmetQuorumConditions(quorum, health(without, without, without))).toEqual([]);
   expect(unmetQuorumConditions(quorum, health(without, without, down))).toHaveLength(1);
 });

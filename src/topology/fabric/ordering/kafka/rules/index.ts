@@ -49,7 +49,7 @@ export const zookeeperSingle: Rule<KafkaStack> = {
         message: "ordering stops when this server is down",
         found: "1 ZooKeeper server",
         allowed: "3, to survive the loss of a server",
-        remedy: "define 3 servers, or accept zookeeper-single",
+        remedy: "define 3 servers, or add zookeeper-single to consortium:accept",
       }),
     ];
   },
@@ -167,7 +167,7 @@ export const kafkaHeap: Rule<KafkaStack> = {
         message: "a few concurrent blocks of this size would exhaust a broker's heap",
         found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
         allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
-        remedy: "lower it, use a higher tier, or accept kafka-heap",
+        remedy: "lower it, use a higher tier, or add kafka-heap to consortium:accept",
       }),
     ];
   },

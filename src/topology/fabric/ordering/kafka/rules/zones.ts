@@ -36,7 +36,7 @@ export const singleZone: Rule<KafkaStack> = {
         message: "the loss of one zone may stop ordering",
         found: shown.join("; "),
         allowed: "3 zones or more for each",
-        remedy: "spread them and set each server's zone, or accept single-zone",
+        remedy: "spread them and set each server's zone, or add single-zone to consortium:accept",
       }),
     ];
   },
@@ -61,7 +61,7 @@ export const zoneMajority: Rule<KafkaStack> = {
           message: `ordering stops when zone ${zone} is lost`,
           found: `${count} of ${zones.length} ZooKeeper servers in zone ${zone}`,
           allowed: `at most ${Math.ceil(zones.length / 2) - 1} in one zone`,
-          remedy: "move one of them to another zone, or accept zone-majority",
+          remedy: "move one of them to another zone, or add zone-majority to consortium:accept",
         }),
       );
   },
@@ -85,7 +85,7 @@ export const zonePartial: Rule<KafkaStack> = {
         message: "Kafka does not spread replicas across zones unless every broker has a zone",
         found: "no zone, while other brokers' servers have one",
         allowed: "a zone for the server of every broker",
-        remedy: "set the server's zone, or accept zone-partial",
+        remedy: "set the server's zone, or add zone-partial to consortium:accept",
       }),
     );
   },

@@ -20,7 +20,7 @@ export const ordererSingle: Rule<FabricStack> = {
         message: "ordering stops when any orderer is down, even for a restart",
         found: String(count),
         allowed: "3, or 5 to tolerate two failures",
-        remedy: "define 3 orderers, or accept orderer-single",
+        remedy: "define 3 orderers, or add orderer-single to consortium:accept",
       }),
     ];
   },
@@ -48,7 +48,8 @@ export const ordererZones: Rule<FabricStack> = {
               : `ordering stops when zone ${zone} is lost`,
           found: `${length} of ${orderers.length} orderers in ${zone === "" ? "no known zone" : `zone ${zone}`}`,
           allowed: `at most ${orderers.length - needed} in one zone`,
-          remedy: "spread them over more zones and set each server's zone, or accept orderer-zones",
+          remedy:
+            "spread them over more zones and set each server's zone, or add orderer-zones to consortium:accept",
         }),
       );
   },
