@@ -29,7 +29,7 @@ test.each<[string, Stored[], Stored[], string]>([
   ["a restored majority and an unreadable peer", [old, old, current], ["unreachable"], "--from o2"],
   ["one restored, one unreadable and one lost", [old, "unreachable", "lost"], [current], "o1 cannot be read"],
   ["two of four restored on BFT", [bftOld, bftOld, bft, bft], [bft], "allowed"],
-  ["three of four restored on BFT", [bftOld, bftOld, bftOld, bft], [bft], "restore newer data"],
+  ["three of four restored on BFT", [bftOld, bftOld, bftOld, bft], [bft], "restore a newer backup"],
 ])("a start with %s", async (_, orderers, peers, outcome) => {
   const { spec, open } = storedNetwork(orderers, peers);
   expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
