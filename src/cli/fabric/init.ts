@@ -36,7 +36,7 @@ using ssh-keyscan and prints their fingerprints. To verify a fingerprint, run th
 Examples:
   ./consortium init
   ./consortium init --out Pulumi.demo.yaml --servers 10.0.1.11,10.0.1.12,10.0.1.13,10.0.1.14 --scan
-  ./consortium init --out Pulumi.prod.yaml --tier production --organizations Org1:2,Org5=org5.example.org --servers 8
+  ./consortium init --out Pulumi.live.yaml --tier production --organizations Org1:2,Org5=org5.example.org --servers 8
 
 Exit status:
   0  the stack file was written
