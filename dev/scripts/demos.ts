@@ -56,7 +56,8 @@ export const demos: Readonly<Record<string, Demo>> = {
     proof: { title: "status: the chain's sealers and their heights", args: ["status"] },
   },
   wefe: {
-    shows: "WeFe, a union with its chain and a member on 2 hosts (closed-source services are stubs)",
+    shows:
+      "WeFe, a union with its chain and a member on 2 hosts (closed-source services are stubs; needs micromamba)",
     stack: "wefe-demo",
     hosts: ["u1", "m1"],
     promise: "cpus=9,memory=36GiB,disk=300GiB",

@@ -5,6 +5,7 @@
  */
 import { writeFile } from "node:fs/promises";
 import { relative } from "node:path";
+import { type Collection, MongoClient } from "mongodb";
 import { beforeAll, describe, expect, test } from "vitest";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { type Inventory, renderInventory } from "../../dev/lab/inventory.js";
@@ -44,6 +45,16 @@ function sql(statement: string): Promise<string> {
     "m1",
     `docker exec ${stack.name}-alpha-mysql sh -c 'mysql -N -uroot -p"$MYSQL_ROOT_PASSWORD" -e "${statement}" 2>/dev/null'`,
   );
+}
+
+/** Logs in to the union's MongoDB from outside its server, and passes a test collection to `use`. */
+async function withMongo<T>(password: string, use: (kept: Collection) => Promise<T>): Promise<T> {
+  const client = new MongoClient(`mongodb://wefe:${password}@${addressOf("u1")}/wefe_union?authSource=admin`);
+  try {
+    return await use(client.db().collection("kept"));
+  } finally {
+    await client.close();
+  }
 }
 
 async function status(): Promise<{ readonly code: number; readonly report: StatusReport }> {
@@ -111,9 +122,11 @@ describe("the first up", () => {
 describe("data", () => {
   test("outlives its containers and is never initialised again", async () => {
     await sql("CREATE TABLE wefe_board.kept (n INT); INSERT INTO wefe_board.kept VALUES (42)");
+    // The write must be in the journal before the container is killed.
+    await withMongo("wefepass", (kept) => kept.insertOne({ n: 42 }, { writeConcern: { journal: true } }));
     const before = await currentContainers();
     await onHosts(
-      `docker rm -f $(docker ps -aq --filter label=consortium.stack=${stack.name}) > /dev/null`,
+      `docker rm -fv $(docker ps -aq --filter label=consortium.stack=${stack.name}) > /dev/null`,
       hosts,
     );
     // The start check also runs for a two-node chain.
@@ -125,6 +138,8 @@ describe("data", () => {
     );
     expect(changedContainers(before, await currentContainers())).toEqual(Object.keys(before).sort());
     expect(await sql("SELECT n FROM wefe_board.kept")).toBe("42\n");
+    expect(await withMongo("wefepass", (kept) => kept.distinct("n"))).toEqual([42]);
+    await expect(withMongo("wrong", (kept) => kept.distinct("n"))).rejects.toThrow("Authentication failed");
     const output = await onHost(
       "m1",
       `docker logs ${stack.name}-alpha-mysql 2>&1 | grep -c 'entrypoint: running' || true`,

@@ -7,6 +7,7 @@ import { fiscoBcos } from "./fisco-bcos/image.js";
 import { fiscoConsole } from "./fisco-console/image.js";
 import type { LabImage } from "./image.js";
 import { mariadb } from "./mariadb/image.js";
+import { mongo } from "./mongo/image.js";
 import { mycc } from "./mycc/image.js";
 import { nginx } from "./nginx/image.js";
 import { pause } from "./pause/image.js";
@@ -24,7 +25,7 @@ export const imageGroups = {
   /** FISCO BCOS stubs. */
   fisco: [registry, fiscoBcos, fiscoConsole],
   /** Images of the WeFe package fixture and its chain. */
-  wefe: [registry, mariadb, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
+  wefe: [registry, mariadb, mongo, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
   /** Images preloaded on the lab's Kubernetes nodes: Fabric and the pod sandbox. */
   kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
 } as const satisfies Readonly<Record<string, readonly LabImage[]>>;

@@ -62,7 +62,7 @@ test("each closed-source service's properties have the keys that its stub requir
     const text = await readFile(join(folder, name, "config", "application.properties"), "utf8");
     expect([name, missing(parseProperties(text), keys)]).toEqual([name, []]);
   }
-  expect(Object.keys(stores)).toEqual(["mongo", "clickhouse", "nacos"]);
+  expect(Object.keys(stores)).toEqual(["clickhouse", "nacos"]);
 });
 
 test("the deployment tar is reproducible and has the documented files at its root", async () => {

@@ -24,11 +24,7 @@ export const wefeStub: LabImage = {
         env: [searchPath],
         entrypoint: ["wefe-stand-in"],
         workingDir: "/opt/service",
-        labels: stubLabels(
-          "wefe-stand-in",
-          "closed services of WeFe 3.8, MongoDB, ClickHouse, Nacos",
-          version,
-        ),
+        labels: stubLabels("wefe-stand-in", "closed services of WeFe 3.8, ClickHouse, Nacos", version),
       },
       layers: [
         await baseEntries({}, ["nc", "wget"]),

@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
 import { createServer, request, type Server } from "node:http";
 import { createServer as createTcpServer } from "node:net";
+import { MongoClient } from "mongodb";
 import { createConnection, type RowDataPacket } from "mysql2/promise";
 import { ReceiptTimeout } from "../fisco/channel-client.js";
-import { pingMongo } from "./mongo.js";
 import { openChain, pingRedis, requirePage } from "./probes.js";
 import { missing, type Properties, parseProperties } from "./properties.js";
 import { type Dependency, type Listener, type Service, services } from "./services.js";
@@ -107,8 +107,13 @@ async function check(need: Dependency, properties: Properties): Promise<void> {
       });
     case "mongo":
       for (const key of need.keys) {
-        const { host, port } = mongoAddress(key, value(key));
-        await pingMongo(host, port);
+        const client = new MongoClient(value(key), { serverSelectionTimeoutMS: 5000 });
+        try {
+          // Unlike `ping`, this command requires a login.
+          await client.db().listCollections().toArray();
+        } finally {
+          await client.close();
+        }
       }
       return;
     case "redis":
@@ -148,14 +153,6 @@ function chainPeer(properties: Properties): string {
 
 function chainGroup(properties: Properties): number {
   return Number(properties.get("block.chain.group_id"));
-}
-
-/** Parses the host and port of a `mongodb://` URI. @throws Error for any other format */
-export function mongoAddress(key: string, uri: string): { readonly host: string; readonly port: number } {
-  const [, host, port = "27017"] =
-    /^mongodb:\/\/(?:[^@/]+@)?([A-Za-z0-9.-]+)(?::(\d+))?(?:[/?].*)?$/.exec(uri) ?? [];
-  if (host === undefined) throw new Error(`${key}=${uri}: not mongodb://host:port/…`);
-  return { host, port: Number(port) };
 }
 
 /** Runs a statement with `?` placeholders, and returns its rows as arrays. */

@@ -1,7 +1,6 @@
 import { appendFileSync, mkdirSync } from "node:fs";
 import { createServer } from "node:http";
 import { createServer as createTcpServer, type Server } from "node:net";
-import { mongoServer } from "./mongo.js";
 
 /** A stub for an unavailable data store. It responds to probes and stores nothing. */
 export interface Store {
@@ -22,7 +21,6 @@ const silent = () => createTcpServer((socket) => socket.on("error", () => undefi
 
 /** Stores by the name that the image accepts as its command. */
 export const stores: Readonly<Record<string, Store>> = {
-  mongo: { data: "/data/db", ports: [{ port: 27017, server: mongoServer }] },
   clickhouse: {
     data: "/bitnami/clickhouse",
     ports: [

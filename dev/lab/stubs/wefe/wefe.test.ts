@@ -4,10 +4,9 @@ import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { bson, mongoServer, pingMongo } from "./mongo.js";
 import { pingRedis, requirePage } from "./probes.js";
 import { missing, parseProperties } from "./properties.js";
-import { mongoAddress, routes, runService } from "./run.js";
+import { routes, runService } from "./run.js";
 
 const open: Server[] = [];
 afterEach(() => {
@@ -42,16 +41,6 @@ test("missing, empty and unresolved values are reported", () => {
   ]);
 });
 
-test("BSON encoding matches the specification's first example", () => {
-  expect(bson({ hello: "world" }).toString("latin1")).toBe("\x16\0\0\0\x02hello\0\x06\0\0\0world\0\0");
-});
-
-test("the hello probe accepts the MongoDB stub and rejects other servers", async () => {
-  await pingMongo("127.0.0.1", await listen(mongoServer()));
-  const other = await listen(createServer((socket) => socket.end("SSH-2.0-OpenSSH_9.2\r\n")));
-  await expect(pingMongo("127.0.0.1", other)).rejects.toThrow("not a MongoDB response");
-});
-
 test("the Redis probe requires PONG and reports errors", async () => {
   const valid = await listen(
     createServer((socket) => socket.on("data", () => socket.write("+OK\r\n+PONG\r\n"))),
@@ -69,15 +58,7 @@ test("the HTTP probe requires status 200 and the expected text", async () => {
   await expect(requirePage(`http://127.0.0.1:${port}/ping`, "Not")).rejects.toThrow("status 200, Ok.");
 });
 
-test.each([
-  ["mongodb://u:p@mongodb.service:27018/db?authSource=admin", { host: "mongodb.service", port: 27018 }],
-  ["mongodb://mongodb.service/db", { host: "mongodb.service", port: 27017 }],
-])("%s is parsed as %j", (uri, expected) => {
-  expect(mongoAddress("key", uri)).toEqual(expected);
-});
-
-test("malformed addresses and routes are rejected with their key", () => {
-  expect(() => mongoAddress("a.uri", "mongo:27017")).toThrow("a.uri=mongo:27017: not mongodb://host:port/…");
+test("malformed routes are rejected with their key", () => {
   expect(routes("/iam/=host.service:8089, /board-service/=h:1")).toEqual([
     { prefix: "/iam/", host: "host.service", port: 8089 },
     { prefix: "/board-service/", host: "h", port: 1 },
