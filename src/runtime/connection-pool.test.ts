@@ -20,9 +20,7 @@ test("connections close immediately, even while a server accepts TCP and sends n
   const { port } = silent.address() as { readonly port: number };
   const ssh = { host: "127.0.0.1", port, user: "root", hostKey: newKey().public };
   const connections = new ConnectionPool();
-  const refused = expect(connections.to({ name: "s1", ssh })).rejects.toThrow(
-    /cancelled/,
-  );
+  const refused = expect(connections.to({ name: "s1", ssh })).rejects.toThrow(/cancelled/);
   await vi.waitFor(() => expect(sockets).toHaveLength(1), 10_000);
   await connections.close();
   await refused;

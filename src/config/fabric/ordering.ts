@@ -50,15 +50,10 @@ const kafka = z.strictObject({
     .meta({ description: "Kafka brokers by name: at least 4." }),
   orderers: orderers.meta({ description: "Orderers by name." }),
   batch,
-  replicas: z
-    .int()
-    .min(1)
-    .max(maxReplicas)
-    .default(3)
-    .meta({
-      description:
-        "Replication factor of each channel's topic (N in Fabric's Kafka sizing rule M < N < K, where K is the number of brokers).",
-    }),
+  replicas: z.int().min(1).max(maxReplicas).default(3).meta({
+    description:
+      "Replication factor of each channel's topic (N in Fabric's Kafka sizing rule M < N < K, where K is the number of brokers).",
+  }),
   minInSync: z.int().min(1).max(maxReplicas).default(2).meta({
     description:
       "Minimum number of in-sync replicas that must acknowledge a block (M in Fabric's Kafka sizing rule M < N < K). Must be less than the replication factor.",
@@ -139,18 +134,14 @@ const bftOptions = z
     requestForwardTimeout: milliseconds
       .prefault("5s")
       .meta({ description: "Time before an orderer forwards a pending transaction to the leader." }),
-    requestComplainTimeout: milliseconds
-      .prefault("20s")
-      .meta({
-        description:
-          "Time that an orderer waits after forwarding a transaction before it requests a view change.",
-      }),
-    requestAutoRemoveTimeout: milliseconds
-      .prefault("3m")
-      .meta({
-        description:
-          "Time that an orderer waits after requesting a view change before it drops the transaction.",
-      }),
+    requestComplainTimeout: milliseconds.prefault("20s").meta({
+      description:
+        "Time that an orderer waits after forwarding a transaction before it requests a view change.",
+    }),
+    requestAutoRemoveTimeout: milliseconds.prefault("3m").meta({
+      description:
+        "Time that an orderer waits after requesting a view change before it drops the transaction.",
+    }),
     requestPoolSize: z.int().min(1).max(uint32).default(100_000).meta({
       description:
         "Maximum number of pending transactions per orderer. Must be at least twice `batch.maxMessageCount`.",
@@ -162,12 +153,10 @@ const bftOptions = z
       .prefault("20s")
       .meta({ description: "Time before a view change times out and the next orderer is tried as leader." }),
     // Fabric's default is one minute, but clients time out after 30 s.
-    leaderHeartbeatTimeout: milliseconds
-      .prefault("10s")
-      .meta({
-        description:
-          "Time that an orderer waits for a message from the leader before it requests a view change.",
-      }),
+    leaderHeartbeatTimeout: milliseconds.prefault("10s").meta({
+      description:
+        "Time that an orderer waits for a message from the leader before it requests a view change.",
+    }),
     leaderHeartbeatCount: z
       .int()
       .min(1)
