@@ -97,7 +97,7 @@ test("a Raft channel that no orderer has is restored from a backup, never from i
   const remedies = [channel, onRaft].map((one) => channelDrift(one, { Org1: { peers: {} } })[0]?.remedy);
   expect(remedies).toEqual([
     "pulumi up --replace '**::mychannel-channel' --replace '**::mychannel-genesis-hash' --replace '**::mychannel-config'",
-    "no orderer has its blocks: restore all orderer volumes from a backup",
+    "no orderer has its blocks: follow docs/guides/recover-quorum.md. Restoring only the orderers can fork the chain",
   ]);
 });
 

@@ -83,7 +83,7 @@ export function channelDrift(
         ...drift("channel", channel.name, "on the orderers", "missing", ""),
         remedy:
           channel.madeBy === undefined
-            ? "no orderer has its blocks: restore all orderer volumes from a backup"
+            ? "no orderer has its blocks: follow docs/guides/recover-quorum.md. Restoring only the orderers can fork the chain"
             : `pulumi up --replace '**::${channel.madeBy}' --replace '**::${channel.name}-genesis-hash' --replace '**::${channel.name}-config'`,
       },
     ];
