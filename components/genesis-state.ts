@@ -30,8 +30,9 @@ export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
 }
 
 /**
- * A change to genesis settings. The recorded values determine whether it applies, so every later run registers its step
- * again. Like the bootstrap step, the step is protected and ignores input changes.
+ * A change to genesis settings. Whether it applies is computed from the values recorded at bootstrap, which never
+ * change, so its step stays registered in all later updates. Like the bootstrap step, the step is protected and
+ * ignores input changes.
  */
 export interface PossibleTransition<Values, Wanted = Values> {
   /**
@@ -44,8 +45,8 @@ export interface PossibleTransition<Values, Wanted = Values> {
 }
 
 /**
- * A network's immutable genesis settings in the state: the bootstrap result and record, and later transitions.
- * A configuration that conflicts with them is rejected during preview.
+ * Stores a network's genesis settings in the Pulumi state: the bootstrap step's output, the initial values and any
+ * later transitions. A configuration that conflicts with them is rejected during preview.
  */
 export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi.ComponentResource {
   /** The output of the bootstrap step. */

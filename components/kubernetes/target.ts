@@ -112,7 +112,7 @@ export class KubernetesTarget implements DeploymentTarget {
     const { plan, namespace, images } = this.#around;
     const pod = podOf(plan, service.server);
     const { hash, createDependencies: equip } = describePod(this.#around, pod, material, { parent });
-    // A sidecar is scheduled on the same node as its parent service.
+    // A dependent pod, such as a chaincode, has affinity to its member's pod, so it waits for that member's quorum.
     const served = service.belongsTo === undefined ? [] : [this.#formed.of(service.belongsTo)];
     const resource = new k8s.apps.v1.Deployment(
       pod.name,
@@ -189,7 +189,8 @@ function podMembers(around: PodContext, { material, sidecars = [] }: QuorumOptio
       spec: hash,
       volumes: claims,
       create({ after, held, guard, quorumStep: asking }) {
-        // The hash is not enough: if a failed change is reverted, the gates' inputs are unchanged and no gate runs.
+        // Reverting a failed change restores the old hash, so gates that depend only on the hash would not rerun.
+        // A random revision changes on every hash change.
         const revision = new random.RandomId(
           `${pod.name}-revision`,
           { byteLength: 4, keepers: { hash } },

@@ -22,13 +22,13 @@ afterEach(() => {
 test.each([
   { what: "a listed jar", listed: `${sumOfOne}  one.jar\n`, used: true },
   {
-    what: "a listed jar, with another listed jar missing,",
+    what: "a listed jar while another listed jar is missing",
     listed: `${sumOfOne}  one.jar\n${sumOfOne}  two.jar\n`,
     used: true,
   },
   { what: "a jar with a different checksum", listed: `${"a".repeat(64)}  one.jar\n`, used: false },
   { what: "an unlisted jar", listed: `${sumOfOne}  two.jar\n`, used: false },
-])("$what is used: $used", async ({ listed, used }) => {
+])("checks $what (accepted: $used)", async ({ listed, used }) => {
   writeFileSync(list, listed);
   if (used) await requireListed(folder, list);
   else await expect(requireListed(folder, list)).rejects.toThrow(`\n${sumOfOne}  one.jar\n`);

@@ -8,7 +8,7 @@ import { readers } from "./networks.js";
  * packages from the local machine.
  * @param directory the project directory, to which package paths are relative
  * @param depth whether to also read the image archives, which are many gigabytes and only needed for image delivery
- * @param imageIds from `readImageIds`. Default: none, for a plan that does not depend on local builds
+ * @param imageIds the IDs from `readImageIds`. Omit them to get a plan that is independent of locally built images
  */
 export async function checkWithPackages(
   loaded: LoadedStack,

@@ -50,11 +50,11 @@ export interface WatchedQuorum<Member extends GateMember = GateMember> {
   readonly members: readonly Member[];
   /** Kafka: minimum number of in-sync replicas. Default 1. */
   readonly minInSync?: number;
-  /** Timeout of a gate without progress. */
+  /** How long a gate waits without progress before it fails. */
   readonly deadlineSeconds: number;
 }
 
-/** A quorum for a gate of `pulumi up`, which also needs to determine whether the quorum is bootstrapped. */
+/** A quorum with the stack name and network ID that gates need to read its bootstrap marker. */
 export interface GateQuorum<Member extends GateMember = GateMember> extends WatchedQuorum<Member> {
   readonly stack: string;
   /** Random ID of the network. A bootstrap marker with another ID is an error. */
@@ -69,16 +69,17 @@ export interface GateQuorum<Member extends GateMember = GateMember> extends Watc
 export interface ReadySpec {
   readonly step: "ready";
   /**
-   * `creations` is used by a hook. It stops the broken members and returns their names as `stopped`. Healthy members
-   * are checked later, each by its own quorum check. Default: check the whole rolling update.
+   * With `creations` (set by `CreationGuard`), the step only stops the broken members and returns their names as
+   * `stopped`. Healthy members are checked later, each by its own quorum check.
+   * Default: check the whole rolling update.
    */
   readonly scope?: "creations";
   readonly quorum: GateQuorum<SpecifiedMember>;
 }
 
 /**
- * Checks that this member has recovered and that the next one may be replaced. Passes immediately while the quorum is
- * new, or when the container is the same as in the last successful run.
+ * Checks that this member has recovered and that the next one may be replaced. Passes immediately if the quorum is not
+ * yet bootstrapped, or if the container is the same as in the last successful run.
  */
 export interface InSyncSpec {
   readonly step: "in-sync";
@@ -92,8 +93,8 @@ export interface InSyncSpec {
 }
 
 /**
- * Checks that the whole quorum is healthy, and writes the bootstrap marker on every member's server. If members ever
- * lost their data, its result has `refilled`: the recovery date by member.
+ * Checks that the whole quorum is healthy, and writes the bootstrap marker on every member's server. If any member has
+ * recovered from data loss, the step's result includes `refilled`, which maps each such member to its recovery time.
  */
 export interface BootstrapGateSpec {
   readonly step: "formed";
@@ -109,8 +110,8 @@ export interface HealthyGateSpec {
 }
 
 /**
- * Stops a member's container, if there is one. Runs before a sidecar of the member is created, such as the lost state
- * database of a peer that is still running.
+ * Stops a member's container, if there is one. Runs before one of the member's sidecars is created, for example when
+ * the CouchDB of a running peer must be recreated.
  */
 export interface StopMemberSpec {
   readonly step: "stop-member";
@@ -121,7 +122,7 @@ export interface StopMemberSpec {
   readonly stopSeconds: number;
 }
 
-/** Data volumes on one server of services outside a quorum. */
+/** One server's data volumes, for services that are not quorum members. */
 export interface GuardedVolumes {
   readonly stack: string;
   /** Random ID of the network that owns the data. */
@@ -179,19 +180,19 @@ export interface PreflightSpec {
   readonly diskMiB: number;
   /** Docker's data-root, used if the stack installs Docker Engine. */
   readonly dataRoot?: string;
-  /** A vendor's package with additional server requirements. */
+  /** The name of the vendor package, if the server runs one. Enables that package's additional checks. */
   readonly vendorPackage?: string;
   /** The total resource requirements of the server's services. */
   readonly needs: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number };
   /** The sizing table rows that `needs` is calculated from, e.g. `production/kafka`. */
   readonly rows: readonly string[];
   readonly services: readonly PreflightService[];
-  /** Digest of the plan of its services. When it changes, the server is about to change, so it is checked again. */
+  /** Digest of the plan of the server's services. A new digest causes the preflight to run again on this server. */
   readonly planned: string;
   /** The servers that this server's services connect to. Preflight tests the connection on their SSH port. */
   readonly dials: readonly { readonly name: string; readonly address: string; readonly sshPort: number }[];
   readonly engine: EngineRange;
-  /** The 64-bit ARM level of the CPU, as declared in the stack file. */
+  /** The minimum Arm architecture version (such as v8.2), as declared in the stack file. */
   readonly armLevel?: ArmLevel;
   /** Bridge networks that its services will be in. */
   readonly bridges?: readonly { readonly name: string; readonly subnet: string }[];

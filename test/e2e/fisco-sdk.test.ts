@@ -16,7 +16,7 @@ const sdks = new Map<string, FiscoSdk>();
 const rejectionLog = {
   // The node requests a certificate from its own agency's CA, and the SDK has none.
   rsa: /peer did not return a certificate/,
-  // All agencies share one CA, so the issuer is compared.
+  // All agencies share one root CA, so the node rejects the SDK by comparing the certificate's issuer.
   ec: /the SDK certificate was issued by another agency,.*issuer=bank,wanted=union\. check_cert_issuer=true$/,
 } as const;
 

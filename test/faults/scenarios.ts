@@ -47,7 +47,7 @@ import {
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { stockSshd } from "./scenarios/stock-sshd.js";
 
-/** All scenarios in execution order. The first ones leave the network that the later ones need. */
+/** All scenarios in execution order. Later scenarios reuse the network that earlier ones deployed. */
 export const scenarios: readonly Scenario[] = [
   killFirstUp,
   hostLostInFirstUp,

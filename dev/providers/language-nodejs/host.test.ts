@@ -66,7 +66,7 @@ async function run(code: string, options: Props = {}): Promise<language.RunRespo
 
 const observed = () => JSON.parse(readFileSync(join(directory, "seen.json"), "utf8"));
 
-test("the program gets the engine's own monitor, the configuration and the runtime options", async () => {
+test("the program receives the resource monitor address, the configuration and the runtime options", async () => {
   const response = await run("", { nodeargs: "--no-warnings --stack-size=900", typescript: false });
   expect(response.getError()).toBe("");
   expect(response.getBail()).toBe(false);
@@ -104,7 +104,7 @@ test.each([
     bail: false,
     error: "Program was terminated by SIGKILL",
   },
-])("$code: bail $bail, error $error", async ({ code, bail, error }) => {
+])("a program that runs $code returns bail=$bail and error=$error", async ({ code, bail, error }) => {
   const response = await run(code);
   expect(response.getBail()).toBe(bail);
   expect(response.getError()).toBe(error);

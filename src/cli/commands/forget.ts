@@ -13,7 +13,7 @@ const details = `
 Use this command when a server is permanently lost, so that pulumi up and pulumi destroy stop trying to reach it.
 First, edit the stack file in one of these ways:
 
-  - To move or delete the server's services, remove them from that server.
+  - Assign the server's services to other servers, or delete them.
   - To use a replacement machine, set hostKey to the new machine's key. Keep the server's name and address.
 
 The command backs up the Pulumi state. It then removes the server's resources, and the steps that depend on them, from

@@ -24,7 +24,7 @@ While the network is hibernated, pulumi up fails if it would replace a quorum me
 The --json output has these fields:
 
   stack      the stack name
-  since      when the heights were recorded (omitted until then)
+  since      when the heights were recorded (omitted if they have not been recorded)
   heights    the block heights of each node
   unread     the nodes whose heights could not be read
   services   the services that were running when the command started

@@ -64,7 +64,7 @@ export interface ReplaceReport extends Replacement {
 export const replace: CliCommand<{ readonly withData?: true }> = {
   name: "replace",
   summary: "Rebuild a node after data loss",
-  description: "Rebuild a quorum member that has lost its data by replicating from the other members.",
+  description: "Rebuild a quorum member after data loss. Its data is replicated from the other members.",
   details,
   needs: "connections",
   configure: (command) =>

@@ -34,15 +34,15 @@ pulumi up. The report lists any unreachable servers.
 The command works without Pulumi, but some checks need the stack outputs:
 
   - User certificates are checked only if the stack outputs are readable.
-  - Checks of smart contracts, and of services that require client authentication, use a client certificate from the
-    secret outputs. If that certificate is unavailable, these checks are skipped and the exit status is non-zero.
+  - Smart contract checks and checks of services that require client authentication use a client certificate from
+    the secret stack outputs. If it is unavailable, these checks are skipped and the exit status is non-zero.
 
 If the network is hibernated, the report shows who hibernated it and when.
 
 Problems have two severity levels. Warnings do not affect the exit status.
 
-  warning   disk usage is 85% or more, a certificate expires within 30 days, or a container restarted in the last
-            10 minutes
+  warning   disk usage is 85% or more, memory usage is above 80%, a certificate expires within 30 days, or a container
+            restarted in the last 10 minutes
   failure   disk usage is 95% or more, memory usage is above 90%, a certificate has expired, or a service is unavailable
 
 Problems are reported with an alarm name. For the causes and remedies of each alarm, see docs/reference/alarms.md.

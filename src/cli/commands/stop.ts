@@ -21,7 +21,7 @@ Containers and data are retained. The containers stay stopped until you run ./co
 Unless you pass --force, the command fails if stopping the services would leave:
 
   - a quorum in which too few members are running or in sync
-  - a smart contract with no running instance in an organisation
+  - an organisation with no running instance of a smart contract
 
 To stop the whole network, use ./consortium hibernate. It saves the block heights so that ./consortium wake can verify
 them.

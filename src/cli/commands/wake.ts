@@ -17,7 +17,7 @@ block height with the height that ./consortium hibernate recorded. If every ledg
 hibernation ends. Otherwise, the command lists the ledgers that are behind, and the network stays marked as hibernated
 unless you pass --force.
 
-If outdated nodes could form a quorum and fork the chain, they are not started, even with --force. See
+Nodes with stale ledgers are not started if they could form a quorum and fork the chain, even with --force. See
 docs/guides/recover-quorum.md.
 
 The --json output has these fields:

@@ -58,7 +58,7 @@ export const recoverQuorum: CliCommand<Options> = {
       .requiredOption("--from <orderer>", "the surviving orderer to copy the data from")
       .option(
         "--ignore-peer <peer...>",
-        "do not compare these peers' ledgers with the surviving orderer's (blocks that only they have are lost)",
+        "exclude these peers from the ledger comparison; blocks that exist only on these peers are lost",
       ),
   dryRun: "compare the ledgers and show the steps without changing anything",
   json: "print the result as JSON; progress goes to stderr",

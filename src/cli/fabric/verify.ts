@@ -7,7 +7,7 @@ import { table } from "../output/table.js";
 
 const details = `
 Queries two account balances on each of the stack's peers in the channel and compares the results. The chaincode must
-be compatible with Fabric's example02. Each query runs through one of the organisation's servers, with a client
+be compatible with Fabric's example02. Each peer is queried through a server of its own organisation, with a client
 identity of that organisation.
 
 With --write, the command first submits a transfer between the two accounts through a peer of the first organisation.

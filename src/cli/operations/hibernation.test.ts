@@ -10,7 +10,7 @@ const record = (since: string, network = "3f9a") => ({
   heights: { p1: { ch: 8 } },
 });
 
-test("the latest record of the servers' own network is used", () => {
+test("uses the latest hibernation record and ignores records with another network ID", () => {
   const found = [
     { network: "3f9a", record: record("2026-01-02T00:00:00.000Z") },
     { network: "3f9a", record: record("2026-03-02T00:00:00.000Z") },

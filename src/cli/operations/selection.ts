@@ -12,10 +12,10 @@ Select services by name or with a selector:
 
   role:peer   services with this role
   server:k1   services on this server
-  org:Org5    services owned by this organisation (called an agency or a member in some network types)
+  org:Org5    services of this organisation, agency or member
 
-The ordering organisation owns all components of the ordering service. If the network has central (union) services,
-org:union selects them.
+The ordering organisation owns all components of the ordering service. In a federated-learning network, org:union
+selects the union's services.
 Patterns can contain the wildcards * and ?, which you must quote in the shell. If you pass several patterns, a service
 is selected if it matches any of them.`;
 

@@ -83,7 +83,7 @@ dev is unhealthy: 1 finding, 1 warning
 `);
 });
 
-test("a healthy selection shows only the selected services", () => {
+test("a healthy report for selected services omits the empty sections", () => {
   const [service] = report.services;
   if (!service) throw new Error("no service");
   const { zookeeper, kafka, ...rest } = report;

@@ -61,7 +61,7 @@ export class FakeServers {
       };
       return { ...connection, exec };
     };
-    // The broker uses no other member of the pool.
+    // `serveBroker` calls only `SshPool.connection`.
     return serveBroker({ connection } as unknown as SshPool);
   }
 

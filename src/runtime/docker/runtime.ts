@@ -46,7 +46,7 @@ export function dockerPlatform({ name, ssh }: Host): Platform {
     logHint: (stack, service) =>
       `see on server ${service.server}: docker logs --tail 50 ${stack}-${service.name}`,
     removalCommand: (container, volume) =>
-      `on ${name}: docker rm -f ${container} && docker volume rm ${volume}`,
+      `run on ${name}: docker rm -f ${container} && docker volume rm ${volume}`,
     volumeName: (volume) => volume,
     // A named volume outlives its container.
     requireDurableVolumes: async () => {},

@@ -70,7 +70,7 @@ test("a bootstrap marker is read back unchanged, is readable only by root and le
   expect(statSync(join(bootstrapped, "kafka.json")).mode & 0o777).toBe(0o600);
 });
 
-test("a migration is in progress from its first phase until it is done", () => {
+test("`migrating` is set while migration.json records a phase other than `done`", () => {
   const file = join(root, "var/lib/consortium/prod/migration.json");
   const migrating = () => parseStoredState(run(readScript(quorum, [], root))).migrating;
   expect(migrating()).toBeUndefined();
@@ -114,7 +114,7 @@ test("an already bootstrapped quorum keeps its bootstrap date", () => {
   ).toBe("2026-01-02T03:04:05.000Z");
 });
 
-test("a rebuilt member keeps the date of its last data loss", () => {
+test("the marker retains each member's most recent recovery time", () => {
   const first = buildBootstrapMarker(quorum, [stamp], new Date("2026-05-05T00:00:00Z"), ["kafka2"]);
   expect(rebuildTimes(stamp)).toBeUndefined();
   expect(rebuildTimes(first)).toEqual({ kafka2: "2026-05-05T00:00:00.000Z" });

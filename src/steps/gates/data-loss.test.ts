@@ -55,7 +55,7 @@ function simulateReadyService(): void {
   markReady();
 }
 
-test("a service that was never ready may start empty, even after an interrupted first start", () => {
+test("a service that has never been ready may start with empty volumes, even after an interrupted first start", () => {
   expect(lost()).toEqual([]);
   mkdirSync(volume("prod-mysql-data"), { recursive: true });
   expect(lost()).toEqual([]);
@@ -70,13 +70,16 @@ test("only volumes that held data when the service was ready are marked and chec
 test.each([
   { is: "absent" as const, lose: () => rmSync(volume("prod-mysql-data"), { recursive: true }) },
   { is: "empty" as const, lose: () => rmSync(join(volume("prod-mysql-data"), "ibdata1")) },
-])("a volume that had data and is $is counts as lost until the operator accepts it", ({ is, lose }) => {
-  simulateReadyService();
-  lose();
-  expect(lost()).toEqual([{ volume: "prod-mysql-data", is }]);
-  writeFileSync(join(filled, "prod-mysql-data.accept-empty"), "");
-  expect(lost()).toEqual([]);
-});
+])(
+  "a volume that had data and is now $is is reported until the operator accepts the data loss",
+  ({ is, lose }) => {
+    simulateReadyService();
+    lose();
+    expect(lost()).toEqual([{ volume: "prod-mysql-data", is }]);
+    writeFileSync(join(filled, "prod-mysql-data.accept-empty"), "");
+    expect(lost()).toEqual([]);
+  },
+);
 
 test("accepting a data loss applies only once, so a later loss is reported again", () => {
   simulateReadyService();

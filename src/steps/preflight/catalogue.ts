@@ -14,18 +14,20 @@ export const checks = {
   system: { passes: "the server runs Debian or Ubuntu" },
   architecture: { passes: "the CPU matches `servers.NAME.arch`" },
   "processor level": {
-    passes: "if `servers.NAME.arch` names an ARM level, every CPU has that level or a later one",
+    passes:
+      "if `servers.NAME.arch` specifies an Arm architecture version (such as `arm64-v8.2`), every CPU supports it",
   },
   processors: { passes: "the server has at least `servers.NAME.cpus` CPUs" },
   memory: { passes: "the server has at least `servers.NAME.memory`, with a 7 % tolerance for firmware" },
   "disk size": { passes: "Docker's data file system is at least `servers.NAME.disk`, with a 7 % tolerance" },
   "disk free": {
     passes:
-      "the disk has the free space that the tier requires. If the server already holds the stack's data or runs a vendor package, 15 % of the disk must be free instead",
+      "the disk has the free space that the tier requires. On servers that run a vendor package or already hold the stack's data, the threshold is 15 % of the disk instead",
     warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
   },
   clock: {
-    passes: "the server's clock is within 1 s of the local clock (a slow clock rejects new certificates)",
+    passes:
+      "the server's clock is within 1 s of the local clock (a server whose clock is behind rejects new certificates as not yet valid)",
     warns: "the clocks differ by 1 to 5 s (fails above 5 s)",
   },
   login: {
@@ -74,7 +76,10 @@ export const clusterChecks = {
       "the namespace exists or will be created, no other network owns it, and the planned names are not used by unmanaged objects",
   },
   rights: { passes: "the operator has the RBAC permissions that the Pulumi program and the commands need" },
-  admission: { passes: "pod security, limit ranges and policies admit a pod of each role, in a dry run" },
+  admission: {
+    passes:
+      "a dry-run pod for each role passes admission control (Pod Security, LimitRanges and admission policies)",
+  },
   nodes: {
     passes: "the cluster has one node for each member of the largest quorum",
     warns: "the total node capacity is too small, or listing nodes is forbidden",

@@ -94,10 +94,10 @@ export function compareGenesisSettings(
     const [stood, stands] = [founded.ground ?? "servers", desired.ground ?? "servers"];
     refuse(
       "cluster",
-      "a running network cannot move: its ledgers stay in place, and its channels contain its addresses",
+      "the deployment target of an existing network cannot change: ledgers are not migrated, and the channel configuration contains the node addresses",
       stands,
       stood,
-      `restore ${stood}; create the new network in a separate stack (docs/networks/kubernetes.md)`,
+      `revert the target to ${stood}; to use the new target, create a separate stack (docs/networks/kubernetes.md)`,
     );
     return findings;
   }

@@ -43,7 +43,7 @@ function compareScalars(founded: FiscoGenesisSettings, desired: DesiredFiscoGene
       of: ({ version }: Frozen) => version,
       why: "supported_version determines how transactions are executed and stored",
       byHand:
-        "running a newer image with the old supported_version is not supported yet (manually: one node at a time)",
+        "node upgrades are not supported yet. To upgrade manually, replace the image on one node at a time and keep supported_version unchanged",
     },
     {
       path: "fisco.chainId",

@@ -111,9 +111,10 @@ export function budgetSpec({ name, members }: PlannedQuorum) {
 }
 
 /**
- * Returns the disruption budget for pods that serve the members of a quorum, such as chaincodes. Without it, a drain
- * keeps the last member but evicts the pod it depends on. Each version has its own port and budget.
- * @returns the budget for the first service of the group only; none for a single service, as it would block every drain
+ * Returns the disruption budget for pods that serve the members of a quorum, such as chaincodes. Without this budget, a
+ * drain could evict the chaincode pod of the only peer that is still running. Each version has its own port and budget.
+ * @returns undefined unless `service` is the first of its group, so that each group gets one budget. A group of one
+ * gets no budget, because that would block every drain
  */
 export function guestBudget({ quorums, services }: ClusterPlan, service: PlannedService) {
   const quorumOf = ({ belongsTo }: PlannedService) =>
@@ -127,7 +128,7 @@ export function guestBudget({ quorums, services }: ClusterPlan, service: Planned
     name: objectName(`${quorum.name}-${port}`),
     spec: {
       minAvailable: group.length - 1,
-      // A broken build must not block a drain.
+      // A pod that never becomes ready must not block a drain.
       unhealthyPodEvictionPolicy: "AlwaysAllow",
       selector: {
         matchExpressions: [{ key: labelKey.pod, operator: "In", values: group.map(({ server }) => server) }],

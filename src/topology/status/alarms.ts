@@ -27,7 +27,7 @@ export const commonAlarms = {
     action: "check the stack's usage with ./consortium stats; move other workloads or add memory",
   },
   "disk-full": {
-    cause: "ledgers grow continuously, and a node stops when its disk is full",
+    cause: "the disk is almost full, usually because of ledger growth; services stop when no space is left",
     action: "expand the disk; on a cluster, increase cluster.disks.ROLE and run pulumi up",
   },
   scheduling: {
@@ -48,7 +48,7 @@ export const commonAlarms = {
   },
   "volume-emptied": {
     cause:
-      "the service's data is lost, and starting the service empty under its existing identity can harm the quorum",
+      "the service's data is lost; starting the service with an empty volume and its existing identity can harm the quorum",
     action: "./consortium replace SERVICE",
   },
   "claim-terminating": {

@@ -146,7 +146,7 @@ describe("Kafka", () => {
       [
         "bad kafka: 2: its container is absent",
         "bad kafka: 3: its container is absent",
-        "bad kafka: fewer than 2 replicas in sync, rejects messages: sys-0",
+        "bad kafka: these partitions have fewer than 2 in-sync replicas and reject writes: sys-0",
         "bad kafka: under-replicated: ch-0",
       ],
     );

@@ -14,7 +14,8 @@ export const wefePlanRules = [
     id: "wefe-host-name",
     severity: "error",
     holds: "every host name in a Compose file's `extra_hosts` must resolve to a known WeFe service",
-    source: "WeFe deployment manual, 3.3: an unchanged entry resolves to 127.0.0.1, the container itself",
+    source:
+      "WeFe deployment manual, 3.3: an `extra_hosts` entry left at the vendor's default resolves to 127.0.0.1, which is the container itself",
   },
   {
     id: "wefe-rights",

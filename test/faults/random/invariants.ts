@@ -7,7 +7,7 @@ import { queryEachOrderer, requireBlock } from "../orderers.js";
 import type { TestEnvironment } from "../test-environment.js";
 import { quorumLosses, type RequiredMembers } from "./quorum-history.js";
 
-/** Returns the minimum number of running members for each quorum that has a spare member. */
+/** Returns the minimum number of running members for each quorum that tolerates at least one failure. */
 export function requiredMembers({ quorums }: Plan): RequiredMembers[] {
   return quorums
     .map(({ name, kind, members, minInSync }) => ({
@@ -98,7 +98,7 @@ export async function commonBlock(testEnv: TestEnvironment): Promise<number> {
   return Math.min(...newest.values());
 }
 
-/** @throws Error unless all orderers and peers have the same hash for this block, and so for all before it */
+/** @throws Error unless all orderers and peers have the same hash for this block (so all earlier blocks match too) */
 export async function requireEqualHashes(
   testEnv: TestEnvironment,
   operations: Operations,

@@ -33,7 +33,7 @@ export const explicitPortRequired: Rule<FabricStack> = {
             message: `${name} has an automatically assigned port, which can change if you add another ${role} to ${server}`,
             found: "nothing",
             allowed: "an explicit port",
-            remedy: `set it, e.g. { server: ${server}, port: ${free} }; its other ports keep their offsets from it`,
+            remedy: `set the port, e.g. { server: ${server}, port: ${free} }; the service's other ports are at fixed offsets from this port`,
           });
         });
     });

@@ -68,7 +68,10 @@ export function partitionsAtRisk({
       ? []
       : [{ level: "bad", subject: "kafka", says: `${says}: ${partitions.join(", ")}` }];
   return [
-    ...finding(belowMinInSync, `fewer than ${minInSync} replicas in sync, rejects messages`),
+    ...finding(
+      belowMinInSync,
+      `these partitions have fewer than ${minInSync} in-sync replicas and reject writes`,
+    ),
     ...finding(
       underReplicated.filter((one) => !belowMinInSync.includes(one)),
       "under-replicated",

@@ -74,13 +74,13 @@ const fabricAlarms = {
       "start the orderers or restore connectivity. If their disks are lost, follow docs/guides/recover-quorum.md. Do not restore a backup, because that can fork the chain. After a long outage, run ./consortium restart PEER to reconnect immediately",
   },
   "state-database": {
-    cause: "its CouchDB is down, or the files of its state database are damaged",
+    cause: "the peer's CouchDB is down, or its state database is corrupt",
     action:
-      "./consortium restart 'couchdb-PEER'; if it is damaged, ./consortium restart PEER --rebuild-state",
+      "./consortium restart 'couchdb-PEER'; if the state database is corrupt, run ./consortium restart PEER --rebuild-state",
   },
   "ledger-behind": {
     cause:
-      "it is catching up, or receives no blocks from the orderers; peers do not get blocks through gossip",
+      "the node is catching up, or is not receiving blocks from the orderers (peers do not use gossip to distribute blocks)",
     action: "check again; if its height does not increase, ./consortium restart SERVICE",
   },
 } as const satisfies Alarms;

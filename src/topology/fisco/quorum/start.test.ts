@@ -29,7 +29,7 @@ test.each([
   ["- - 5 r9", { source: "node3", targets: ["node2"], height: 9 }],
   ["r5 r5 5 r9", { source: "node3", targets: ["node0"], height: 9 }],
   ["5 5 5 5 5 5 9", { source: "node6", targets: ["node0", "node1"], height: 9 }],
-])("nodes at heights %s start after synchronisation step %j", (states, sync) => {
+])("nodes at heights %s may start; required synchronisation: %j", (states, sync) => {
   const plan = planStart(nodes(states), "demo");
   expect([plan.refused, plan.sync]).toEqual([undefined, sync]);
 });
@@ -44,13 +44,13 @@ test.each([
   expect(planStart(nodes(states), "demo").refused).toContain(text);
 });
 
-test("data older than the hibernation is rejected unless one node has the recorded height", () => {
+test("the start is rejected unless at least one node has reached the height recorded at hibernation", () => {
   const recorded = { node0: { "group 1": 9 } };
   expect(planStart(nodes("5 5"), "demo", recorded).refused).toContain("wake --force --stack demo");
   expect(planStart(nodes("5 9"), "demo", recorded).refused).toBeUndefined();
 });
 
-test("a quorum is counted over the sealers that the ledgers list", () => {
+test("the quorum size is computed from the sealer count in the nodes' ledgers", () => {
   const fewer = nodes("5 5 5 9 9 9 9").map((node) => ({ ...node, sealers: 4 }));
   expect(planStart(fewer, "demo").sync?.targets).toEqual(["node0"]);
 });

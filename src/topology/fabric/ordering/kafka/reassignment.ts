@@ -17,8 +17,8 @@ export interface Reassignment extends Pick<Partition, "topic" | "partition"> {
 }
 
 /**
- * Returns the next move that balances replicas across brokers without reducing any partition's zones. Follower replicas
- * are preferred over leaders, because moving them does not affect orderers.
+ * Returns the next move that balances replicas across brokers without reducing the number of zones that any partition
+ * spans. Follower replicas are preferred over leaders, because moving them does not affect orderers.
  * @returns undefined if no move improves the balance
  */
 export function nextReassignment(
@@ -29,7 +29,7 @@ export function nextReassignment(
   const zones = (ids: readonly number[]) =>
     new Set(brokers.filter(({ id }) => ids.includes(id)).map(({ zone }) => zone)).size;
   const leads = ({ to, replicas }: Reassignment) => Number(replicas[0] === to);
-  // Among equally loaded brokers, the newest comes first.
+  // Ties are broken by the highest broker ID.
   const emptiestFirst = brokers
     .map(({ id }) => id)
     .sort((one, other) => copies(one) - copies(other) || other - one);

@@ -50,7 +50,7 @@ export const composeKeys = {
     },
     secrets: {
       refused: "Docker without Swarm has no secrets",
-      remedy: "mount the file with `volumes`, or set the value in the stack's overlay",
+      remedy: "mount the file with `volumes`",
     },
     models: notSupported,
   },
@@ -155,7 +155,7 @@ export const composeKeys = {
     scale: { to: "validated only: must be 1" },
     secrets: {
       refused: "Docker without Swarm has no secrets",
-      remedy: "mount the file with `volumes`, or set the value in the stack's overlay",
+      remedy: "mount the file with `volumes`",
     },
     security_opt: { to: "security options" },
     shm_size: { to: "size of /dev/shm" },
