@@ -12,7 +12,7 @@ const committed: DefinedChaincode = {
 
 test.each([
   { change: {}, refused: undefined },
-  { change: { policy: "or('Org1MSP.peer', \"Org5MSP.peer\")" }, refused: undefined },
+  { change: { policy: "or('Org1MSP.peer',  'Org5MSP.peer' )" }, refused: undefined },
   {
     change: { sequence: 4, version: "1.1", policy: "AND('Org1MSP.peer','Org5MSP.peer')" },
     refused: undefined,
