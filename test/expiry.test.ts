@@ -98,7 +98,7 @@ test.each([
 ])("$kind: no healthy member stops before the expired one is renewed", ({ size, all }) => {
   const [members, health] = [quorumOf(size, 2), withMember(all, "2", expired)];
   expect(mayRestart(members, health, ["1"]).ok).toBe(false);
-  expect(rolloutOrder(members, health)?.[0]).toBe("2");
+  expect(rolloutOrder(members, health, [])?.[0]).toBe("2");
   expect(mayRollOut(members, health, { changing: ["1", "2"], joining: [] }).ok).toBe(true);
 });
 

@@ -2,7 +2,7 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
-import { changingMembers, mayRollOut, rolloutOrder } from "../../topology/quorum/rollout.js";
+import { changingMembers, mayRollOut, rolloutOrder, startingLast } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
 import { loadQuorumProbe } from "../networks.js";
 import type { StoredStateByServer } from "../records/record-store.js";
@@ -68,7 +68,8 @@ async function stopBroken(
 ): Promise<string[]> {
   const health = await observe(quorum, createRuntime(connections));
   const statusOf = (name: string) => health.members[name]?.container.status ?? "unknown";
-  const changing = changingMembers(quorum, health);
+  const last = startingLast(health, joining);
+  const changing = changingMembers(quorum, health).filter((name) => !last.includes(name));
   const stopped = changing.filter((name) => ["absent", "exited", "created"].includes(statusOf(name)));
   const permission = mayRollOut(quorum, health, { changing: stopped, joining });
   if (!permission.ok) throw new Error(`${quorum.name}: ${permission.refused}; ${permission.remedy}`);
@@ -109,7 +110,7 @@ async function waitUntilReplaceable(
         alone,
         changing.filter((name) => !isBroken(quorum, name, observed)),
       );
-      order = rolloutOrder(quorum, health);
+      order = rolloutOrder(quorum, health, joining);
       const permission = mayRollOut(quorum, health, { changing, joining });
       const starting = startingMembers(quorum, health);
       warnings = permission.ok ? permission.warnings : [];

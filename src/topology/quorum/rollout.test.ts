@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { type PeerResponse, peerRules } from "../fabric/quorums/ledgers.js";
-import { inRolloutOrder, mayRollOut } from "./rollout.js";
+import { inRolloutOrder, mayRollOut, rolloutOrder } from "./rollout.js";
 import type { Health } from "./rules.js";
+import { brokers, quorumOf } from "./testing.js";
 
 const members = [{ name: "peer0" }, { name: "peer1" }];
 
@@ -32,3 +33,12 @@ test.each([
     );
   },
 );
+
+test.each([
+  { up: "1234", joining: ["5"], order: ["1", "2", "3", "4", "5"] },
+  { up: "124", joining: ["5"], order: ["3", "2", "4", "1", "5"] },
+  { up: "1234", joining: [], order: ["5", "2", "3", "4", "1"] },
+])("a new broker starts last and a broken one first: up $up, new $joining", ({ up, joining, order }) => {
+  const quorum = quorumOf(5);
+  expect(inRolloutOrder(quorum.members, rolloutOrder(quorum, brokers(5, up), joining))).toEqual(order);
+});

@@ -11,13 +11,29 @@ export interface Rollout {
   readonly joining: readonly string[];
 }
 
-/** Returns all member names in rollout order, or undefined for the planned order. */
-export function rolloutOrder(quorum: Quorum, health: Health): string[] | undefined {
-  const all = quorum.members.map(({ name }) => name);
+/**
+ * Returns the new members that start only after the others were updated. Until then, the others cannot resolve their
+ * host names, so they cannot register.
+ */
+export function startingLast({ rules }: Health, joining: readonly string[]): readonly string[] {
+  return rules.onlyGrows ? joining : [];
+}
+
+/**
+ * Returns all member names in rollout order, or undefined for the planned order.
+ * @param joining the new members
+ */
+export function rolloutOrder(
+  quorum: Quorum,
+  health: Health,
+  joining: readonly string[],
+): string[] | undefined {
+  const last = startingLast(health, joining);
+  const all = quorum.members.map(({ name }) => name).filter((name) => !last.includes(name));
   const healthy =
     !all.some((name) => isBroken(quorum, name, health)) && degradedMembers(quorum, health).length === 0;
   if (healthy && !health.rules.leaderLast) return undefined;
-  return restartOrder(quorum, health, all).map(({ member }) => member);
+  return [...restartOrder(quorum, health, all).map(({ member }) => member), ...last];
 }
 
 /** Returns the member names in the order of {@link rolloutOrder}. */
@@ -45,7 +61,7 @@ export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Re
       refused: `${joining.join(", ")} cannot join while a member is down`,
       remedy: `restore first, or remove from the stack in a separate update: ${stayDown.join(", ")}`,
     };
-  const turns = inRolloutOrder(quorum.members, rolloutOrder(quorum, health));
+  const turns = inRolloutOrder(quorum.members, rolloutOrder(quorum, health, rollout.joining));
   // A new peer joins its channels only after the rolling update, so it provides no redundancy during it.
   const useless = health.rules.voteless ? [] : joining;
   const permission = mayRestart(

@@ -145,7 +145,7 @@ describe("a rollout", () => {
 
   test("starts with an orderer that is down and ends with the leader", () => {
     const observed = health(leader(2), orderer(9), down);
-    expect(rolloutOrder(quorum, observed)).toEqual(["orderer2", "orderer1", "orderer0"]);
+    expect(rolloutOrder(quorum, observed, [])).toEqual(["orderer2", "orderer1", "orderer0"]);
     expect(mayRollOut(quorum, observed, all).ok).toBe(true);
     expect(plannedAfter(quorum, "orderer1", ["orderer2", "orderer1", "orderer0"])).toEqual(["orderer0"]);
   });
@@ -177,7 +177,7 @@ describe.each([
 
   test("may be replaced, and restarts first", () => {
     expect(mayRestart(quorum, observed, ["orderer2"]).ok).toBe(true);
-    expect(rolloutOrder(quorum, observed)).toEqual(["orderer2", "orderer1", "orderer0"]);
+    expect(rolloutOrder(quorum, observed, [])).toEqual(["orderer2", "orderer1", "orderer0"]);
     expect(
       mayRollOut(quorum, observed, { changing: ["orderer0", "orderer1", "orderer2"], joining: [] }).ok,
     ).toBe(true);
@@ -216,7 +216,7 @@ test("an orderer without a leader in one of two channels restarts first, and is 
     inBoth(follower, orderer(9, { active: 2 })),
     inBoth(follower, orderer(9)),
   );
-  expect(rolloutOrder(quorum, observed)).toEqual(["orderer2", "orderer1", "orderer0"]);
+  expect(rolloutOrder(quorum, observed, [])).toEqual(["orderer2", "orderer1", "orderer0"]);
   expect(
     mayRollOut(quorum, observed, { changing: ["orderer0", "orderer1", "orderer2"], joining: [] }).ok,
   ).toBe(true);
