@@ -1,3 +1,4 @@
+import { poll } from "../../runtime/poll.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { heldVariable } from "../../steps/gates/member.js";
 import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
@@ -120,10 +121,21 @@ async function assessMember(
   const network = networkOf(await readCurrentState(place, context.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
   const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
-  const [health, kept] = await Promise.all([
-    observeBeforeStop(quorum, [service.name], () => observe(quorum, context.runtime)),
-    readStoredState(quorum, context.connections),
-  ]);
+  // A recreated claim counts as filled until the member's pod has inspected it, so wait for a pod that is starting.
+  const [health, kept] = await poll(
+    { pauseMs: 2000 },
+    () =>
+      Promise.all([
+        observeBeforeStop(quorum, [service.name], () => observe(quorum, context.runtime)),
+        readStoredState(quorum, context.connections),
+      ]),
+    ([observed, stored], elapsedMs) =>
+      !stored.provisional ||
+      withData ||
+      observed.members[service.name]?.container.status !== "waiting" ||
+      membersWithDataLoss(quorum, stored).includes(service.name) ||
+      elapsedMs > 60_000,
+  );
   const own = kept.kept.get(service.server);
   if (!own)
     throw new UsageError(
