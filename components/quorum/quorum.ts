@@ -65,12 +65,12 @@ export class Quorum extends pulumi.ComponentResource {
     super(type, name, {}, opts);
     const { quorum, network, startCheck } = args;
 
-    const births = new CreationTracker(name);
+    const creations = new CreationTracker(name);
     const members = quorum.members.map((service) => ({
       service,
-      ...args.describe(service, this, births.hooks),
+      ...args.describe(service, this, creations.hooks),
     }));
-    const isNew = births.allCreated(members.flatMap((member) => member.volumes));
+    const isNew = creations.allCreated(members.flatMap((member) => member.volumes));
     this.isNew = isNew;
 
     const quorumWith = (withSpecs: "specs" | "no specs") => ({
