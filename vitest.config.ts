@@ -11,7 +11,8 @@ const withoutLab = {
   hookTimeout: 60_000,
 };
 
-const generated = ["node_modules/**", ".cache/**", "dist/**"];
+/** `steps` is a symbolic link to src/steps. */
+const generated = ["node_modules/**", ".cache/**", "dist/**", "steps/**"];
 /** Pulumi's mocks and module mocks apply to a whole process, so these files are isolated. */
 const mocked = ["test/resources/**/*.test.ts", "src/cli/runner.test.ts"];
 /** These start the CLI or programs that `npm run setup` installs, such as OpenSSH, OpenSSL and Fabric's. */

@@ -1,5 +1,3 @@
-import { relative } from "node:path";
-import { fileURLToPath } from "node:url";
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 
@@ -15,12 +13,9 @@ export interface StepArgs {
   readonly previousResult?: "in PULUMI_COMMAND_STDOUT";
 }
 
-// Relative, so that a second operator's checkout or CI gives the same input and sees no change.
-const program = relative(process.cwd(), fileURLToPath(new URL("../steps/run.mjs", import.meta.url)));
-
-/** Returns a step's command line, which is the same on every machine. */
+/** Returns a step's command line. The state stores it, so it names an export of this package instead of a path. */
 export function stepCommand(step: string): string {
-  return `node ${program} ${step}`;
+  return `node -e "import('consortium/step')" ${step}`;
 }
 
 /** A Pulumi program deploys one consortium, so all resources share one stale state check. */

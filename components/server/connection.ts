@@ -1,5 +1,3 @@
-import { relative } from "node:path";
-import { fileURLToPath } from "node:url";
 import type * as command from "@pulumi/command";
 import { endpoint } from "../../src/runtime/endpoint.js";
 import { quote } from "../../src/runtime/ssh/quote.js";
@@ -46,8 +44,8 @@ function hostKeyOptions(target: SshTarget): string[] {
   ];
 }
 
-// Relative, so that another checkout gives the same input. The plugin runs in the program's directory.
-const dialScript = relative(process.cwd(), fileURLToPath(new URL("dial.sh", import.meta.url)));
+/** Runs dial.sh. The state stores this command, so it names an export of this package instead of a path. */
+const dial = `bash -c '. "$(node -p "require.resolve(process.argv[1])" "$0")"' consortium/dial`;
 
 /**
  * Returns options for the Docker client's `ssh`. They pin the host keys of the server and its jump host. It connects
@@ -55,15 +53,12 @@ const dialScript = relative(process.cwd(), fileURLToPath(new URL("dial.sh", impo
  */
 export function dockerSshOptions(target: SshTarget): string[] {
   const way = target.jump ? `through ${throughJump(target.jump, target.host)}` : "tcp %h %p";
-  return [...hostKeyOptions(target), `ProxyCommand=bash ${dialScript} ${way}`].flatMap((option) => [
-    "-o",
-    option,
-  ]);
+  return [...hostKeyOptions(target), `ProxyCommand=${dial} ${way}`].flatMap((option) => ["-o", option]);
 }
 
 function throughJump(jump: SshTarget, host: string): string {
   // The outer ssh turns `%%` into `%` for the inner ssh.
-  const options = [...hostKeyOptions(jump), `ProxyCommand=bash ${dialScript} tcp %h %p`].map(
+  const options = [...hostKeyOptions(jump), 'ProxyCommand=bash "$CONSORTIUM_DIAL" tcp %h %p'].map(
     (option) => `-o '${option.replaceAll("%", "%%")}'`,
   );
   const way = host.includes(":") ? "'[%h]:%p'" : "%h:%p";

@@ -14,7 +14,9 @@ deadline=$((SECONDS + 28))
 way=$1
 shift
 # The jump host's `ssh` must also ignore the operator's settings.
-PATH=${0%/*}/bin:$PATH
+PATH=${BASH_SOURCE%/*}/bin:$PATH
+# The jump host's `ssh` runs this script again.
+export CONSORTIUM_DIAL=$BASH_SOURCE
 
 # Prints why the connection to $1 port $2 failed. The first line of bash's error message ends with the reason.
 explain() {

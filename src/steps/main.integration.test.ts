@@ -4,7 +4,7 @@ import { checkoutPath } from "../cli/checkout.js";
 
 test("untrusted text in a step's output is escaped", () => {
   const name = "\u001b]52;c;cm0=\u0007\n::add-mask::x";
-  const { status, stderr } = spawnSync(process.execPath, [checkoutPath("steps/run.mjs"), name], {
+  const { status, stderr } = spawnSync(process.execPath, [checkoutPath("src/steps/run.mjs"), name], {
     encoding: "utf8",
     input: "",
   });

@@ -1,5 +1,5 @@
 /**
- * The steps by name. `node steps/run.mjs NAME` runs one. A step reads its spec from CONSORTIUM_STEP and its secrets as
+ * The steps by name. run.mjs runs one. A step reads its spec from CONSORTIUM_STEP and its secrets as
  * JSON from stdin. It exits with status 0 on success, or 1 with the reason and the remedy on stderr.
  */
 import { text } from "node:stream/consumers";

@@ -4,4 +4,4 @@
 const parent = process.ppid;
 
 const { runStep } = await import("./main.js");
-runStep(process.argv[2], parent);
+runStep(process.argv.at(-1), parent);

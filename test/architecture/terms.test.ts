@@ -51,7 +51,7 @@ const exceptions: readonly { readonly text: RegExp; readonly files?: RegExp }[] 
 ];
 
 /** This file, lock files, and the fixture package, whose checksum is a resource input. */
-const skipped = /terms\.test\.ts$|package-lock\.json$|go\.sum$|^dev\/lab\/wefe-package\/files\//;
+const skipped = /^steps$|terms\.test\.ts$|package-lock\.json$|go\.sum$|^dev\/lab\/wefe-package\/files\//;
 
 const replacements = Object.values(terms);
 const pattern = new RegExp(`\\b(?:(${Object.keys(terms).join(")|(")}))\\b`, "gi");

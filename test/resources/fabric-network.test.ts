@@ -125,7 +125,7 @@ describe("data", () => {
 
   test("is deleted on destroy: the teardown is deleted last and depends on no server or key", () => {
     const { inputs, dependsOn } = named("fabric-teardown");
-    expect(inputs).toMatchObject({ delete: "node steps/run.mjs teardown" });
+    expect(inputs).toMatchObject({ delete: `node -e "import('consortium/step')" teardown` });
     expect(inputs).not.toHaveProperty("create");
     expect(dependsOn).toEqual(["fabric-id", "revision-publish"]);
     expect(named("revision-publish").dependsOn).toEqual(["fabric-id", "revision"]);

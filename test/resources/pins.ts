@@ -45,6 +45,9 @@ function pinOf({ name, inputs }: Registration, temporary: readonly string[]): st
     // The revision's digest covers the whole plan, including temporary paths. The other pins show what changed.
     canonical(revealed(inputs)).replace(name === "revision" ? /digest\W+\w+/ : "", ""),
   );
+  expect(text, `${name} has a source path as input`).not.toMatch(
+    /run\.mjs|dial\.sh|\b(components|src|dist)\/(server|steps)\//,
+  );
   const spec = /\{"label":"consortium.spec","value":"([0-9a-f]+)"\}/.exec(text)?.[1];
   return [sha256(text).slice(0, 16), ...(spec === undefined ? [] : [`spec ${spec}`])].join(" ");
 }

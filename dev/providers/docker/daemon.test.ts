@@ -360,6 +360,11 @@ test.each([
 test.each([
   { what: "an option that only tunes ssh", sshOpts: ["ServerAliveInterval=5"], differs: [] },
   { what: "dialling through dial.sh", sshOpts: ["ProxyCommand=bash a/dial.sh tcp %h %p"], differs: [] },
+  {
+    what: "dialling through the package export",
+    sshOpts: [`ProxyCommand=bash -c '. "$(resolve "$0")"' consortium/dial tcp %h %p`],
+    differs: [],
+  },
   { what: "another user", sshOpts: ["User=ops"], differs: ["sshOpts"] },
   {
     what: "a jump host",

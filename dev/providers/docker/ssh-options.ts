@@ -142,9 +142,10 @@ function pinned(at: string, command: string | undefined): string {
 /** Parses the jump host of a ProxyCommand. Returns undefined for a direct connection. */
 function parseProxyCommand(at: string, command: string): { target: SshTarget; given: Options } | undefined {
   const all = shellWords(command);
-  const dials = all[0] === "bash" && all[1]?.split("/").at(-1) === "dial.sh";
-  if (dials && all[2] === "tcp") return undefined;
-  const [program, ...words] = dials ? all.slice(3) : all;
+  const script = all.findIndex((word) => /(^|\/)dial\.sh$|^consortium\/dial$|^\$CONSORTIUM_DIAL$/.test(word));
+  const dials = all[0] === "bash" && script > 0;
+  if (dials && all[script + 1] === "tcp") return undefined;
+  const [program, ...words] = dials ? all.slice(script + 2) : all;
   const given = parseOptions(words);
   const destination = given.rest[0];
   if (program?.split("/").at(-1) !== "ssh" || destination === undefined)

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { relative } from "node:path";
 import { build, type Plugin } from "esbuild";
@@ -53,7 +54,7 @@ export async function ensureProgramsBundle(): Promise<{
     "package-lock.json",
   ];
   const checksum = await computeChecksum(sources.map((name) => checkoutPath(name)));
-  if ((await readCacheKey("bundle")) === checksum) {
+  if (existsSync(inputsFile) && (await readCacheKey("bundle")) === checksum) {
     // Files may have been rewritten with the same content, e.g. by a git checkout.
     await recordInputs(inputs.parse(JSON.parse(await readFile(inputsFile, "utf8"))).map(({ path }) => path));
     return { outcome: "present", detail: "" };

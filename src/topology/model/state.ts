@@ -8,7 +8,7 @@ export function storedSteps<Spec>(
 ): { readonly spec: Spec; readonly stdout: string }[] {
   return state.flatMap(({ outputs: { create, environment, stdout } = {} }) => {
     const spec: unknown = Object(environment).CONSORTIUM_STEP;
-    return String(create).endsWith(`run.mjs ${step}`) && typeof spec === "string"
+    return String(create).endsWith(` ${step}`) && typeof spec === "string"
       ? [{ spec: JSON.parse(spec) as Spec, stdout: String(stdout ?? "") }]
       : [];
   });
