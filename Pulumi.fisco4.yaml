@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./consortium.schema.json
-# FISCO BCOS 2.9 on four lab hosts, one sealer each. Tolerates one failure. The lab's node and console are stubs.
+# FISCO BCOS 2.9 on four lab hosts with one sealer each. One sealer may fail. The lab's node and console are stubs.
 config:
   consortium:tier: trial
   consortium:data: delete

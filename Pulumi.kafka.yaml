@@ -10,7 +10,7 @@ config:
   consortium:images:
     archives: .cache/images
     registry: {server: b1}
-  # The lab hosts use a private network on this machine.
+  # Unencrypted Kafka traffic is acceptable, because the lab hosts use a private network on this machine.
   consortium:accept: [kafka-plaintext]
   consortium:fabric:
     version: "2.5"

@@ -12,7 +12,7 @@ config:
     createNamespace: true
     outside: {type: LoadBalancer}
   consortium:images:
-    # The lab imports them on every node.
+    # The lab imports these image archives on every node.
     archives: .cache/images
   consortium:fabric:
     version: "2.5"

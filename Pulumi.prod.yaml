@@ -109,7 +109,7 @@ config:
       memory: 8GiB
       disk: 500GiB
 
-  # For servers behind a bastion, set ssh.jump to its name. Its host key is also pinned.
+  # For servers behind a bastion, set ssh.jump to the bastion's name. The bastion's host key is also pinned.
   # consortium:jumpHosts:
   #   bastion: { host: bastion.example.com, user: deploy, hostKey: ssh-ed25519 AAAA… }
 
@@ -127,7 +127,7 @@ config:
     # Credentials, if the registry requires them. Set the password with:
     #   pulumi config set --secret --path 'consortium:images.credentials.password'
     # credentials: { address: registry.example.com, username: reader, password: { secure: … } }
-  # Accepted warnings, by id.
+  # IDs of the warnings that you accept.
   # consortium:accept: [shared-server]
 
   consortium:fabric:
@@ -173,5 +173,5 @@ config:
             policy: OR('Org1MSP.peer','Org5MSP.peer')
             # Called once, after the first commit.
             init: { function: init, args: [A, "10", B, "20"] }
-            # A read-only query that must return the same result on both organisations' peers after every update.
+            # A read-only query that runs after every update. Both organisations' peers must return the same result.
             check: { function: query, args: [A] }

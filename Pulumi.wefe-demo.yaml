@@ -5,11 +5,11 @@
 config:
   consortium:tier: trial
   consortium:data: delete
-  # Hosts u1 and m1, which declare the hardware that WeFe requires.
+  # Lists the hosts u1 and m1, which report the capacity that WeFe requires.
   consortium:inventory: .cache/lab/inventory.yaml
   consortium:images:
     archives: .cache/images
-    # Must not be a member's server, where wefe-flow uses port 5000.
+    # The registry must not run on a member's server, because wefe-flow uses port 5000 there.
     registry: {server: u1}
   # The fixture uses WeFe's default credentials, and nothing else runs on these hosts.
   consortium:accept: [wefe-default-credentials]

@@ -4,7 +4,7 @@
 #   ./consortium validate Pulumi.wefe-prod.yaml
 # All keys, defaults and allowed values: docs/reference/configuration.md. Package handling: docs/networks/wefe.md.
 config:
-  # WeFe requires 16 CPUs, 32 GiB, 500 GiB for the union; 64 CPUs, 128 GiB, 500 GiB per member; and 100 Mbit/s each.
+  # The union needs 16 CPUs, 32 GiB RAM and a 500 GiB disk; a member needs 64, 128 GiB and 500 GiB. Each needs 100 Mbit/s.
   # The union or a member can override the tier: union: { server: u1, tier: economy }.
   consortium:tier: production
   # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
@@ -12,11 +12,11 @@ config:
 
   # (*) Servers by name. The addresses (RFC 5737) and host keys are placeholders. Get your host keys from a trusted
   # source.
-  #   arch      arm64-v8.2 or arm64-v8.0 for ARM; before v8.2, WeFe needs older MongoDB and ClickHouse versions
+  #   arch      arm64-v8.2 or arm64-v8.0 on Arm servers. Below Armv8.2, WeFe needs older MongoDB and ClickHouse versions
   #   dataRoot  Docker's data directory, if the stack installs Docker (default: /data/docker). WeFe does not allow
   #             symbolic links in this path. An existing Docker installation is not changed.
   consortium:servers:
-    # The union, one chain node and the console. The union's hardware requirements cover all three.
+    # Runs the union, one chain node and the console. The union's hardware requirements cover all three.
     u1:
       address: 198.51.100.31
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampu1A
@@ -77,8 +77,8 @@ config:
       fisco-console: registry.example.com/fiscoorg/console:v2.9.2@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
       registry: registry.example.com/library/registry@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
     registry: { server: u1 }
-  # (*) The package's default credentials are public. Remove this line. Change them after the first login ("By hand" in
-  # the plan), then restore the line.
+  # (*) The package's default credentials are public. Remove this line until you have changed them. Change them after
+  # the first login (see "By hand" in the plan), then restore the line to silence the warning.
   consortium:accept: [wefe-default-credentials]
 
   consortium:fisco:
@@ -92,7 +92,7 @@ config:
   consortium:wefe:
     # (*) The vendor's package and image archives, which you provide. This example and plans/wefe-prod use the lab's
     # fixture (npm run lab -- wefe-package). Pin the files you reviewed with a checksum file in sha256sum format, or
-    # with a `sha256` beside each `path`. To print both:
+    # with a `sha256` beside each `path`. To print the checksums in both forms, run:
     #   ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --images vendor/x86_64/allImages.tar
     package:
       path: .cache/wefe-package/wefe-deploy-v3.8.6-fixture.tar
@@ -109,7 +109,7 @@ config:
     members:
       alpha:
         server: m1
-        # serving, fusion; flsql and visualfl require x86_64 and separate packages.
+        # Optional services: serving, fusion, flsql, visualfl. The last two require x86_64 and separate packages.
         optional: [serving, fusion]
       beta: { server: m2 }
       gamma:

@@ -1,5 +1,5 @@
 name: consortium
-description: Consortium networks from plain servers, over SSH and Docker
+description: Deploys consortium networks to servers over SSH and Docker
 main: run.mjs
 runtime:
   name: nodejs

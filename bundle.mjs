@@ -1,6 +1,6 @@
 /**
  * Loads the entry points of this checkout. It uses the bundle that `npm run setup` builds, which loads much faster,
- * and falls back to the TypeScript sources if any of them has changed since.
+ * and falls back to the TypeScript sources if any of them has changed since the bundle was built.
  */
 import { readFileSync, statSync } from "node:fs";
 

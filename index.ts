@@ -3,9 +3,9 @@ import { loadCheckedStack } from "./components/stack.js";
 import { flowsOutput } from "./src/topology/flows.js";
 
 const stack = await loadCheckedStack();
-// The SDK captures a stack trace for every promise to report leaks. Source-mapping them took a third of a preview's
-// time. This must run after the imports, because some packages read their own stack trace while loading.
+// The SDK captures a stack trace for every promise to report leaks. Source-mapping these traces took a third of a
+// preview's time. Limit them only after the imports, because some packages read their own stack trace while loading.
 if (!process.env.PULUMI_DEBUG_PROMISE_LEAKS)
   Object.assign(Error, { stackTraceLimit: 2, prepareStackTrace: undefined });
-/** `StackOutputs`, and the traffic that each server's firewall must allow, besides SSH from the operator. */
+/** The stack outputs: `StackOutputs`, plus the traffic that each server's firewall must allow in addition to SSH. */
 export default { ...createNetworks(stack), flows: flowsOutput(stack.plan.flows) };

@@ -15,9 +15,9 @@ const withoutLab = {
 const generated = ["node_modules/**", ".cache/**", "dist/**", "steps/**"];
 /** Pulumi's mocks and module mocks apply to a whole process, so these files are isolated. */
 const mocked = ["test/resources/**/*.test.ts", "src/cli/runner.test.ts"];
-/** These start the CLI or programs that `npm run setup` installs, such as OpenSSH, OpenSSL and Fabric's. */
+/** These tests start the CLI, or programs that `npm run setup` installs, such as OpenSSH and the Fabric binaries. */
 const integration = "**/*.integration.test.ts";
-/** These need the lab: Docker and root. */
+/** These tests need the lab, which requires Docker and root. */
 const e2e = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
 
 /** `npm test` runs the first two projects, and `npm run test:e2e` the others. */

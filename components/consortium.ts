@@ -52,7 +52,7 @@ export class Consortium extends pulumi.ComponentResource {
     // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
     if (created !== undefined)
       throw new pulumi.RunError(
-        `Consortium ${name}: this program already has the consortium ${created}, and their resource names would conflict. Move it to a separate program`,
+        `Consortium ${name}: this program already has the consortium ${created}, and their resource names would conflict. Move one of them to a separate program`,
       );
     created = name;
     const { login } = checked;

@@ -15,8 +15,8 @@ import type { StepArgs } from "./step.js";
 export interface DeploymentTargetArgs {
   readonly stack: CheckedStack;
   /**
-   * Returns the stack's random id once every network's configuration is validated against its genesis record. No server
-   * is changed before that.
+   * Returns the stack's network ID as an output that resolves only after every network's configuration has been
+   * validated against its genesis record. No server is changed before then.
    */
   readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
   /** Records the update's revision after the preflight has passed. `checked` is the preflight's output. */
@@ -29,7 +29,7 @@ export interface StateParent {
   readonly name: string;
   /** The parent component: the Fabric network if the stack has one. Undefined means the root stack resource. */
   readonly parent?: pulumi.Resource;
-  /** The previous parent, if the stack started without Fabric. An undefined `parent` means the root stack resource. */
+  /** The previous parent, if the stack was first deployed without Fabric. An undefined `parent` is the root stack resource. */
   readonly before?: { readonly parent: pulumi.Resource | undefined };
 }
 
@@ -39,7 +39,7 @@ export interface ServiceOptions {
   readonly parent: pulumi.Resource;
   /** Gates that must pass before the service starts. */
   readonly after: readonly pulumi.Resource[] | Promise<readonly pulumi.Input<pulumi.Resource>[]>;
-  /** Hooks that run when its container is created. */
+  /** Hooks that run when the service's container is created. */
   readonly hooks?: pulumi.ResourceHookBinding;
 }
 
@@ -49,17 +49,17 @@ export interface ServiceOptions {
  */
 export interface PlannedSidecar {
   readonly service: PlannedService;
-  /** Creates the sidecar's readiness gate. The member is not ready until it passes. */
+  /** Creates the sidecar's readiness gate. The member is not ready until that gate passes. */
   readonly prove: (container: Workload) => pulumi.Resource;
 }
 
 /** The options of a quorum. */
 export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
-  /** Gates that must pass before its members start. */
+  /** Gates that must pass before the quorum's members start. */
   readonly after: readonly pulumi.Resource[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient>;
-  /** A step that must pass before any member starts. It is not a resource, so it leaves no state. */
+  /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
   readonly startCheck?: StepArgs | undefined;
   /** Sidecars, which the quorum creates and updates together with their members. Default: none. */
   readonly sidecars?: readonly PlannedSidecar[];
@@ -80,12 +80,12 @@ export interface PreparedServer {
 }
 
 /**
- * The base that all networks of a stack share: the stack's identity, checked and prepared servers, their images, and
- * the teardown. Network types create their services through this interface, independently of Docker or Kubernetes.
+ * The infrastructure that all networks of a stack share: the network ID, the prepared servers, their images and the
+ * teardown resource. Network types create their services through this interface, on both Docker and Kubernetes.
  */
 export interface DeploymentTarget {
   readonly network: NetworkIdentity;
-  /** The teardown. All services and volumes depend on it, so it is deleted last. */
+  /** The teardown resource. All services and volumes depend on it, so it is deleted last. */
   readonly end: pulumi.Resource;
   /** Returns a server by name. @throws Error if it is not in the plan */
   server(name: string): PreparedServer;
@@ -94,8 +94,8 @@ export interface DeploymentTarget {
   /** Returns a service's pod template. Kubernetes only. */
   templateOf?(service: PlannedService): PodTemplate;
   /** Creates a service that belongs to no quorum, with its data volumes. */
-  service(service: PlannedService, place: ServiceOptions): Workload;
-  /** Records a service's readiness gate, so that its Docker network is replaced one server at a time. Docker only. */
+  service(service: PlannedService, options: ServiceOptions): Workload;
+  /** Records a service's readiness gate, so that a subnet change can proceed one server at a time. Docker only. */
   recordGate?(service: PlannedService, gate: command.local.Command): void;
   /** External `host:port` by service name. Undefined if clients use the services' own addresses. */
   readonly outside?: pulumi.Output<Readonly<Record<string, string>>> | undefined;
@@ -107,6 +107,6 @@ export interface DeploymentTarget {
   quorum(
     type: string,
     quorum: PlannedQuorum,
-    place: QuorumOptions,
+    options: QuorumOptions,
   ): { readonly formed: pulumi.Resource; readonly refilled: RebuildDates; readonly isNew: Promise<boolean> };
 }

@@ -1,16 +1,16 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { PlannedService } from "../src/topology/model/service.js";
 
-/** A network's gates by their names in the plan. A gate is a resource that verifies a quorum, service or step. */
+/** A network's gates, indexed by their names in the plan. A gate is a health check of a quorum, service or step. */
 export class Gates {
-  readonly #made = new Map<string, pulumi.Resource>();
+  readonly #gates = new Map<string, pulumi.Resource>();
 
   set(name: string, gate: pulumi.Resource): void {
-    this.#made.set(name, gate);
+    this.#gates.set(name, gate);
   }
 
   has(name: string): boolean {
-    return this.#made.has(name);
+    return this.#gates.has(name);
   }
 
   /** Returns the gates that must pass before these services start. @throws Error if a gate was not created yet */
@@ -20,7 +20,7 @@ export class Gates {
 
   /** Returns the gate with this name. @throws Error if it was not created yet */
   of(name: string): pulumi.Resource {
-    const gate = this.#made.get(name);
+    const gate = this.#gates.get(name);
     if (!gate) throw new Error(`the gate for ${name} was not created yet`);
     return gate;
   }

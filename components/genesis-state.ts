@@ -17,7 +17,7 @@ import { type StepArgs, step } from "./step.js";
 export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
   readonly plan: Plan;
   readonly kind: GenesisRules<Values, Wanted>;
-  /** Adds the genesis settings that are known only at deployment, such as values derived from a key. */
+  /** Returns the values to record: the desired settings plus those known only at deployment, such as node IDs. */
   readonly record: (desired: Wanted) => pulumi.Output<Values>;
   /** The bootstrap step's resource name and spec. The genesis record is added to the spec. */
   readonly first: {
@@ -31,7 +31,7 @@ export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
 
 /**
  * A change to genesis settings. Whether it applies is computed from the values recorded at bootstrap, which never
- * change, so its step stays registered in all later updates. Like the bootstrap step, the step is protected and
+ * change. Its step therefore stays registered in all later updates. Like the bootstrap step, that step is protected and
  * ignores input changes.
  */
 export interface PossibleTransition<Values, Wanted = Values> {
@@ -40,7 +40,7 @@ export interface PossibleTransition<Values, Wanted = Values> {
    * this result, because the step has no output yet.
    */
   readonly foreseen: (now: Values, desired: Wanted) => Transition<Values> | undefined;
-  /** Returns a step that verifies and prints the completed transition. */
+  /** Returns a step that verifies that the transition has been performed, and prints it as the step's output. */
   readonly proof: (foreseen: Transition<Values>) => Pick<StepArgs, "step" | "spec">;
 }
 
@@ -93,7 +93,7 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
     this.#accepted = history
       .apply((known) => recordedGenesis<Values>(known))
       .apply((recorded) => {
-        // The key of a newly added node is unknown during preview, but conflicts must still be rejected.
+        // Compare the planned values first, because `desired` is unknown during preview if a node was added.
         rejectGenesisConflicts(plan.stack, kind.compare(recorded, planned));
         return desired.apply((complete) => {
           rejectGenesisConflicts(plan.stack, kind.compare(recorded, complete));
@@ -104,8 +104,8 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
   }
 
   /**
-   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
-   * for that check.
+   * Returns the value as an output that resolves only after the configuration has been validated against the genesis
+   * record. Resources that use the output therefore wait for that check.
    */
   checked<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     return pulumi.all([value, this.#accepted]).apply(([known]) => known as T);
@@ -120,7 +120,7 @@ function verifyInPreview(name: string, proof: StepArgs): pulumi.ResourceHook {
   return new pulumi.ResourceHook(`${name}-done`, query, { onDryRun: true });
 }
 
-/** Returns the bootstrap record from the inputs that `ignoreChanges` preserves. */
+/** Reads the genesis record from the bootstrap step's original inputs, which `ignoreChanges` preserves. */
 function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<Values> {
   return created.environment.apply((environment) => {
     const spec = environment?.CONSORTIUM_STEP;
@@ -130,7 +130,7 @@ function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<
   });
 }
 
-/** Returns the genesis record with the steps' transitions applied. A preview applies the expected transitions. */
+/** Returns the genesis record and the transitions that the steps printed. A preview uses the expected transitions. */
 function recordedGenesis<Values>({
   firstDay,
   foreseen,

@@ -21,10 +21,10 @@ export interface DeployedNetwork {
   readonly endpoints: Readonly<Record<string, string>>;
   /** Expiry date by certificate, ISO 8601. */
   readonly certificates?: pulumi.Output<Readonly<Record<string, string>>>;
-  /** Inputs for day-2 commands. Secret. */
+  /** The connection details and credentials that CLI commands use on the running network. Secret. */
   readonly operations?: pulumi.Output<unknown>;
   readonly own: Partial<NetworkTypeOutputs>;
-  /** Exports for the stack's other networks: resources to depend on, and files by the names that plans use. */
+  /** Values for the stack's other networks: resources to depend on, and crypto material by its name in the plan. */
   readonly offers?: { readonly ready: readonly pulumi.Resource[]; readonly material: Material };
 }
 
@@ -39,8 +39,8 @@ export interface NetworkInputs {
 /** A network's component. Its constructor creates its keys and genesis record. */
 export interface NetworkComponent extends pulumi.Resource {
   /**
-   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
-   * for that check.
+   * Returns the value as an output that resolves only after the configuration has been validated against the genesis
+   * record. Resources that use the output therefore wait for that check.
    */
   afterGenesisCheck?<T>(value: pulumi.Output<T>): pulumi.Output<T>;
   /** Creates the network's services and returns its outputs. Call it once. */
@@ -50,7 +50,7 @@ export interface NetworkComponent extends pulumi.Resource {
 /** The components of a network type. */
 export interface NetworkComponents {
   readonly key: NetworkKey;
-  /** Completes the plan from the state. An error finding stops the run before any resource changes. */
+  /** Adds data from the Pulumi state to the plan. An error finding stops the run before any resource changes. */
   reconcile?(
     plan: Plan,
     previous: readonly StoredResource[],
@@ -65,8 +65,8 @@ export interface NetworkComponents {
     previous: readonly StoredResource[],
   ): NetworkComponent | undefined;
   /**
-   * The stack's shared resources are children of this type's component and use its key as their name prefix. Both
-   * are part of their URNs.
+   * If set, the stack's shared resources are children of this type's component and use its key as their name prefix.
+   * The parent and the prefix are both part of those resources' URNs.
    */
   readonly ownsSharedResources?: true;
 }

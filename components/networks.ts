@@ -23,9 +23,9 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
   readonly outside?: NonNullable<DeploymentTarget["outside"]>;
   /** Expiry date by certificate, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
-  /** Inputs for day-2 commands. Secret. */
+  /** The connection details and credentials that CLI commands use on the running network. Secret. */
   readonly operations: pulumi.Output<unknown>;
-  /** Versions of the networks, by type, and of the images. */
+  /** The version of each network, by network type, and the image references under `images`. */
   readonly versions: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
@@ -55,12 +55,12 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
         parent ? { parent } : {},
       ),
   };
-  const place = holder
+  const stateParent = holder
     ? { name: holder.key, parent: holder.network, before: { parent } }
     : { name: "network", ...(parent ? { parent } : {}) };
   const target: DeploymentTarget = hasCluster(plan)
-    ? new KubernetesTarget(plan, args, place)
-    : new DockerTarget(args, place);
+    ? new KubernetesTarget(plan, args, stateParent)
+    : new DockerTarget(args, stateParent);
   const created = new Map<string, DeployedNetwork>();
   for (const { key, network } of networks)
     created.set(key, network.deployTo(target, { secrets, made: created }));

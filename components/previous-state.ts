@@ -6,13 +6,13 @@ import type { StoredResource } from "../src/topology/model/stored-resource.js";
 type Response = { readonly outputs?: Readonly<Record<string, Pick<StoredResource, "type" | "outputs">>> };
 
 /**
- * Returns the resources that the stack's state held before this run, also in a preview. Secret outputs are in plain text:
- * never pass one on to a resource or a log.
+ * Returns the resources that were in the stack's state before this update or preview. Secret outputs are returned in
+ * plain text, so never pass them to a resource or a log.
  * @throws pulumi.RunError when the engine cannot read the state
  */
 export async function readPreviousState(): Promise<StoredResource[]> {
   const [organization, stack] = [organizationName(), pulumi.getStack()];
-  // DIY backends have this fixed organisation, and their legacy layout accepts no qualified name.
+  // Self-managed (DIY) backends always report the name "organization", and legacy ones reject qualified stack names.
   const stackName =
     organization === "organization" ? stack : `${organization}/${pulumi.getProject()}/${stack}`;
   const request = new resourceProto.ResourceInvokeRequest();
@@ -39,7 +39,7 @@ function organizationName(): string {
   try {
     return pulumi.getOrganization();
   } catch {
-    // Legacy DIY backends and mocks have none.
+    // Legacy DIY backends and Pulumi's test mocks have no organisation.
     return "organization";
   }
 }
@@ -52,7 +52,7 @@ function unwrapSecrets(value: unknown): unknown {
 }
 
 /**
- * Returns hooks that fail the preview if the resource would be replaced. Use them if its deletion deletes network data.
+ * Returns hooks that fail the preview if the resource would be replaced. Use them on resources whose deletion loses data.
  * @param name unique in the program, because all hooks share one registry
  */
 export function refuseReplacement(

@@ -35,7 +35,10 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
   return sha256(JSON.stringify(parts)).slice(0, 16);
 }
 
-/** Checks whether the stale state check can wait for the first change, so that a no-op update opens no connection. */
+/**
+ * Checks whether the check for a stale state can be deferred until the first resource changes. An update that changes
+ * nothing then opens no connection.
+ */
 function defersCheck(plan: Plan, digest: string, state: readonly StoredResource[]): boolean {
   return !plan.cluster && storedSteps<DeploymentRecord>(state, "revision")[0]?.spec.digest === digest;
 }
@@ -48,7 +51,7 @@ async function checkRevision(plan: Plan, state: readonly StoredResource[]): Prom
 }
 
 /**
- * Rejects a stale state before the first resource is registered. Previews open no connection.
+ * Rejects a stale state before the first resource is registered. Previews skip this check, so they open no connection.
  * @throws pulumi.RunError
  */
 export async function refuseStaleState(
@@ -69,16 +72,16 @@ export interface RevisionArgs {
   readonly network: pulumi.Output<string>;
   /** Output of the preflight. */
   readonly checked: pulumi.Output<string>;
-  /** Expiry dates. Renewals and new keys change the state without changing the plan. */
+  /** The certificates' expiry dates. They reveal renewals and new keys, which change the state but not the plan. */
   readonly certificates: pulumi.Output<unknown>;
 }
 
-/** Records an update in the state and on the network. Every change must wait for the returned resource. */
+/** Records the update's revision in the state and on the servers or cluster. Every change must wait for the result. */
 export function revision(
   { plan, record, previous, network, checked, certificates }: RevisionArgs,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.Resource {
-  // The steps below also have this hook, so the check runs before this update writes its own revision.
+  // The two steps below also run this check in a hook, so it finishes before this update writes its own revision.
   setStateCheck(async () => {
     if (defersCheck(plan, record.digest, previous)) await checkRevision(plan, previous);
   });

@@ -20,7 +20,7 @@ export type ConsortiumSettings = Omit<StackInput, "images"> & {
     | undefined;
 };
 
-/** Settings in the form that the schema validates, separated from unresolved values. */
+/** The settings, split into plain values that the schema can validate and unresolved Outputs or Promises. */
 export interface PlainSettings {
   /** The settings without unresolved values. The registry password is replaced by a placeholder. */
   readonly raw: Readonly<Record<string, unknown>>;
@@ -67,6 +67,6 @@ function unresolvedFinding(path: Path): Finding {
     message: "the value is an Output or a Promise, but the network is planned before such values resolve",
     allowed: "a plain value; only images.credentials.password may be an Output",
     remedy:
-      "use a literal value, await the Promise, or create the resource in another stack and await getOutputDetails of its StackReference",
+      "use a literal value, or await the Promise. To use a resource's output, create the resource in another stack and read the output with StackReference.getOutputDetails",
   };
 }

@@ -45,7 +45,7 @@ export interface CheckedStack {
   /** Passwords from vendor packages, by their names in the plan. */
   readonly secrets: PackageSecrets;
   readonly images: readonly ResolvedImage[];
-  /** The state before this run. */
+  /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
   /** The deployment record that this run writes to the state. */
   readonly record: DeploymentRecord;
@@ -92,7 +92,7 @@ export function loadCheckedStack(): Promise<CheckedStack> {
 }
 
 /**
- * Checks and plans the loaded stack, with the content of its packages and archives.
+ * Validates and plans the loaded stack. Also reads and checks its vendor packages and image archives.
  * @throws SettingsError with all findings; pulumi.RunError if the local SSH settings are unsafe.
  */
 export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {

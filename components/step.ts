@@ -18,7 +18,7 @@ export function stepCommand(step: string): string {
   return `node -e "import('consortium/step')" ${step}`;
 }
 
-/** A Pulumi program deploys one consortium, so all resources share one stale state check. */
+/** The check for a stale state. One is enough for all resources, because a program deploys only one consortium. */
 let stateCheck: { readonly run: () => Promise<void>; readonly hook: pulumi.ResourceHook } | undefined;
 
 /** Sets the check that rejects a stale state. It runs at most once, before the first change. */
@@ -33,7 +33,7 @@ export async function requireCurrentState(): Promise<void> {
   await stateCheck?.run();
 }
 
-/** Adds the stale state check to a resource's hooks. */
+/** Adds the check for a stale state to a resource's hooks. */
 export function withStateCheck(hooks: pulumi.ResourceHookBinding = {}): pulumi.ResourceHookBinding {
   const first = stateCheck ? [stateCheck.hook] : [];
   return {

@@ -42,27 +42,30 @@ describe.each(["zookeeper", "kafka", "orderer", "etcdraft", "BFT", "peer", seale
     test.each([
       { hours: 0, up: false },
       { hours: 1, up: true },
-    ])("reports up=$up for a serving member whose certificate expires in $hours h", async ({ hours, up }) => {
-      const { certificate, key } = await ca.issue("node.example.com", hours);
-      const server = createServer({ cert: certificate, key }).listen(0, "127.0.0.1");
-      onTestFinished(() => void server.close());
-      await once(server, "listening");
-      const service = {
-        state: async () => ({ ...running, spec: `${kind}${hours}` }),
-        dial: async () => connect((server.address() as AddressInfo).port, "127.0.0.1"),
-        run: async () => ({ code: 0, stdout: certificate, stderr: "" }),
-      } as unknown as ServiceHandle;
-      const probe = await loadQuorumProbe(kind);
-      const serving = {
-        ...probe,
-        query: async () => probe.silent,
-        rules: { ...probe.rules, serves: () => true },
-      };
-      const members = quorum.members.slice(0, 1).map((member) => ({ ...member, authority: kind }));
-      expect(
-        isUp({ name: "kafka1" }, await observeMembers(serving, members, { to: async () => service })),
-      ).toBe(up);
-    });
+    ])(
+      "isUp returns $up for a serving member whose certificate expires in $hours hours",
+      async ({ hours, up }) => {
+        const { certificate, key } = await ca.issue("node.example.com", hours);
+        const server = createServer({ cert: certificate, key }).listen(0, "127.0.0.1");
+        onTestFinished(() => void server.close());
+        await once(server, "listening");
+        const service = {
+          state: async () => ({ ...running, spec: `${kind}${hours}` }),
+          dial: async () => connect((server.address() as AddressInfo).port, "127.0.0.1"),
+          run: async () => ({ code: 0, stdout: certificate, stderr: "" }),
+        } as unknown as ServiceHandle;
+        const probe = await loadQuorumProbe(kind);
+        const serving = {
+          ...probe,
+          query: async () => probe.silent,
+          rules: { ...probe.rules, serves: () => true },
+        };
+        const members = quorum.members.slice(0, 1).map((member) => ({ ...member, authority: kind }));
+        expect(
+          isUp({ name: "kafka1" }, await observeMembers(serving, members, { to: async () => service })),
+        ).toBe(up);
+      },
+    );
   },
 );
 
@@ -82,7 +85,7 @@ test.each([
     goesOn: false,
   },
 ])(
-  "a replaced member is not in sync and the next $next: the rollout continues: $goesOn",
+  "if a replaced member is not in sync and the next member $next, the rolling update may continue: $goesOn",
   ({ health, goesOn }) => {
     expect(rolloutBlockers(quorumOf(3), "1", health, { target: {}, after: ["2", "3"] }).length === 0).toBe(
       goesOn,
@@ -95,18 +98,21 @@ test.each([
   { kind: "Kafka", size: 4, all: brokers(4, "1234", "ch: 123/13") },
   { kind: "peers", size: 2, all: ledgers("peer", { ch: 5 }, { ch: 5 }) },
   { kind: "FISCO BCOS", size: 4, all: sealers("mmmm") },
-])("$kind: no healthy member stops before the expired one is renewed", ({ size, all }) => {
-  const [members, health] = [quorumOf(size, 2), withMember(all, "2", expired)];
-  expect(mayRestart(members, health, ["1"]).ok).toBe(false);
-  expect(rolloutOrder(members, health, [])?.[0]).toBe("2");
-  expect(mayRollOut(members, health, { changing: ["1", "2"], joining: [] }).ok).toBe(true);
-});
+])(
+  "no healthy $kind member stops before the member with an expired certificate is renewed",
+  ({ size, all }) => {
+    const [members, health] = [quorumOf(size, 2), withMember(all, "2", expired)];
+    expect(mayRestart(members, health, ["1"]).ok).toBe(false);
+    expect(rolloutOrder(members, health, [])?.[0]).toBe("2");
+    expect(mayRollOut(members, health, { changing: ["1", "2"], joining: [] }).ok).toBe(true);
+  },
+);
 
 test.each([
   { spec: "old", inSync: true },
   { spec: "new", inSync: false },
 ])(
-  "a peer does not gossip with a revoked sibling in its $spec container: in sync: $inSync",
+  "a peer that does not gossip with a revoked peer, which runs its $spec container, counts as in sync: $inSync",
   ({ spec, inSync }) => {
     const members = [{ name: "1" }, { name: "2", rekeyed: true as const, spec: "new" }];
     const health = withMember(gossiping(1, 2), "2", { container: { ...running, spec } });
@@ -119,7 +125,7 @@ test.each([
   { rules: raftRules, data: "there", allowed: false },
   { rules: ensemble("").rules, data: "gone", allowed: false },
 ] as const)(
-  "replacing a $rules.kind member whose data is $data while the others are expired: $allowed",
+  "while the other members' certificates are expired, a $rules.kind member with data=$data may be replaced: $allowed",
   ({ rules, data, allowed }) => {
     const health = withMember(withMember({ ...ensemble("sxs"), rules }, "1", expired), "3", crashLoop);
     const { refused } = planReplacement({

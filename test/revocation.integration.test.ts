@@ -60,7 +60,7 @@ describe("validating the stack file against the state", () => {
       revoked: [{ ...entry, identity: "Eve@org5.example.com" }],
       rules: ["revocation-mismatch"],
     },
-  ])("reports $rules for: $change", ({ users, revoked, rules }) => {
+  ])("reports the rules $rules for the change $change", ({ users, revoked, rules }) => {
     const { findings } = reconcileRevocations(
       planWith(users, revoked),
       issuedIn([...eve.state, ...admin.state]),
@@ -68,19 +68,19 @@ describe("validating the stack file against the state", () => {
     expect(findings.map(({ rule }) => rule)).toEqual(rules);
   });
 
-  test("revoking a former key does not allow removing the user", () => {
+  test("revoking only a user's previous key does not allow the user to be removed", () => {
     const issued = issuedIn([...rekeyed.state, database([eve.certificate], [entry])]);
     expect(reconcileRevocations(planWith([], [entry]), issued).findings).toMatchObject([
       { rule: "user-not-revoked" },
     ]);
   });
 
-  test("a certificate renewed after the command is revoked too", () => {
+  test("a certificate that is renewed after `certs revoke` has run is also revoked", () => {
     const { plan } = reconcileRevocations(planWith([], [entry]), issuedIn(renewed.state));
     expect(plan.networks.fabric.revoked[0]?.serials).toEqual([eve.serial, renewed.serial].sort());
   });
 
-  test("deleting an applied entry changes nothing, and only that organisation's nodes have the CRL", () => {
+  test("deleting an applied revocation from the stack file changes nothing, and only the affected organisation's nodes have the CRL", () => {
     const issued = issuedIn([database([eve.certificate], [entry])]);
     const { plan } = reconcileRevocations(planWith([], []), issued);
     expect(plan).toEqual(reconcileRevocations(planWith([], [entry]), issued).plan);
@@ -95,24 +95,27 @@ describe("validating the stack file against the state", () => {
     { type: "BFT", node: "orderer0", rules: ["revoked-consenter"] },
     { type: "BFT", node: "leaving", rules: ["revoked-consenter"] },
     { type: "BFT", node: "removed", rules: [] },
-  ] as const)("revoking $node on $type: $rules", async ({ type, node, rules }) => {
-    const orderer = await ca.issue(`${node}.example.com`);
-    const applied = succeeded("configure-channel", { orderers: [{ name: "leaving.example.com" }] });
-    const { name, key, serial } = summarize(orderer.certificate);
-    const stack = referenceStack();
-    const { organization, orderers } = stack.fabric.ordering;
-    const revoked = [{ identity: name, key, date, serials: [serial] }];
-    const plan = fabricPlanOf(
-      {
-        ...stack,
-        fabric: { ...stack.fabric, version: "3.1", ordering: { type, organization, orderers }, revoked },
-      },
-      "prod",
-    );
-    expect(
-      reconcileRevocations(plan, issuedIn([...orderer.state, applied])).findings.map(({ rule }) => rule),
-    ).toEqual(rules);
-  });
+  ] as const)(
+    "revoking orderer $node with consensus type $type reports the rules $rules",
+    async ({ type, node, rules }) => {
+      const orderer = await ca.issue(`${node}.example.com`);
+      const applied = succeeded("configure-channel", { orderers: [{ name: "leaving.example.com" }] });
+      const { name, key, serial } = summarize(orderer.certificate);
+      const stack = referenceStack();
+      const { organization, orderers } = stack.fabric.ordering;
+      const revoked = [{ identity: name, key, date, serials: [serial] }];
+      const plan = fabricPlanOf(
+        {
+          ...stack,
+          fabric: { ...stack.fabric, version: "3.1", ordering: { type, organization, orderers }, revoked },
+        },
+        "prod",
+      );
+      expect(
+        reconcileRevocations(plan, issuedIn([...orderer.state, applied])).findings.map(({ rule }) => rule),
+      ).toEqual(rules);
+    },
+  );
 });
 
 describe("certs revoke", () => {
@@ -153,13 +156,16 @@ describe("certs revoke", () => {
   test.each([
     { steps: [], status: "pending" },
     { steps: [succeeded("publish-crls", { serials: [eve.serial] })], status: "revoked" },
-  ])("certs list shows revoked only after the last step has succeeded: $status", ({ steps, status }) => {
-    const rows = listCertificates(
-      { ...inventory, issued: issuedIn([database([eve.certificate], [entry]), ...steps]) },
-      new Date(),
-    );
-    expect(rows.find(({ serial }) => serial === eve.serial)?.status).toBe(status);
-  });
+  ])(
+    "certs list shows the status $status, because a revocation is pending until its last step succeeds",
+    ({ steps, status }) => {
+      const rows = listCertificates(
+        { ...inventory, issued: issuedIn([database([eve.certificate], [entry]), ...steps]) },
+        new Date(),
+      );
+      expect(rows.find(({ serial }) => serial === eve.serial)?.status).toBe(status);
+    },
+  );
 
   test("warns when a key is older than its known certificates", () => {
     const created = new Map([[`${identity}-key`, "2020-01-01T00:00:00Z"]]);
@@ -180,7 +186,7 @@ describe("certs revoke", () => {
     "\n    version: a # why\n    # more",
     "\n    revoked: [] # none\n    version: a",
     "\r\n    revoked:\r\n    - old\r\n    # why\r\n    version: a\r",
-  ])("edits %j twice", (fabric) => {
+  ])("replaces the revocation list when it edits the YAML %j a second time", (fabric) => {
     const once = withRevoked(`config:\n  consortium:fabric: ${fabric}\n  other: b\n`, [
       { ...entry, serials: ["1"] },
     ]);

@@ -14,11 +14,11 @@ export interface ContainerMembersArgs {
   /** Image id of a service on its server. */
   readonly imageId: (service: PlannedService) => pulumi.Input<string>;
   readonly material: Material;
-  /** Protects the volumes. */
+  /** Whether the volumes are protected from deletion. */
   readonly keep: boolean;
   /** The volumes are created after these resources and deleted before them. */
   readonly volumesAfter: readonly pulumi.Resource[];
-  /** Default: none. */
+  /** The members' sidecars. Default: none. */
   readonly sidecars?: readonly Sidecar[];
 }
 
@@ -49,7 +49,7 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
       spec: described.spec,
       volumes,
       create({ isNew, after, held, guard, updates }) {
-        const beside = own.map((one) =>
+        const createdSidecars = own.map((one) =>
           one.create({
             after: isNew.then((created) => (created ? [] : after)),
             hooks: {
@@ -61,9 +61,9 @@ export function containerMembers(args: ContainerMembersArgs): DescribeMember {
         const dependsOn: Promise<pulumi.Input<pulumi.Resource>[]> = after.then((gates) => [
           ...volumes,
           ...gates,
-          ...beside.map(({ proof }) => proof),
+          ...createdSidecars.map(({ proof }) => proof),
         ]);
-        const resource = createContainer(service, withSidecarLabels(beside, described), server, {
+        const resource = createContainer(service, withSidecarLabels(createdSidecars, described), server, {
           parent,
           hooks: { ...updates.hooks, ...guard.memberHooks },
           dependsOn,

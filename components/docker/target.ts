@@ -40,12 +40,12 @@ import { containerMembers } from "./member.js";
 const defaultNamePrefix = "network";
 
 /**
- * Docker servers, accessed over SSH. Not a component resource: its resources were first created under the Fabric
- * network's component, and moving them would change their URNs.
+ * The deployment target for Docker servers that are accessed over SSH. It is not a component resource, because its
+ * resources were originally children of the Fabric network's component, and a new parent would change their URNs.
  */
 export class DockerTarget implements DeploymentTarget {
   readonly network: NetworkIdentity;
-  /** Every volume and container depends on it. */
+  /** The teardown resource, on which every volume and container depends. */
   readonly end: command.local.Command;
   readonly #images: Images;
   readonly #keep: boolean;
@@ -54,17 +54,17 @@ export class DockerTarget implements DeploymentTarget {
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
   readonly #gates = new Map<PlannedService, command.local.Command>();
 
-  constructor({ stack, founded, revision }: DeploymentTargetArgs, place: StateParent) {
+  constructor({ stack, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
     this.#previous = stack.previous;
     const { plan, login } = stack;
     this.#keep = plan.data === "keep";
-    const id = `${place.name}-id`;
+    const id = `${stateParent.name}-id`;
     this.network = {
       stack: plan.stack,
       id: new random.RandomId(
         id,
         { byteLength: 8 },
-        { ...stackResourceOptions(place, `${defaultNamePrefix}-id`), protect: this.#keep },
+        { ...stackResourceOptions(stateParent, `${defaultNamePrefix}-id`), protect: this.#keep },
       ).hex,
     };
     const { network } = this;
@@ -72,7 +72,7 @@ export class DockerTarget implements DeploymentTarget {
     const checked = preflight(
       plan,
       { ...network, id: founded(network.id) },
-      stackResourceOptions(place, "preflight"),
+      stackResourceOptions(stateParent, "preflight"),
     );
 
     const registryService = plan.services.find((service) => service.role === "registry");
@@ -85,7 +85,7 @@ export class DockerTarget implements DeploymentTarget {
           address: registryService.ports[0]?.address ?? "",
           lifetime: leafLifetime(plan),
         },
-        stackResourceOptions(place, "registry"),
+        stackResourceOptions(stateParent, "registry"),
       );
     const ownRegistry = registryService && access && { address: registryAddress(registryService), access };
     const logins: RegistryLogin[] = [
@@ -96,12 +96,12 @@ export class DockerTarget implements DeploymentTarget {
     ];
     const recorded = revision(network.id, checked.stdout);
     this.end = teardown(
-      place.name,
+      stateParent.name,
       { plan, network, registry: ownRegistry?.address },
       {
-        ...stackResourceOptions(place, `${defaultNamePrefix}-teardown`),
+        ...stackResourceOptions(stateParent, `${defaultNamePrefix}-teardown`),
         dependsOn: [recorded],
-        hooks: refuseReplacement(place.name, stack.previous),
+        hooks: refuseReplacement(stateParent.name, stack.previous),
       },
     );
     this.#servers = new Map(
@@ -117,7 +117,7 @@ export class DockerTarget implements DeploymentTarget {
               ? { ownRegistry: { address: ownRegistry.address, caPem: ownRegistry.access.caPem } }
               : {}),
           },
-          { ...stackResourceOptions(place, server.name), dependsOn: [checked, this.end] },
+          { ...stackResourceOptions(stateParent, server.name), dependsOn: [checked, this.end] },
         ),
       ]),
     );
@@ -137,13 +137,13 @@ export class DockerTarget implements DeploymentTarget {
           ? { registry: { service: registryService, access, after: [this.end] } }
           : {}),
       },
-      stackResourceOptions(place, "images"),
+      stackResourceOptions(stateParent, "images"),
     );
   }
 
   server(name: string): Server {
     const found = this.#servers.get(name);
-    if (!found) throw new Error(`no server ${name}`);
+    if (!found) throw new Error(`the plan has no server ${name}`);
     return found;
   }
 
@@ -151,8 +151,8 @@ export class DockerTarget implements DeploymentTarget {
     return this.#images.idFor(service);
   }
 
-  service(service: PlannedService, place: ServiceOptions): Workload {
-    const resource = this.#create(service, this.#describe(service, place.material), place);
+  service(service: PlannedService, options: ServiceOptions): Workload {
+    const resource = this.#create(service, this.#describe(service, options.material), options);
     return { resource, id: resource.id };
   }
 
@@ -160,8 +160,8 @@ export class DockerTarget implements DeploymentTarget {
     this.#gates.set(service, gate);
   }
 
-  quorum(type: string, quorum: PlannedQuorum, place: QuorumOptions): Quorum {
-    const { material, parent, after, client, sidecars = [] } = place;
+  quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
+    const { material, parent, after, client, sidecars = [] } = options;
     return new Quorum(
       type,
       quorum.name,
@@ -171,7 +171,7 @@ export class DockerTarget implements DeploymentTarget {
         previous: this.#previous,
         after,
         ...(client ? { client } : {}),
-        startCheck: place.startCheck,
+        startCheck: options.startCheck,
         describe: containerMembers({
           network: this.network,
           serverOf: (service) => this.server(service.server),
@@ -184,8 +184,8 @@ export class DockerTarget implements DeploymentTarget {
             return {
               service,
               spec: described.spec,
-              create: (turn) => {
-                const container = this.#create(service, described, { ...place, ...turn });
+              create: (overrides) => {
+                const container = this.#create(service, described, { ...options, ...overrides });
                 return { container, proof: prove({ resource: container, id: container.id }) };
               },
             };
@@ -235,12 +235,12 @@ export class DockerTarget implements DeploymentTarget {
   }
 
   /**
-   * Delays a subnet change until the same Docker network's services on the preceding servers are ready. Replacing a
-   * Docker network deletes its containers, so only one server may change at a time.
+   * Delays a subnet change on one server until the services in this Docker network are ready on all preceding servers.
+   * Replacing a Docker network deletes its containers, so only one server may change at a time.
    */
   async #beforeBridge(planned: PlannedBridge): Promise<pulumi.Resource[]> {
     if (changesSubnet(planned, this.#previous)) {
-      // The gates are recorded after this constructor, in the same synchronous run.
+      // Yield once: the gates are recorded synchronously after the constructor returns.
       await Promise.resolve();
       const earlier = [...this.#gates].filter(
         ([service]) => service.bridge?.network === planned.name && byName(service.server, planned.server) < 0,
@@ -262,8 +262,8 @@ export class DockerTarget implements DeploymentTarget {
 function stackResourceOptions({ parent, before }: StateParent, plain: string): pulumi.CustomResourceOptions {
   return {
     ...(parent ? { parent } : {}),
-    // When a stack without Fabric gets a Fabric network, these resources move into its component. The alias prevents
-    // their replacement.
+    // If a Fabric network is added to an existing stack, these resources move into its component. The alias prevents
+    // Pulumi from replacing them.
     ...(before ? { aliases: [{ name: plain, parent: before.parent ?? pulumi.rootStackResource }] } : {}),
   };
 }

@@ -16,20 +16,20 @@ export interface JoinedOrganization extends ChannelOrganization {
   readonly joined: pulumi.Resource;
 }
 
-/** One of a chaincode's servers. */
+/** The readiness gate and owner of one chaincode server (a chaincode-as-a-service container). */
 export interface ChaincodeServerGate {
   /** The organisation of the peer that calls this chaincode. */
   readonly owner: string | undefined;
-  /** Its readiness gate. */
+  /** The chaincode server's readiness gate. */
   readonly ready: pulumi.Resource;
 }
 
 /**
- * Deploys a chaincode on a channel: every organisation installs and approves it, then the first one commits it. During
- * an upgrade, the old and new chaincode servers both run, because Pulumi deletes the old ones at the end of the update.
+ * Deploys a chaincode on a channel: every organisation installs and approves it, then the first organisation commits it.
+ * During an upgrade, both the old and the new chaincode servers run until the end of the update.
  *
- * An organisation approves only after its chaincode servers are listening: if the definition is already committed, its
- * peers use the new package immediately.
+ * An organisation approves only after its chaincode servers are listening. If the definition is already committed, the
+ * organisation's peers switch to the new package as soon as it approves.
  * @param served the chaincode's servers, one for each peer
  * @returns the step that commits the definition
  */
@@ -37,15 +37,15 @@ export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
   organizations: readonly JoinedOrganization[],
   served: readonly ChaincodeServerGate[],
-  act: ChannelOperation,
+  adminStep: ChannelOperation,
 ): command.local.Command {
   const { name, version, sequence, policy, init, collections } = chaincode;
   const definition = { name, version, sequence, policy, collections, ...(init ? { init } : {}) };
-  const [founder] = organizations;
-  if (!founder) throw new Error(`channel ${channel} has no organisation`);
+  const [firstOrganization] = organizations;
+  if (!firstOrganization) throw new Error(`channel ${channel} has no organisation`);
   const approved = organizations.map((member) => {
     const peers = member.peers.map(fabricNode);
-    const installed = act(
+    const installed = adminStep(
       `${channel}-${name}-install-${member.organization.name}`,
       "install-chaincode",
       member,
@@ -57,7 +57,7 @@ export function commitChaincode(
       },
       [member.running.formed],
     );
-    return act(
+    return adminStep(
       `${channel}-${name}-approve-${member.organization.name}`,
       "approve-chaincode",
       member,
@@ -79,10 +79,10 @@ export function commitChaincode(
       ],
     );
   });
-  return act(
+  return adminStep(
     `${channel}-${name}-commit`,
     "commit-chaincode",
-    founder,
+    firstOrganization,
     { chaincode: definition, organizations: organizations.map(peersOf) },
     approved,
     { beforeUpdate: [definitionPreview(channel, definition)] },
@@ -96,7 +96,7 @@ export function peersOf({ pki, peers }: ChannelMember) {
 
 /**
  * Returns a hook that previews changes to a chaincode definition. The hook fails if the new definition is not a valid
- * successor of the committed one in the state. Otherwise, the approvals would fail in the middle of an update.
+ * successor of the committed one in the state. Without this check, the approvals would fail midway through the update.
  */
 function definitionPreview(channel: string, now: DefinedChaincode): pulumi.ResourceHook {
   return new pulumi.ResourceHook(
@@ -111,7 +111,7 @@ function definitionPreview(channel: string, now: DefinedChaincode): pulumi.Resou
       if (refused !== undefined)
         throw new Error(
           `fabric.channels.${channel}.chaincodes.${now.name}: ${refused}. ` +
-            "This check uses the last completed update. If the channel has a newer definition, run pulumi up with that definition first",
+            "This check compares the stack file with the last completed update. If a newer definition is committed on the channel, first run pulumi up with that definition",
         );
       for (const line of definitionChanges(before, now))
         await pulumi.log.info(`channel ${channel}: chaincode ${now.name}: ${line}`);

@@ -34,7 +34,7 @@ export interface OrderingService {
   readonly isNew: Promise<boolean>;
   /** Whether the network was migrated from Kafka. */
   readonly migrated: pulumi.Output<boolean>;
-  /** The state before this run. */
+  /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
 }
 
@@ -46,20 +46,20 @@ export interface ChannelConfigurationArgs {
   /** The channel's organisations. */
   readonly members: readonly PublicBundle[];
   readonly ordering: OrderingService;
-  /** Every organisation whose keys the stack holds: their admins sign changes. */
+  /** The organisations whose keys the stack holds. Their admins sign configuration updates. */
   readonly signers: readonly Organization[];
   readonly target: DeploymentTarget;
   /** On Kafka: the result of the step that created the channel, with the hash of its block 0. */
   readonly created?: pulumi.Output<string> | undefined;
-  /** Recorded before the anchor peers change. */
+  /** The revision of each organisation's anchor peer list, which is recorded before the anchor peers are updated. */
   readonly anchors?: AnchorRevisions;
   /** Resources that must complete first. */
   readonly after: Promise<readonly pulumi.Resource[]>;
 }
 
 /**
- * Reconciles a channel's organisations, consenters, batch settings and policies with the stack file. Without a system
- * channel, also creates the channel: the genesis block that orderers join with is generated once and stored.
+ * Reconciles a channel's organisations, consenters, batch settings and policies with the stack file. If the network has
+ * no system channel, also creates the channel from a genesis block that is generated once and stored in the state.
  * @returns the step that verifies that the orderers serve the channel with the desired configuration, and the hash of
  * block 0
  */
@@ -84,13 +84,13 @@ export function channelConfiguration(
                 spec: { genesis: desired, orderers, deadlineSeconds: adminDeadlineSeconds },
                 secrets: { sender: administrators(owner, signers).sender },
               },
-              // Not protected: `destroy --exclude-protected` would retain the orderers, and the block can be refetched.
+              // Not protected, or `destroy --exclude-protected` would retain the orderers. The block can be fetched again.
               { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
             )
           : step(
               `${channel}-genesis`,
               { step: "genesis", spec: { genesis: desired } },
-              // The block fixes the orderers' addresses, so the preflight must have checked them.
+              // The block contains the orderers' addresses, so it is generated only after the preflight has checked them.
               { ...frozen, dependsOn: [target.end] },
             ),
       );
@@ -141,7 +141,7 @@ export function channelConfiguration(
         genesisHash,
         kind,
         wanted: desired,
-        managed: managed.stdout.apply((noted) => JSON.parse(noted || "{}") as unknown),
+        managed: managed.stdout.apply((printed) => JSON.parse(printed || "{}") as unknown),
         orderers,
         deadlineSeconds: adminDeadlineSeconds,
       },
@@ -159,8 +159,8 @@ export function channelConfiguration(
 }
 
 /**
- * Returns the hash of block 0 that an earlier run recorded. Returns undefined once the `genesis-hash` step exists: that
- * step then runs only with `--replace`, to accept a new block.
+ * Returns the hash of block 0 that an earlier run recorded. Returns undefined if the `genesis-hash` step already exists,
+ * because that step then reruns only when an operator uses `--replace` to accept a different block 0.
  */
 function hashToPin({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
   if (hashPrintedBy(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
@@ -196,7 +196,7 @@ export function lastRun<Spec, Result>(previous: readonly StoredResource[], step:
 function earlierUpdates({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs) {
   const config = lastRun<ConfigureChannelSpec, Applied>(previous, `${channel}-config`);
   const managed = lastRun<ManagedSpec, Partial<Managed>>(previous, `${channel}-managed`);
-  // Retained after the upgrade, so that the next run shows no change.
+  // For states from older releases, which have no revisions. Later runs retain the baseline, so they show no change.
   const baseline =
     config && !config.result.revisions
       ? baselineRevisions(settingsOf(channelRoot(config.spec.wanted, kind)))

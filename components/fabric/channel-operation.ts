@@ -15,12 +15,12 @@ export interface ChannelMember {
   readonly peers: readonly PlannedService[];
 }
 
-/** An organisation of a channel with everything its admin needs. */
+/** A channel's organisation, with the keys and connection details for its admin operations. */
 export interface ChannelOrganization extends ChannelMember {
   readonly organization: PlannedOrganization;
   readonly pki: OrganizationPki;
   readonly place: AdminLocationInput;
-  /** The readiness gate of its peers, and the peers that restarted with an empty ledger. */
+  /** The readiness gate of the organisation's peers, and the peers that were rebuilt after data loss. */
   readonly running: ReturnType<DeploymentTarget["quorum"]>;
 }
 

@@ -19,14 +19,14 @@ export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel"
   readonly signers: readonly string[];
   /** Whether all orderers are created in this run. */
   readonly isNew: Promise<boolean>;
-  /** Throws unless all nodes run the stack's version. Called in an update that raises the version. */
+  /** Throws unless all nodes run the Fabric version in the stack file. Called only when an update raises that version. */
   readonly checkVersions: () => Promise<void>;
 }
 
 /**
  * Returns hooks that list a channel's changed settings during preview and update. They reject changes that the stack
- * cannot sign and Fabric versions that the channel cannot use. They do not contact the orderers, which may be down
- * or have expired certificates until this update completes.
+ * cannot sign and Fabric versions that the channel cannot use. They do not contact the orderers, because the orderers
+ * may be down or have expired certificates until this update completes.
  */
 export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBinding {
   const { channel, kind, history, signers } = args;
@@ -57,7 +57,10 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
   };
 }
 
-/** Returns a getter for the value, with placeholders for unknown parts. Pulumi would mark the whole value unknown. */
+/**
+ * Returns a getter for the value, with placeholders for the parts that are unknown during preview. `pulumi.output` would
+ * make the whole value unknown.
+ */
 function knownPart(value: unknown, key: string): () => unknown {
   if (pulumi.Output.isInstance(value)) {
     let known: unknown = key === "crls" ? [unknownCertificate] : unknownCertificate;

@@ -20,44 +20,44 @@ export interface ChannelArgs {
   readonly plan: PlanWithFabric;
   readonly channel: PlannedChannel;
   /**
-   * The channel's organisations, sorted by name, each with its peers in the channel. The first one creates the channel
-   * and commits chaincodes.
+   * The channel's organisations, sorted by name, each with its peers in the channel. The first organisation creates the
+   * channel and commits chaincodes.
    */
   readonly organizations: readonly ChannelOrganization[];
   readonly ordering: OrderingService;
-  /** Every organisation whose keys the stack holds: their admins sign changes of the channel. */
+  /** The organisations whose keys the stack holds. Their admins sign configuration updates. */
   readonly signers: readonly Organization[];
   readonly target: DeploymentTarget;
 }
 
 /** A channel that is ready for use: created, joined by every peer, with anchor peers and chaincodes. */
 export class Channel extends pulumi.ComponentResource {
-  /** Verifies that the peers of all organisations return the same results. */
+  /** The smoke test, which verifies that the peers of all organisations return the same results. */
   readonly smoke: command.local.Command;
-  /** Hash of its block 0, in hex: the trust anchor for its configuration. */
+  /** The hash of the channel's block 0, in hex. Channel configurations are verified against it. */
   readonly genesisHash: pulumi.Output<string>;
 
   constructor(name: string, args: ChannelArgs, opts: { readonly parent: pulumi.Resource }) {
     super("consortium:fabric:Channel", name, {}, opts);
     const { plan, channel, organizations } = args;
-    const [founder] = organizations;
-    if (!founder) throw new Error(`channel ${channel.name} has no organisation`);
-    const act = channelOperations(channel.name, this);
+    const [firstOrganization] = organizations;
+    if (!firstOrganization) throw new Error(`channel ${channel.name} has no organisation`);
+    const adminStep = channelOperations(channel.name, this);
 
     const { version, ordering } = plan.networks.fabric;
     const created = hasSystemChannel(ordering.consensus)
       ? [
-          act(
+          adminStep(
             `${name}-channel`,
             "channel",
-            founder,
+            firstOrganization,
             { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
             [args.ordering.formed],
           ),
         ]
       : [];
     const revisions = anchorRevisions(name, args);
-    const { configured: made, genesisHash } = channelConfiguration(
+    const { configured, genesisHash } = channelConfiguration(
       {
         ...args,
         channel: name,
@@ -76,17 +76,17 @@ export class Channel extends pulumi.ComponentResource {
     this.genesisHash = genesisHash;
     const members = organizations.map((member) => ({
       ...member,
-      joined: act(
+      joined: adminStep(
         `${name}-join-${member.organization.name}`,
         "join",
         member,
         { genesisHash, peers: member.peers.map(fabricNode), refilled: member.running.refilled },
-        [made, member.running.formed],
+        [configured, member.running.formed],
       ),
     }));
 
     // Every anchor step updates the same channel configuration, so they run one after the other.
-    let last: pulumi.Resource = made;
+    let last: pulumi.Resource = configured;
     for (const member of members) {
       const anchors = anchorsOf(member);
       if (anchors.length === 0) continue;
@@ -111,13 +111,13 @@ export class Channel extends pulumi.ComponentResource {
 
     const committed = channel.chaincodes.map((chaincode) => {
       const served = chaincodeContainers(chaincode, args, this);
-      return commitChaincode(chaincode, members, served, act);
+      return commitChaincode(chaincode, members, served, adminStep);
     });
 
-    this.smoke = act(
+    this.smoke = adminStep(
       `${name}-smoke`,
       "smoke",
-      founder,
+      firstOrganization,
       {
         organizations: organizations.map(peersOf),
         chaincodes: channel.chaincodes.map(({ name: chaincode, sequence, packageId, check }) => ({
@@ -138,8 +138,8 @@ export class Channel extends pulumi.ComponentResource {
 }
 
 /**
- * Creates a chaincode's containers and readiness gates. New containers start in parallel. Existing ones are updated one
- * at a time per organisation, ordered by server like their Docker networks.
+ * Creates a chaincode's containers and readiness gates. New containers start in parallel. Each organisation's existing
+ * containers are updated one at a time, in server name order, which is also the order for replacing Docker networks.
  */
 function chaincodeContainers(
   chaincode: PlannedChaincode,

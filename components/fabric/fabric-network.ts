@@ -91,8 +91,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   }
 
   /**
-   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
-   * for that check.
+   * Returns the value as an output that resolves only after the configuration has been validated against the genesis
+   * record. Resources that use the output therefore wait for that check.
    */
   afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     // No certificate or CRL reaches a server before the state has recorded it.
@@ -168,7 +168,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     };
     const signers = [...this.#organizations.values()];
     if (!systemChannel) removeSystemChannel(plan, ordered, signers, target, this);
-    // New channels take the ordering service and their organisations from the system channel.
+    // A new channel inherits its ordering service and organisation definitions from the system channel.
     const genesisHashes = new Map<string, pulumi.Output<string>>();
     const system = systemChannel
       ? channelConfiguration(
@@ -252,7 +252,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   #of(planned: readonly PlannedOrganization[]): Organization[] {
     return planned.map(({ name }) => {
       const found = this.#organizations.get(name);
-      if (!found) throw new Error(`no certificates of organisation ${name}`);
+      if (!found) throw new Error(`the stack does not hold the keys of organisation ${name}`);
       return found;
     });
   }

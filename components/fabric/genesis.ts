@@ -37,7 +37,7 @@ export function genesisBlockIn(result: pulumi.Output<string>): pulumi.Output<str
   return result.apply((printed) => (JSON.parse(printed) as { readonly block: string }).block);
 }
 
-/** Returns a certificate issued by the organisation's CAs, by its name in the plan's files. */
+/** Returns a certificate that the organisation's CAs issued. `name` is the name by which the plan refers to it. */
 function issued({ material: known }: OrganizationPki, name: string): pulumi.Output<string> {
   const found = known.get(name);
   if (!found) throw new Error(`no certificate ${name}`);

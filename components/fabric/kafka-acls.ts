@@ -6,7 +6,7 @@ import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
 
 /**
- * Sets the brokers' ACLs for certificate holders. The orderers depend on this step.
+ * Sets the Kafka ACLs for clients that authenticate with a certificate. The orderers depend on this step.
  * @param client the operator's certificate. Secret
  */
 export function kafkaAclStep(

@@ -9,18 +9,18 @@ import { step } from "../step.js";
 /**
  * Reassigns partitions to brokers that were added after bootstrap. Registers nothing if no broker was added.
  * @param client the operator's certificate, if the brokers require one. Secret
- * @param opts must depend on the orderers: only their new containers can resolve a new broker's name
+ * @param opts must depend on the orderers, because they can resolve a new broker's name only after they are replaced
  */
 export function kafkaPartitions(
   plan: Plan,
-  firstDay: pulumi.Output<FabricGenesisSettings>,
+  genesisSettings: pulumi.Output<FabricGenesisSettings>,
   client: pulumi.Input<TlsClient> | undefined,
   opts: pulumi.CustomResourceOptions,
 ): void {
   const quorum = plan.quorums.find(({ name }) => name === kafkaQuorum);
   if (!quorum) return;
-  firstDay.apply(({ kafka: founders }) => {
-    if (quorum.members.every(({ name }) => Object.hasOwn(founders, name))) return;
+  genesisSettings.apply(({ kafka: initialBrokers }) => {
+    if (quorum.members.every(({ name }) => Object.hasOwn(initialBrokers, name))) return;
     const brokers = quorum.members.map(({ memberId, server }) => ({
       id: memberId,
       zone: plan.servers.find(({ name }) => name === server)?.zone ?? server,

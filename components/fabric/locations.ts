@@ -6,7 +6,7 @@ import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
 
-/** Timeout of an admin operation, including waits. The first start on a slow machine needs most of it. */
+/** The timeout of an admin operation, including retries. On a slow machine, the first deployment needs most of it. */
 export const adminDeadlineSeconds = 600;
 
 /** A step spec whose strings may be unresolved Pulumi inputs. */
@@ -18,7 +18,7 @@ type WithInputs<T> = {
       : WithInputs<T[K]>;
 };
 
-/** The location of an admin operation. The certificates are Pulumi inputs. */
+/** The server, image and orderers that an admin operation uses. The certificates are Pulumi inputs. */
 export type AdminLocationInput = WithInputs<AdminContext>;
 
 /** Returns the connection details of a peer or an orderer. */
@@ -38,7 +38,7 @@ export function peerServices(plan: Plan, organization: PlannedOrganization): Pla
   return plan.services.filter((service) => organization.peers.includes(service.name));
 }
 
-/** Returns the location of an organisation's admin operations: a container on its first peer's server. */
+/** Returns the context of an organisation's admin operations, which run in a container on its first peer's server. */
 export function adminLocation(
   plan: Plan,
   organization: PlannedOrganization,

@@ -27,7 +27,7 @@ export function messagingPki(
   );
 }
 
-/** Generates the peers' CouchDB passwords, in the formats that the planned files use. */
+/** Generates each peer's CouchDB password, and the `[admins]` configuration section that contains it. */
 export function couchdbMaterial(plan: Plan, parent: pulumi.Resource): [string, pulumi.Output<string>][] {
   const peers = plan.services.filter(
     (s) => s.role === "peer" && s.env.CORE_LEDGER_STATE_STATEDATABASE === "CouchDB",

@@ -25,7 +25,7 @@ export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenes
     unknown
   >;
   return Object.entries(ways).map(([way, changed]) => ({
-    // The step fills in the time.
+    // The migration time is left empty, because the step fills it in.
     foreseen: (now, desired) => changed(now, desired, ""),
     proof: (transition) => ({
       step: "migrated",
@@ -36,7 +36,7 @@ export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenes
 
 /**
  * Removes the system channel of a network that was migrated from Kafka. Registers nothing for other networks.
- * Channels do not depend on this step: creating a channel is retried until the system channel is removed.
+ * Channels need not depend on this step, because channel creation is retried until the system channel is removed.
  */
 export function removeSystemChannel(
   plan: PlanWithFabric,

@@ -104,7 +104,7 @@ function nodesOf(
 const deadlineSeconds = 180;
 
 /**
- * Creates the gate that verifies that a peer's CouchDB is ready for the peer. It runs again when the container is
+ * Creates the gate that checks that a CouchDB instance is ready for its peer. The gate reruns when the container is
  * replaced.
  * @param password the peer's CouchDB password. Secret
  */

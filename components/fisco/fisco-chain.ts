@@ -53,11 +53,11 @@ declare module "../network-type.js" {
  * sealers → console
  */
 export class FiscoChain extends pulumi.ComponentResource implements NetworkComponent {
-  /** Certificates, keys and block 0, under the names that planned files use. */
+  /** Certificates, keys and block 0, indexed by the names by which the plan refers to them. */
   readonly #material: Material;
   readonly #plan: PlanWithFisco;
   readonly #genesis: GenesisState<FiscoGenesisSettings, DesiredFiscoGenesis>;
-  /** Milliseconds since 1970: the time of block 0, from which certificates are valid. */
+  /** The timestamp of block 0 in milliseconds since 1970. It is also the start of the certificates' validity. */
   readonly #timestampMs: pulumi.Output<number>;
   readonly #nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
 
@@ -94,8 +94,8 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   }
 
   /**
-   * Returns the value once the configuration is validated against the genesis record. Resources that use the value wait
-   * for that check.
+   * Returns the value as an output that resolves only after the configuration has been validated against the genesis
+   * record. Resources that use the output therefore wait for that check.
    */
   afterGenesisCheck<T>(value: pulumi.Output<T>): pulumi.Output<T> {
     return this.#genesis.checked(value);
@@ -152,7 +152,10 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     };
   }
 
-  /** Returns the pre-start check. It includes each node's image and files, as a node may have data but no container. */
+  /**
+   * Returns the check that runs before any sealer starts. It receives each node's image and files, because a node may
+   * have data but no container.
+   */
   #startCheck(target: DeploymentTarget, quorum: PlannedQuorum): StepArgs {
     const { version, chainId, sdkCertificate, nodes } = this.#plan.networks.fisco;
     const sources = quorum.members.map((service) => {
@@ -236,7 +239,7 @@ export class ChainKeys extends pulumi.ComponentResource {
   }
 
   /**
-   * Returns certificates, keys, node ids and the genesis file, by the names that planned files use. Keys are secret.
+   * Returns certificates, keys, node ids and the genesis file, indexed by their names in the plan. Keys are secret.
    * @param timestampMs the chain's creation time, in milliseconds since 1970
    */
   material(timestampMs: pulumi.Output<number>): Material {

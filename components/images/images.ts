@@ -31,11 +31,11 @@ export interface ImagesArgs {
 const registryDeadlineSeconds = 120;
 
 /**
- * Delivers each image to the servers that run it: from the user's registry, from the stack's own registry (each archive
- * is uploaded once and the servers pull in parallel), or by loading it directly.
+ * Delivers each image to the servers that run it. A server pulls the image from the user's registry or from the stack's
+ * own registry (to which each archive is uploaded once), or loads it directly from an archive.
  */
 export class Images extends pulumi.ComponentResource {
-  /** By server, then by the image's full name. */
+  /** The image resources, indexed by server and then by the image's full name. */
   readonly #present = new Map<string, Map<string, docker.RemoteImage>>();
   readonly #args: ImagesArgs;
 
@@ -58,13 +58,13 @@ export class Images extends pulumi.ComponentResource {
           );
 
     for (const image of images) {
-      if (image.kind === "reference") this.#bring(image, () => []);
+      if (image.kind === "reference") this.#deliver(image, () => []);
       if (image.kind === "loaded")
-        this.#bring(image, (server) => [loads.get(server)].filter((l) => l !== undefined));
+        this.#deliver(image, (server) => [loads.get(server)].filter((l) => l !== undefined));
     }
     const filled = args.registry && this.#fillRegistry(name, args.registry);
     for (const image of images)
-      if (image.kind === "registry") this.#bring(image, () => (filled ? [filled] : []));
+      if (image.kind === "registry") this.#deliver(image, () => (filled ? [filled] : []));
     this.registerOutputs({});
   }
 
@@ -75,14 +75,14 @@ export class Images extends pulumi.ComponentResource {
     return image.imageId;
   }
 
-  #bring(image: ResolvedImage, dependsOn: (server: string) => pulumi.Resource[]): void {
+  #deliver(image: ResolvedImage, dependsOn: (server: string) => pulumi.Resource[]): void {
     for (const server of image.servers) {
       const onServer = this.#args.images.filter(({ servers }) => servers.includes(server));
       const names = onServer.map(({ name }) => name);
       const byName = `${deliveryName(image.name, names)}-on-${server}`;
       // Several image names may resolve to the same reference. Only the first name's resource owns the image.
       const owns = onServer.find(({ reference }) => reference === image.reference) === image;
-      const brought = new docker.RemoteImage(
+      const delivered = new docker.RemoteImage(
         owns ? `${imageResourceName(image.reference)}-on-${server}` : byName,
         { name: image.reference, keepLocally: false },
         {
@@ -93,7 +93,7 @@ export class Images extends pulumi.ComponentResource {
         },
       );
       const present = this.#present.get(server) ?? new Map<string, docker.RemoteImage>();
-      this.#present.set(server, present.set(image.name, brought));
+      this.#present.set(server, present.set(image.name, delivered));
     }
   }
 
@@ -106,7 +106,7 @@ export class Images extends pulumi.ComponentResource {
       username: access.username,
     };
     const push = pushImagesSpec(this.#args.images, registry);
-    // Images are not the network's data: they are deleted with the stack.
+    // The registry's volume is not protected, because it holds only images and no network data.
     const volumes = service.volumes.map((volume) =>
       dataVolume(service, volume, network, {
         parent: this,

@@ -10,7 +10,7 @@ import type { Material } from "../service/material.js";
 export interface RegistryAccessArgs {
   /** The planned registry. */
   readonly service: PlannedService;
-  /** Address of its server; part of its certificate. */
+  /** The address of the registry's server, which is included in the registry's certificate. */
   readonly address: string;
   /** Validity of the leaf certificates. */
   readonly lifetime: Lifetime;

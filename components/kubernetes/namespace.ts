@@ -9,15 +9,18 @@ import type { NetworkIdentity } from "../network-identity.js";
 import { onlyAfter } from "../revision.js";
 import { stepCommand } from "../step.js";
 
-/** The stack file overrides manual changes. The field manager's name is fixed: only a field's manager can remove it. */
+/**
+ * Server-side apply annotations that let the stack file override manual changes. The field manager has a fixed name,
+ * because only the manager that set a field can remove it.
+ */
 const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": "consortium" };
 
-/** Gates check readiness instead of the provider, because they are more precise and report the cause of a failure. */
+/** Disables the provider's readiness wait. The gates' checks are more precise, and report the cause of a failure. */
 const notAwaited = { "pulumi.com/skipAwait": "true" };
 
 /** A namespace that a network owns, with the metadata and options that its objects share. */
 export class Namespace extends pulumi.ComponentResource {
-  /** The ownership record. It is deleted after all other objects. With `data: delete`, this removes the data. */
+  /** The ownership record, which is deleted last. With `data: delete`, deleting it also deletes the volumes. */
   readonly claim: command.local.Command;
   readonly #provider: k8s.Provider;
   readonly #before: pulumi.Resource[];
@@ -47,12 +50,12 @@ export class Namespace extends pulumi.ComponentResource {
       "cluster",
       {
         context: target.context,
-        // Otherwise the SDK records the local KUBECONFIG as an input, which causes a diff for other operators.
+        // Without this, the SDK records the local KUBECONFIG as an input, which causes a diff for other operators.
         kubeconfig: pulumi.output(undefined as unknown as string),
         // Renaming the context must not replace all resources. The preflight verifies that the cluster is the same.
         clusterIdentifier: "consortium",
         enableSecretMutable: true,
-        // Adopts retained PVCs and objects left by a killed run. The preflight rejects objects with other owners.
+        // Adopts retained PVCs and objects left by an interrupted update. The preflight rejects other owners' objects.
         upsertExistingObjects: true,
       },
       { parent: this, dependsOn: [checked, recorded] },
@@ -81,15 +84,15 @@ export class Namespace extends pulumi.ComponentResource {
       "namespace-claim",
       {
         create: stepCommand("claim-namespace"),
-        // An update must not recreate lost records as a side effect.
+        // Updates do nothing, so that an update never recreates lost ownership records as a side effect.
         update: "true",
         delete: stepCommand("leave-namespace"),
         environment: { CONSORTIUM_STEP: pulumi.jsonStringify(spec) },
         addPreviousOutputInEnv: false,
         logging: command.local.Logging.Stderr,
       },
-      // Deleting the ownership record deletes all data, so it must not depend on the provider. It must not depend on
-      // the preflight either, which depends on a key.
+      // Deleting the ownership record deletes all data, so it must not be a dependant of the provider or of the
+      // preflight (which depends on a key). Otherwise `destroy --target-dependents` on those would delete it.
       {
         parent: this,
         hooks: claimHooks,
@@ -102,7 +105,7 @@ export class Namespace extends pulumi.ComponentResource {
     this.registerOutputs({});
   }
 
-  /** Returns an object's metadata. @param annotations by default, the provider does not wait for the object */
+  /** Returns an object's metadata. @param annotations the default stops the provider from waiting for readiness */
   metadata(
     name: string,
     labels: Readonly<Record<string, string>> = {},

@@ -21,12 +21,12 @@ export interface PodContext {
   readonly login: readonly pulumi.Resource[];
 }
 
-/** A pod for which only the PersistentVolumeClaims are registered so far. */
+/** A pod whose PersistentVolumeClaims are registered, but whose workload and other objects are not yet. */
 export interface DescribedPod {
   readonly claims: readonly pulumi.Resource[];
   /** Hash of the pod's complete specification. */
   readonly hash: pulumi.Output<string>;
-  /** Creates the pod's supporting objects after the resources in `after`. @returns the dependencies of its workload */
+  /** Creates the pod's NetworkPolicy, Service and Secret after `after`. @returns the dependencies of the workload */
   createDependencies(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
 }
 
@@ -70,7 +70,8 @@ export function describePod(
       ),
     ]),
   );
-  // Includes the PVCs, so that the quorum's gate can reject a new PVC. A digest of high-entropy keys is not secret.
+  // The hash covers the PVCs' UIDs, so that the quorum's gate reruns and can reject a recreated PVC.
+  // The hash is not secret, because it reveals nothing about high-entropy keys.
   const hash = pulumi.unsecret(
     pulumi
       .all([...Object.values(data), ...claims.map(({ metadata }) => metadata.uid)])

@@ -38,12 +38,12 @@ import { step } from "../step.js";
 import { Namespace } from "./namespace.js";
 import { describePod, type PodContext } from "./pod.js";
 
-/** A Kubernetes namespace as deployment target. Needs no operator and defines no custom resources. */
+/** The deployment target for a Kubernetes namespace. It needs no Kubernetes operator and defines no CRDs. */
 export class KubernetesTarget implements DeploymentTarget {
   readonly network: NetworkIdentity;
   readonly end: pulumi.Resource;
-  readonly #around: PodContext;
-  /** The gate of each member's quorum, by member. */
+  readonly #context: PodContext;
+  /** The health gate of each member's quorum, indexed by member name. */
   readonly #formed = new Gates();
   readonly outside: DeploymentTarget["outside"];
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
@@ -82,36 +82,36 @@ export class KubernetesTarget implements DeploymentTarget {
       options,
     );
     this.end = namespace.claim;
-    this.#around = {
+    this.#context = {
       plan,
       namespace,
       images,
       login: stack.login ? [pullSecret(stack.login, namespace)] : [],
     };
-    const opened = podsOf(plan).flatMap((pod) => {
-      const address = exposePod(this.#around, pod);
+    const exposed = podsOf(plan).flatMap((pod) => {
+      const address = exposePod(this.#context, pod);
       return address ? [[pod.main.name, address] as const] : [];
     });
-    this.outside = plan.cluster.outside && pulumi.output(Object.fromEntries(opened));
+    this.outside = plan.cluster.outside && pulumi.output(Object.fromEntries(exposed));
   }
 
   server(name: string): PreparedServer {
-    return { forSteps: serverOf(this.#around.plan, { server: name }), prepared: this.end };
+    return { forSteps: serverOf(this.#context.plan, { server: name }), prepared: this.end };
   }
 
   imageOf(service: PlannedService): pulumi.Output<string> {
-    return pulumi.output(this.#around.images.of(service).image);
+    return pulumi.output(this.#context.images.of(service).image);
   }
 
   templateOf(service: PlannedService): PodTemplate {
-    const { plan, images } = this.#around;
+    const { plan, images } = this.#context;
     return deploymentSpec(plan, podOf(plan, service.server), images, "").template;
   }
 
   service(service: PlannedService, { material, parent, after }: ServiceOptions): Workload {
-    const { plan, namespace, images } = this.#around;
+    const { plan, namespace, images } = this.#context;
     const pod = podOf(plan, service.server);
-    const { hash, createDependencies: equip } = describePod(this.#around, pod, material, { parent });
+    const { hash, createDependencies } = describePod(this.#context, pod, material, { parent });
     // A dependent pod, such as a chaincode, has affinity to its member's pod, so it waits for that member's quorum.
     const served = service.belongsTo === undefined ? [] : [this.#formed.of(service.belongsTo)];
     const resource = new k8s.apps.v1.Deployment(
@@ -119,7 +119,7 @@ export class KubernetesTarget implements DeploymentTarget {
       { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
       namespace.options({
         parent,
-        dependsOn: equip(Promise.resolve(after).then((gates) => [...gates, ...served])),
+        dependsOn: createDependencies(Promise.resolve(after).then((gates) => [...gates, ...served])),
       }),
     );
     const budget = guestBudget(plan, service);
@@ -132,10 +132,10 @@ export class KubernetesTarget implements DeploymentTarget {
     return { resource, id: pulumi.interpolate`${resource.metadata.uid}/${hash}` };
   }
 
-  quorum(type: string, quorum: PlannedQuorum, place: QuorumOptions): Quorum {
-    const { namespace } = this.#around;
-    const { parent, after, client } = place;
-    const describe = podMembers(this.#around, place);
+  quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
+    const { namespace } = this.#context;
+    const { parent, after, client } = options;
+    const describe = podMembers(this.#context, options);
     const created = new Quorum(
       type,
       quorum.name,
@@ -145,7 +145,7 @@ export class KubernetesTarget implements DeploymentTarget {
         previous: this.#previous,
         describe,
         after,
-        startCheck: place.startCheck,
+        startCheck: options.startCheck,
         ...(client ? { client } : {}),
       },
       { parent },
@@ -177,20 +177,23 @@ function pullSecret({ address, username, password }: RegistryLogin, namespace: N
   );
 }
 
-/** Describes quorum members as StatefulSets. Update order per member: files, StatefulSet, deletion of the old pod. */
-function podMembers(around: PodContext, { material, sidecars = [] }: QuorumOptions): DescribeMember {
-  const { plan, namespace, images } = around;
+/**
+ * Describes quorum members as StatefulSets. To update a member, Pulumi updates the Secret with its files, then its
+ * StatefulSet, and then deletes the old pod.
+ */
+function podMembers(context: PodContext, { material, sidecars = [] }: QuorumOptions): DescribeMember {
+  const { plan, namespace, images } = context;
   return (service, parent, hooks) => {
     const pod = podOf(plan, service.server);
     const server = serverOf(plan, service);
-    const { claims, hash, createDependencies: equip } = describePod(around, pod, material, { parent, hooks });
+    const { claims, hash, createDependencies } = describePod(context, pod, material, { parent, hooks });
     return {
       server,
       spec: hash,
       volumes: claims,
-      create({ after, held, guard, quorumStep: asking }) {
+      create({ after, held, guard, quorumStep }) {
         // Reverting a failed change restores the old hash, so gates that depend only on the hash would not rerun.
-        // A random revision changes on every hash change.
+        // The gates therefore depend on a random revision, which is regenerated whenever the hash changes.
         const revision = new random.RandomId(
           `${pod.name}-revision`,
           { byteLength: 4, keepers: { hash } },
@@ -202,13 +205,13 @@ function podMembers(around: PodContext, { material, sidecars = [] }: QuorumOptio
             metadata: namespace.metadata(pod.name, pod.labels),
             spec: statefulSetSpec(plan, pod, images, hash),
           },
-          namespace.options({ parent, hooks: guard.memberHooks, dependsOn: equip([revision]) }),
+          namespace.options({ parent, hooks: guard.memberHooks, dependsOn: createDependencies([revision]) }),
         );
         const id = pulumi.interpolate`${workload.metadata.uid}/${revision.hex}`;
         let resource: pulumi.Resource = step(
           `${service.name}-pod`,
           {
-            ...asking("replace-pod", { member: service.name, pod: server, spec: hash, container: id }),
+            ...quorumStep("replace-pod", { member: service.name, pod: server, spec: hash, container: id }),
             previousResult: "in PULUMI_COMMAND_STDOUT",
           },
           { parent, dependsOn: [workload], hooks: guard.replacementHooks },

@@ -9,7 +9,7 @@ const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };
 export interface CertificateAuthorityArgs {
   /** Common name, e.g. `ca.org1.example.com`. */
   readonly commonName: string;
-  /** Organisation in the subject: the domain, as in Fabric's cryptogen. */
+  /** The subject's organisation (O). Like Fabric's cryptogen, the stack uses the domain name. */
   readonly organization: string;
   /** Protects the key from deletion. */
   readonly protect: boolean;
@@ -30,14 +30,14 @@ export interface KeyPair {
 /** The subject and extensions of a leaf certificate. */
 export interface LeafArgs {
   readonly commonName: string;
-  /** Exactly one role, or none for TLS. Fabric rejects identities with two roles. */
+  /** The identity's role; omitted for TLS certificates. Fabric rejects identities with more than one role. */
   readonly organizationalUnit?: string;
   readonly organization: string;
   /** Allowed uses. */
   readonly profile: LeafProfile;
   readonly dnsNames?: readonly string[];
   readonly ipAddresses?: readonly string[];
-  /** Increase it to generate a new key. Default 1. */
+  /** The key's generation number. Increasing it generates a new key. Default: 1. */
   readonly generation?: number;
 }
 
@@ -74,12 +74,12 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     this.registerOutputs({ certificatePem: this.certificatePem, notAfter: this.notAfter });
   }
 
-  /** Retains an unused key in the state. Deleting it while it is protected would fail the run. */
+  /** Keeps an unused key in the state, but unprotected. Deleting the key while it is protected would fail the run. */
   retire(resource: string): void {
     new tls.PrivateKey(resource, p256, { parent: this, protect: false });
   }
 
-  /** Returns a public document that `signer` signs with the CA's certificate and key (PEM). */
+  /** Calls `signer` with the CA's certificate and key (PEM), and returns the signed document as a non-secret output. */
   sign(
     signer: (ca: { readonly certificate: string; readonly key: string }) => string,
   ): pulumi.Output<string> {

@@ -2,8 +2,8 @@
 export const caHours = 131_400;
 
 /**
- * Key usages by certificate type. Identities have no extended key usage: Fabric's MSP uses Go's default verification,
- * which rejects extended key usages that do not include server authentication.
+ * Key usages by certificate type. Identities have no extended key usage, because Fabric's MSP uses Go's default
+ * verification. If a certificate lists extended key usages, Go requires server authentication to be among them.
  */
 export const profiles = {
   identity: ["digital_signature"],

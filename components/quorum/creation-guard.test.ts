@@ -9,7 +9,7 @@ function guardWith(query: () => Promise<void>) {
   return { asked: requested, guard: new CreationGuard("kafka", requested) };
 }
 
-test("the check runs once for all members that are recreated without a spec change", async () => {
+test("the quorum is checked only once when several members are recreated without a spec change", async () => {
   const { asked, guard } = guardWith(async () => {});
   await Promise.all([guard.checkCreation(), guard.checkCreation()]);
   expect(asked).toHaveBeenCalledTimes(1);
@@ -23,7 +23,7 @@ test("no member is created when the check fails", async () => {
   await expect(guard.checkCreation()).rejects.toThrow("data of its members is gone");
 });
 
-test("the check is skipped when the gate has already run", async () => {
+test("the creation check is skipped if the quorum's gate has already run", async () => {
   const { asked, guard } = guardWith(async () => {
     throw new Error("asked twice");
   });

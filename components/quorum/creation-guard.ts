@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 
 /**
- * Runs a check before the first container of a quorum is created, unless the quorum's gate already ran it in this run.
+ * Runs a check before a run creates its first container in a quorum, unless the quorum's gate has already run it.
  * A run that creates no container skips the check.
  */
 export class CreationGuard {
@@ -11,11 +11,11 @@ export class CreationGuard {
   readonly #checkStart: (() => Promise<void>) | undefined;
   readonly #start: pulumi.ResourceHook | undefined;
   #startChecked: Promise<void> | undefined;
-  #asked: Promise<void> | undefined;
+  #checked: Promise<void> | undefined;
 
   /**
    * @param name unique in the program, because all hooks share one registry.
-   * @param ask throws to prevent the engine from creating any container.
+   * @param query throws to prevent the engine from creating any container.
    * @param checkStart throws to prevent any member from starting. Runs once, before the gate or any creation or update.
    */
   constructor(name: string, query: () => Promise<void>, checkStart?: () => Promise<void>) {
@@ -48,14 +48,14 @@ export class CreationGuard {
 
   /** Records that the quorum's gate passed in this run. */
   recordGatePassed(): void {
-    this.#asked = Promise.resolve();
+    this.#checked = Promise.resolve();
   }
 
   /** Runs the check once. Members that are created concurrently share its result. @throws if the check fails */
   async checkCreation(): Promise<void> {
     await this.#mayStart();
-    this.#asked ??= this.#query();
-    return this.#asked;
+    this.#checked ??= this.#query();
+    return this.#checked;
   }
 
   async #mayStart(): Promise<void> {

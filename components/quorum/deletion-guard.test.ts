@@ -11,11 +11,11 @@ const newNetwork = () => randomBytes(8).toString("hex");
 const request = (network: string, quorum = "orderers") =>
   requestDeletion.run({ network, quorum, member }, {});
 
-test("without a running program, as in pulumi destroy, a deletion needs no check", async () => {
+test("a deletion is allowed without a check if no Pulumi program is running, as in pulumi destroy", async () => {
   await expect(request(newNetwork())).resolves.toBeUndefined();
 });
 
-test("the running program decides each deletion separately", async () => {
+test("the running Pulumi program allows or rejects each deletion separately", async () => {
   const network = newNetwork();
   const check = vi.fn().mockResolvedValueOnce(undefined).mockRejectedValue(new Error("1 of 3 would be left"));
   await serveDeletions(network, "orderers", check);
@@ -26,7 +26,7 @@ test("the running program decides each deletion separately", async () => {
   expect(runningProgram(network)).toMatch(new RegExp(` ${process.pid}$`));
 });
 
-test("a program that exits during the check has not allowed the deletion", async () => {
+test("a deletion is rejected if the Pulumi program exits during the check", async () => {
   const network = newNetwork();
   const server = createServer((socket) => socket.resume()).listen(deletionSocket(network));
   await once(server, "listening");

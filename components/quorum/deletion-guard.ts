@@ -19,12 +19,12 @@ type Check = (member: GateMember) => Promise<void>;
  * Runs a check before the engine deletes a quorum member for any reason: a changed input, `--replace`, a provider diff,
  * or removal from the stack.
  *
- * A `beforeDelete` hook would break plain `pulumi destroy`. Instead, each member has a command that depends on its id.
- * The engine deletes that command first, and its delete step calls back into this program.
+ * A `beforeDelete` hook would break plain `pulumi destroy`. Instead, each member has a Command resource that depends on
+ * the member's id. The engine deletes that resource first, and its delete command calls back into this program.
  */
 export class DeletionGuard {
   readonly #quorum: string;
-  /** Resolves once the program listens. */
+  /** The network ID. It resolves only after this program has started listening for deletion requests. */
   readonly #network: pulumi.Output<string>;
   readonly #phases = new Map<string, "waiting" | "updating" | "done">();
 
@@ -36,9 +36,10 @@ export class DeletionGuard {
         const phase = this.#phases.get(member.name);
         if (phase === "waiting")
           throw new Error(
-            `${member.name} was not deleted: replacing a resource that it depends on would delete it outside the rolling update of ${quorum}`,
+            `${member.name} was not deleted, because that would bypass the rolling update of ${quorum}. The deletion was caused by the replacement of a resource that ${member.name} depends on`,
           );
-        // After the member's update, only the guard is being replaced, or this is `pulumi destroy --run-program`.
+        // Skip the check once the member is updated: a later request comes only from the replacement of the guard
+        // itself, or from `pulumi destroy --run-program`.
         if (phase !== "done") await check(member);
       });
       return id;
@@ -48,7 +49,7 @@ export class DeletionGuard {
   /**
    * Creates a member with its guard.
    * @param args.after the gates that must pass before the member is updated
-   * @param args.firstCheck runs before the update of a member from an older release, which has no guard in the state
+   * @param args.firstCheck the check to run before updating a member that an older release deployed without a guard
    */
   protect(
     member: GateMember,
@@ -98,7 +99,7 @@ export class DeletionGuard {
 /** Deletion checks by network id, then by quorum. This process listens on one socket per network. */
 const listeners = new Map<string, Promise<Map<string, Check>>>();
 
-/** Serves deletion requests for a quorum. Requests for a quorum that was removed entirely are allowed. */
+/** Serves deletion requests for a quorum. If a whole quorum was removed from the stack, its deletions are allowed. */
 export async function serveDeletions(network: string, quorum: string, check: Check): Promise<void> {
   const listener = listeners.get(network) ?? listen(network);
   listeners.set(network, listener);

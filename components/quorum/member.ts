@@ -21,18 +21,18 @@ export interface MemberUpdate {
   readonly held: boolean;
   readonly guard: CreationGuard;
   readonly updates: InPlaceUpdates;
-  /** Builds the input of a step that queries the quorum, by adding the quorum and secrets to this spec. */
+  /** Builds the input of a step that queries the quorum: `spec`, plus the quorum's description and client certificate. */
   quorumStep(step: string, spec: object): StepArgs;
 }
 
-/** A quorum member for which only the volumes are registered so far. */
+/** A quorum member whose volumes are registered, but whose container or pod is not yet. */
 export interface DescribedMember {
   readonly server: HostOrPod;
   /** Hash of the specifications of the member and its sidecars. */
   readonly spec: pulumi.Output<string>;
   readonly volumes: readonly pulumi.Resource[];
   /** Creates the member and its sidecars. */
-  create(turn: MemberUpdate): Workload;
+  create(update: MemberUpdate): Workload;
 }
 
 /** Describes a member on a deployment target. @param hooks hooks for its volumes */

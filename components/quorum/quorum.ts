@@ -20,7 +20,7 @@ import { InPlaceUpdates } from "./updates.js";
 export interface QuorumArgs {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
-  /** The state before this run. */
+  /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
   readonly describe: DescribeMember;
   /**
@@ -30,7 +30,7 @@ export interface QuorumArgs {
   readonly after: readonly pulumi.Resource[];
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient>;
-  /** A step that must pass before any member starts. It is not a resource, so it leaves no state. */
+  /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
   readonly startCheck?: StepArgs | undefined;
 }
 
@@ -42,18 +42,18 @@ export interface QuorumArgs {
  * volumes → ready gate → member 1 → in-sync gate 1 → member 2 → … → formed gate
  *
  * The ready gate runs when a specification changes. The same check runs before a lost container or volume is recreated,
- * so an empty volume fails the check instead of being rebuilt. If a container is only restarted, the whole
- * quorum is verified at the end.
+ * so a member that has lost its data is reported instead of starting with an empty volume. If the update only restarts
+ * a container, the whole quorum is verified at the end.
  *
  * Immediately before a member is deleted, the quorum is checked again ({@link DeletionGuard}).
  *
- * No member takes a property of another member as input: the engine would then delete the dependants of a replaced
- * container first, that is the whole quorum at once. Order comes from `dependsOn` alone.
+ * No member takes a property of another member as input. The engine deletes the dependants of a replaced container
+ * first, so it would delete the whole quorum at once. Only `dependsOn` determines the order.
  *
  * A sidecar is updated with its parent member. A change to the sidecar's specification also triggers the ready gate.
  */
 export class Quorum extends pulumi.ComponentResource {
-  /** Verifies that the whole quorum is healthy. Later resources depend on it. */
+  /** The gate that verifies that the whole quorum is healthy. Later resources depend on it. */
   readonly formed: command.local.Command;
   /** The date on which each member was rebuilt after data loss, or undefined if no member was rebuilt. */
   readonly refilled: RebuildDates;
@@ -92,7 +92,7 @@ export class Quorum extends pulumi.ComponentResource {
       async () => {
         const result = await stepOutput({ ...gate, spec: { ...gate.spec, scope: "creations" } });
         const { stopped = [] } = JSON.parse(result) as { readonly stopped?: readonly string[] };
-        for (const member of stopped) turns.advance(member);
+        for (const member of stopped) rollout.advance(member);
       },
       startCheck && (() => runStep(startCheck)),
     );
@@ -104,8 +104,8 @@ export class Quorum extends pulumi.ComponentResource {
 
     const updates = new InPlaceUpdates(name);
     const running: Workload[] = [];
-    const turns = new RolloutOrder(quorum, ready);
-    const asking: MemberUpdate["quorumStep"] = (step, spec) => ({
+    const rollout = new RolloutOrder(quorum, ready);
+    const quorumStep: MemberUpdate["quorumStep"] = (step, spec) => ({
       step,
       spec: { ...spec, quorum: quorumWith("no specs") },
       ...secrets,
@@ -114,11 +114,11 @@ export class Quorum extends pulumi.ComponentResource {
       // Run all checks that could reject the new container before the old one is deleted.
       await requireCurrentState();
       if (quorum.members.some((one) => one.name === member.name)) await guard.checkCreation();
-      await runStep(asking("quorum-check", { member }));
+      await runStep(quorumStep("quorum-check", { member }));
     });
     const announcement = announceOutage(quorum);
     for (const { service, server, create } of members) {
-      const before = turns.before(service.name);
+      const before = rollout.before(service.name);
       const member = gateMember(service, server);
       const held = heldMembers().includes(service.name);
       const stored = (suffix: string) =>
@@ -130,39 +130,42 @@ export class Quorum extends pulumi.ComponentResource {
           parent: this,
           after: isNew.then((created) => (created ? [ready] : [ready, before])),
           firstCheck: unguarded
-            ? () => runStep(asking("quorum-check", { member, precaution: true }))
+            ? () => runStep(quorumStep("quorum-check", { member, precaution: true }))
             : undefined,
         },
-        (after) => create({ isNew, after, held, guard, updates, quorumStep: asking }),
+        (after) => create({ isNew, after, held, guard, updates, quorumStep }),
       );
       running.push(container);
       const inSync = step(
         `${service.name}-in-sync`,
         {
           step: "in-sync",
-          // The container id reruns the gate for every new container. With the planned order, the members' specs are
-          // omitted, so that a change to another member does not rerun this gate. With a custom order, the gate reruns
-          // anyway, and the specs identify the members that are still pending.
+          // The container id is an input, so the gate reruns for every new container. If the update uses the planned
+          // order, the members' specs are omitted, so that a change to another member does not rerun this gate. If the
+          // ready gate chose another order, this gate reruns anyway, and uses the specs to find the pending members.
           spec: {
             step: "in-sync",
-            quorum: turns.order.apply((order) => quorumWith(order ? "specs" : "no specs")),
+            quorum: rollout.order.apply((order) => quorumWith(order ? "specs" : "no specs")),
             member: service.name,
             container: container.id,
-            order: turns.order,
+            order: rollout.order,
           },
           ...secrets,
           previousResult: "in PULUMI_COMMAND_STDOUT",
         },
         { parent: this, dependsOn: [container.resource], hooks: announcement },
       );
-      turns.inSync.set(service.name, inSync);
+      rollout.inSync.set(service.name, inSync);
     }
     const ids = running.map(({ id }) => id);
     const containers = running.map(({ resource }) => resource);
-    const proved = updates.verify(containers, () =>
+    const verified = updates.verify(containers, () =>
       runStep({ step: "whole", spec: { step: "whole", quorum: quorumWith("no specs") }, ...secrets }),
     );
-    const all: Promise<pulumi.Input<pulumi.Resource>[]> = proved.then(() => [turns.last(), ...containers]);
+    const all: Promise<pulumi.Input<pulumi.Resource>[]> = verified.then(() => [
+      rollout.last(),
+      ...containers,
+    ]);
     this.formed = step(
       `${name}-formed`,
       { step: "formed", spec: { step: "formed", quorum: quorumWith("specs"), containers: ids }, ...secrets },
@@ -179,11 +182,11 @@ function announceOutage(quorum: PlannedQuorum): pulumi.ResourceHookBinding {
   if (outage === undefined) return {};
   let warned: Promise<void> | undefined;
   const warn = () =>
-    (warned ??= pulumi.log.warn(`${quorum.name}: replacing a member causes an outage: ${outage}`));
+    (warned ??= pulumi.log.warn(`${quorum.name}: replacing a member causes an outage (${outage})`));
   return { beforeUpdate: [new pulumi.ResourceHook(`${quorum.name}-outage`, warn, { onDryRun: true })] };
 }
 
-/** Parses the rebuild dates from the output of the `formed` gate. Mocks have no output. */
+/** Parses the rebuild dates from the output of the `formed` gate. The output is undefined under Pulumi's test mocks. */
 function parseRebuildDates(result: string | undefined): Readonly<Record<string, string>> | undefined {
   const { refilled } = JSON.parse(result || "{}") as { readonly refilled?: Readonly<Record<string, string>> };
   return refilled;
@@ -220,12 +223,12 @@ class CreationTracker {
 
 /**
  * The order of a quorum's rolling update. The ready gate chooses the order and stores it in the state, so a resumed
- * update uses the same order, except for members that have stopped since.
+ * update uses the same order. Only members that have stopped in the meantime are moved to the front.
  */
 class RolloutOrder {
   /** The order that the ready gate chose. Undefined means the planned order. */
   readonly order: pulumi.Output<readonly string[] | undefined>;
-  /** The members' in-sync gates. Set them all synchronously. */
+  /** The members' in-sync gates. The caller must set all of them synchronously, before `order` resolves. */
   readonly inSync: Gates = new Gates();
   readonly #names: pulumi.Output<string[]>;
   readonly #ready: pulumi.Resource;

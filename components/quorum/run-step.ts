@@ -9,7 +9,7 @@ import { type StepArgs, stepCommand } from "../step.js";
  * @throws Error with the step's error output
  */
 export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previousResult">): Promise<string> {
-  const [reported, hidden] = await resolvedValue(
+  const [specJson, secretsJson] = await resolvedValue(
     pulumi.all([
       pulumi.jsonStringify(spec),
       secrets === undefined ? "" : pulumi.unsecret(pulumi.jsonStringify(secrets)),
@@ -17,7 +17,7 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
   );
   return new Promise<string>((resolve, reject) => {
     const child = spawn("/bin/sh", ["-c", stepCommand(step)], {
-      env: { ...process.env, CONSORTIUM_STEP: reported },
+      env: { ...process.env, CONSORTIUM_STEP: specJson },
       stdio: ["pipe", "pipe", "pipe"],
     });
     let printed = "";
@@ -26,13 +26,13 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
     });
     let output = "";
     createInterface({ input: child.stderr }).on("line", (line) => {
-      // The engine shows the progress of resources, but not of hooks.
+      // The engine shows the output of resources but not of hooks, so forward progress lines and warnings to its log.
       if (line.startsWith("waiting ")) void pulumi.log.info(line, undefined, undefined, true);
       else if (line.startsWith("warning: ")) void pulumi.log.warn(line.slice("warning: ".length));
       else output += `${line}\n`;
     });
     child.stdin.on("error", () => undefined);
-    child.stdin.end(hidden);
+    child.stdin.end(secretsJson);
     child.on("error", reject);
     child.on("close", (code) => {
       if (code === 0) resolve(printed);
@@ -46,7 +46,7 @@ export async function runStep(args: Omit<StepArgs, "previousResult">): Promise<v
   await stepOutput(args);
 }
 
-/** Returns the value of a resolved output. Safe in hooks, because a hook runs after its resource's dependencies. */
+/** Awaits the value of an output. This is safe in a hook, because a hook runs after its resource's dependencies. */
 export function resolvedValue<T>(output: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => {
     output.apply((value) => resolve(value as T));

@@ -6,13 +6,13 @@ import type { Server } from "../server/server.js";
 import type { DescribedContainer } from "../service/service.js";
 import { runStep } from "./run-step.js";
 
-/** A member's sidecar, which is created when that member is updated. */
+/** A quorum member's sidecar. It is created or replaced during that member's turn in the rolling update. */
 export interface Sidecar {
   readonly service: PlannedService;
   /** Hash of its container's specification. */
   readonly spec: pulumi.Input<string>;
   /** Creates the sidecar with its volumes and readiness gate. */
-  create(turn: Pick<ServiceOptions, "after" | "hooks">): CreatedSidecar;
+  create(options: Pick<ServiceOptions, "after" | "hooks">): CreatedSidecar;
 }
 
 /** A sidecar's container and readiness gate. */
@@ -36,8 +36,9 @@ export function withSidecarLabels(
 }
 
 /**
- * Returns hooks that stop a member before its sidecar is created. The engine does this for a replaced sidecar, but not
- * for a lost one. A running peer would write a partial state database to the empty sidecar and then fail to start.
+ * Returns hooks that stop a member before its sidecar is created. The engine stops the member if the sidecar is
+ * replaced, but not if it was lost. A running peer would write partial state to the new, empty CouchDB, and would fail
+ * at its next start.
  * @param checkCreation throws if the quorum cannot be changed now
  * @param isNew whether the quorum is created in this run, in which case the hooks do nothing
  */

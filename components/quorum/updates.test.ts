@@ -18,7 +18,7 @@ const container = {
   urn: { apply: (reported: (urn: string) => void) => reported("urn") },
 } as unknown as pulumi.Resource;
 
-test("a restarted container is verified, and a failure stops the run", async () => {
+test("the check runs after a container is restarted in place, and a failed check stops the run", async () => {
   const updates = new InPlaceUpdates("peers-Org1");
   hooks[0]?.();
   const check = vi.fn(async () => {

@@ -2,17 +2,17 @@ import * as pulumi from "@pulumi/pulumi";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 
 /**
- * Records whether a run updates containers in place, e.g. restarts a stopped one. The id and specification do not
- * change, so no gate would rerun, and the run would succeed even with the container in a crash loop.
+ * Records whether a run updates containers in place, e.g. restarts a stopped one. Such an update changes neither the id
+ * nor the specification, so no gate reruns. Without an extra check, the run would succeed despite a crash loop.
  */
 export class InPlaceUpdates {
   readonly #hook: pulumi.ResourceHook;
-  #seen = false;
+  #updated = false;
 
   /** @param name unique in the program, because all hooks share one registry. */
   constructor(name: string) {
     this.#hook = new pulumi.ResourceHook(`${name}-updates`, () => {
-      this.#seen = true;
+      this.#updated = true;
     });
   }
 
@@ -27,7 +27,7 @@ export class InPlaceUpdates {
    */
   async verify(containers: readonly pulumi.Resource[], check: () => Promise<void>): Promise<void> {
     await Promise.all(containers.map(({ urn }) => new Promise((resolve) => urn.apply(resolve))));
-    if (!this.#seen) return;
+    if (!this.#updated) return;
     await check().catch((error: unknown) => {
       throw new pulumi.RunError(messageOf(error));
     });

@@ -16,8 +16,8 @@ export function changesSubnet(planned: PlannedBridge, state: readonly StoredReso
 }
 
 /**
- * Creates a Docker bridge network on one server. Its settings are immutable, and Docker cannot remove a network with
- * containers. So when the subnet changes, the engine deletes the services, then the network, and recreates them all.
+ * Creates a Docker bridge network on one server. Its settings are immutable, and Docker cannot remove a network that is
+ * in use. When the subnet changes, Pulumi therefore deletes the services and the network, and then recreates them.
  */
 export function bridge(
   planned: PlannedBridge,
@@ -42,7 +42,7 @@ export function bridge(
         { label: labelKey.stack, value: network.stack },
       ],
     },
-    // Docker merges `default-network-opts` from daemon.json into the options. The stack's options never change.
+    // Ignore `options`, because Docker merges `default-network-opts` from daemon.json into it. The stack never changes it.
     {
       ...opts,
       parent: server,

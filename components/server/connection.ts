@@ -48,8 +48,8 @@ function hostKeyOptions(target: SshTarget): string[] {
 const dial = `bash -c '. "$(node -p "require.resolve(process.argv[1])" "$0")"' consortium/dial`;
 
 /**
- * Returns options for the Docker client's `ssh`. They pin the host keys of the server and its jump host. It connects
- * through dial.sh, because all Docker resources of a server may log in at the same time.
+ * Returns options for the Docker client's `ssh`. They pin the host keys of the server and its jump host. `ssh` connects
+ * through dial.sh, which retries if sshd drops connections because many Docker resources log in at the same time.
  */
 export function dockerSshOptions(target: SshTarget): string[] {
   const way = target.jump ? `through ${throughJump(target.jump, target.host)}` : "tcp %h %p";

@@ -74,7 +74,7 @@ test("the connection is retried when the server closes it before the banner", as
   expect(await dial(["tcp", "127.0.0.1", port])).toEqual({ read: "SSH-2.0-x\r\nbye", said: "", code: 0 });
 });
 
-test("ssh sees the connection close while its input is still open", async () => {
+test("a disconnect by the server is passed on to ssh even while standard input is still open", async () => {
   const port = await listen((socket) => socket.end("SSH-2.0-x\r\n"));
   const child = spawn("bash", [script, "tcp", "127.0.0.1", port]);
   // Standard input stays open and idle, so only the server can end the output.
@@ -86,7 +86,7 @@ test("ssh sees the connection close while its input is still open", async () => 
 test("no process or connection remains after ssh exits on a rejected login", async () => {
   const port = await listen(serve);
   const child = spawn("bash", [script, "tcp", "127.0.0.1", port], { detached: true });
-  // Fires once every process that could write to ssh has exited.
+  // This event fires after every process that could write to ssh has exited.
   const closed = once(child, "close", { signal: AbortSignal.timeout(5000) });
   await once(child.stdout, "data");
   child.kill("SIGHUP");
@@ -111,7 +111,7 @@ test("a refused connection is reported immediately and not retried", async () =>
 });
 
 test("a name resolution failure is reported", async () => {
-  // An invalid name causes no DNS query. The resolver's message differs between machines.
+  // An invalid name fails without a DNS query. The resolver's message differs between machines.
   const { said, code } = await dial(["tcp", "no..name", "22"]);
   expect(said).toMatch(/^no connection to no\.\.name port 22: .*[Nn]ame.*\n$/);
   expect(code).toBe(255);

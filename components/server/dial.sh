@@ -9,11 +9,11 @@
 set -u
 export LC_ALL=C
 
-# The Docker client allows ssh 30 s (ConnectTimeout). A burst of 40 logins takes less.
+# The Docker client's ConnectTimeout is 30 s. A burst of 40 logins completes within that time.
 deadline=$((SECONDS + 28))
 way=$1
 shift
-# The jump host's `ssh` must also ignore the operator's settings.
+# Put the ssh wrapper first, so that the connection to the jump host also ignores the operator's SSH settings.
 PATH=${BASH_SOURCE%/*}/bin:$PATH
 # The jump host's `ssh` runs this script again.
 export CONSORTIUM_DIAL=$BASH_SOURCE
@@ -32,7 +32,7 @@ connect() {
     { exec 3<>"/dev/tcp/$1/$2"; } 2> >(explain "$@" >&2) || { wait; exit 255; }
     exec 4>&3
   else
-    # It inherits standard error, so a rejected login is shown.
+    # The command inherits standard error, so a rejected login is shown.
     coproc "$@"
     command=$!
     # Bash unsets the pipes of a coprocess that has already exited.
@@ -68,7 +68,7 @@ done
 
 printf '%s\n' "$line"
 # After a rejected login, ssh sends HUP and exits. An orphaned reader would hold one of the server's MaxStartups slots
-# until LoginGraceTime. So ignore HUP, relay the rest of ssh's output, and then kill the reader.
+# until LoginGraceTime expires. So ignore HUP, relay the rest of ssh's output, and then kill the reader.
 trap : HUP
 cat <&3 &
 reader=$!

@@ -7,7 +7,7 @@ import { step } from "../step.js";
 
 /**
  * Creates the preflight, which checks the servers before any change and shows all findings in one table. It records
- * which servers passed, so a change to one server checks only that server.
+ * which servers passed, so after a change to one server, only that server is checked again.
  */
 export function preflight(
   plan: Plan,

@@ -57,7 +57,7 @@ function run(script: string): { code: number | null; out: string; error: string 
 
 const calls = () => readFileSync(join(root, "calls"), "utf8").trim().split("\n");
 
-describe("preparing a server", () => {
+describe("the server preparation script", () => {
   test("writes the ownership record in a directory that only root can read", () => {
     withEngine();
     expect(run(prepareScript(args, root))).toEqual({ code: 0, out: "ready: Docker 20.10.24\n", error: "" });
@@ -66,7 +66,7 @@ describe("preparing a server", () => {
     expect(statSync(join(root, "var/lib/consortium/prod/formed")).mode & 0o777).toBe(0o700);
   });
 
-  test("changes nothing the second time", () => {
+  test("changes nothing when it runs a second time", () => {
     withEngine();
     const script = prepareScript({ ...args, registry: "10.0.1.11:5000", registryCaPem: "PEM\n" }, root);
     run(script);
@@ -94,13 +94,13 @@ describe("preparing a server", () => {
     expect(statSync(stamps).mode & 0o777).toBe(0o700);
   });
 
-  test("a different certificate changes the script's checksum", () => {
+  test("records a different checksum when the registry certificate changes", () => {
     const withCa = (registryCaPem: string) =>
       markerHashOf(prepareScript({ ...args, registry: "10.0.1.11:5000", registryCaPem }, root), "prepare");
     expect(withCa("a")).not.toBe(withCa("b"));
   });
 
-  test("rejects a server that another state owns, and keeps its ownership record", () => {
+  test("rejects a server that belongs to another Pulumi state, and leaves the ownership record unchanged", () => {
     withEngine();
     run(prepareScript({ ...args, networkId: "first" }, root));
     const second = run(prepareScript(args, root));
@@ -129,7 +129,7 @@ describe("preparing a server", () => {
     expect(existsSync(certificateOf("10.0.1.99:5000"))).toBe(true);
   });
 
-  test("an existing Docker Engine is not reinstalled or reconfigured", () => {
+  test("does not reinstall or reconfigure an existing Docker Engine", () => {
     withEngine();
     stub("apt-get", "");
     run(prepareScript({ ...args, dataRoot: "/data/docker" }, root));
@@ -137,7 +137,7 @@ describe("preparing a server", () => {
     expect(existsSync(join(root, "etc/docker/daemon.json"))).toBe(false);
   });
 
-  test("a missing engine is installed with its data-root, held and started", () => {
+  test("installs a missing Docker Engine, sets its data-root, pins its package and starts it", () => {
     const started = join(root, "started");
     stub("docker", `[ -e ${started} ] && echo 26.1.5`);
     stub("apt-get", "");
@@ -164,7 +164,7 @@ describe("preparing a server", () => {
     ]);
   });
 
-  test("a failed installation exits before the ownership record is written", () => {
+  test("exits without writing the ownership record if the Docker installation fails", () => {
     stub("docker", "exit 1");
     stub("apt-get", "exit 100");
     expect(run(prepareScript(args, root)).code).toBe(100);
@@ -188,7 +188,7 @@ describe("the server cleanup script", () => {
     expect(existsSync(join(root, "etc/docker/certs.d"))).toBe(false);
   });
 
-  test("leaves another stack's directory and other registries' certificates", () => {
+  test("does not delete another stack's directory or other registries' certificates", () => {
     withEngine();
     run(prepareScript(args, root));
     run(prepareScript({ ...args, stack: "dev", registry: "other:5000", registryCaPem: "PEM\n" }, root));
@@ -203,26 +203,29 @@ describe("the server cleanup script", () => {
     { left: "a container", docker: '[ "$1" != ps ] || echo 4f1c' },
     { left: "a stopped container", docker: '[ "$1 $2" != "ps --all" ] || echo 4f1c' },
     { left: "a volume without a container", docker: '[ "$1" != volume ] || echo prod-kafka1-data' },
-  ])("after a replacement, deletes nothing while the stack still has $left", ({ docker }) => {
-    withEngine();
-    const registry = "10.0.1.11:5000";
-    const script = prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root);
-    run(script);
-    const directory = join(root, "var/lib/consortium/prod");
-    writeFileSync(join(directory, "formed/kafka.json"), "{}");
-    run(script);
-    stub("docker", docker);
-    expect(run(removeScript({ stack: "prod", registry }, target, root))).toEqual({
-      code: 0,
-      out: "Containers or volumes of stack prod are on this server, so what they need stays, too.\n",
-      error: "",
-    });
-    for (const kept of ["owner", "stamps/prepare", "formed/kafka.json"])
-      expect([kept, existsSync(join(directory, kept))]).toEqual([kept, true]);
-    expect(existsSync(join(root, `etc/docker/certs.d/${registry}/ca.crt`))).toBe(true);
-  });
+  ])(
+    "deletes nothing if it runs during a resource replacement and the stack still has $left",
+    ({ docker }) => {
+      withEngine();
+      const registry = "10.0.1.11:5000";
+      const script = prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root);
+      run(script);
+      const directory = join(root, "var/lib/consortium/prod");
+      writeFileSync(join(directory, "formed/kafka.json"), "{}");
+      run(script);
+      stub("docker", docker);
+      expect(run(removeScript({ stack: "prod", registry }, target, root))).toEqual({
+        code: 0,
+        out: "Containers or volumes of stack prod are on this server, so what they need stays, too.\n",
+        error: "",
+      });
+      for (const kept of ["owner", "stamps/prepare", "formed/kafka.json"])
+        expect([kept, existsSync(join(directory, kept))]).toEqual([kept, true]);
+      expect(existsSync(join(root, `etc/docker/certs.d/${registry}/ca.crt`))).toBe(true);
+    },
+  );
 
-  test("lists only its own stack's containers and volumes", () => {
+  test("queries Docker only for its own stack's containers and volumes", () => {
     withEngine();
     run(prepareScript(args, root));
     stub("docker", "");

@@ -32,7 +32,7 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
   const body = [
     "set -eu",
     "umask 022",
-    // needrestart, which comes with docker.io, must not restart unrelated services.
+    // The docker.io package pulls in needrestart, which must not restart unrelated services.
     "export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l",
     `fail() { echo "$1" >&2; exit 1; }`,
     installEngine(args, root),

@@ -38,8 +38,8 @@ afterEach(() => {
 });
 
 /**
- * Simulates `settings` in the operator's ~/.ssh/config with an `ssh` wrapper on the PATH. OpenSSH locates the real file
- * by user id, not by HOME.
+ * Simulates `settings` in the operator's ~/.ssh/config with an `ssh` wrapper on the PATH. Changing HOME would not work,
+ * because OpenSSH finds the home directory by user id.
  */
 async function withSshConfig(...settings: string[]): Promise<void> {
   const config = join(folder, "config");
@@ -74,7 +74,7 @@ describe("the operator's SSH settings", () => {
     { setting: "DynamicForward 1080", found: /^dynamicforward 1080$/ },
     { setting: "Tunnel yes", found: /^tunnel point-to-point$/ },
     { setting: "PermitLocalCommand yes", found: /^permitlocalcommand yes$/ },
-  ])("$setting is detected, and disabled by the ssh wrapper", async ({ setting, found }) => {
+  ])("are detected, and the ssh wrapper disables them ($setting)", async ({ setting, found }) => {
     await withSshConfig(setting);
     expect(harmfulSettings((await asDocker(server.target, "-G")).stdout)).toEqual([
       expect.stringMatching(found),
@@ -93,7 +93,7 @@ describe("the operator's SSH settings", () => {
     await expect(refuseHarmfulSettings([{ name: "k1", ssh: server.target }])).resolves.toBeUndefined();
   });
 
-  test("are rejected before any login, and listed once each with the remedy", async () => {
+  test("are rejected before any login if they are unsafe, and the error lists each one once with a remedy", async () => {
     await withSshConfig("ForwardAgent yes", "ControlPath /tmp/%C");
     const logins = server.logins();
     const servers = [
@@ -116,7 +116,7 @@ describe("the operator's SSH settings", () => {
 });
 
 describe("with the ssh wrapper first on the PATH", () => {
-  test("the ssh agent is not offered to the server", async () => {
+  test("the ssh agent is not forwarded to the server", async () => {
     await withSshConfig("ForwardAgent yes");
     expect(await asDocker(server.target)).toMatchObject({ code: 0, stdout: "reached\n" });
     expect(server.agentsOffered()).toBe(1);
@@ -133,7 +133,7 @@ describe("with the ssh wrapper first on the PATH", () => {
     ]);
   });
 
-  test("any other call of ssh keeps the operator's settings", async () => {
+  test("ssh commands that do not come from Docker still use the operator's settings", async () => {
     await withSshConfig("ForwardAgent yes", "User ann");
     useSshWrapper();
     const { stdout } = await tryRun(["ssh", "-G", "bastion"]);
@@ -141,7 +141,7 @@ describe("with the ssh wrapper first on the PATH", () => {
     expect(stdout).toMatch(/^forwardagent yes$/m);
   });
 
-  test("the real ssh is found, even behind the wrapper of another checkout", async () => {
+  test("the wrapper finds the real ssh even if another checkout's wrapper is also on the PATH", async () => {
     const other = join(folder, "other");
     mkdirSync(other);
     await run(["cp", join(wrapperDirectory, "ssh"), other]);
@@ -161,7 +161,7 @@ describe("with the ssh wrapper first on the PATH", () => {
   });
 });
 
-test("the Docker client and the built-in client request the pinned key of a server with several", async () => {
+test("the Docker client and the built-in client request the pinned key from a server with several host keys", async () => {
   const secondHostKey = ssh2.utils.generateKeyPairSync("rsa", { bits: 2048 });
   const { target, close } = await startServer({ authorized: key.public, secondHostKey });
   useSshWrapper();
@@ -176,7 +176,7 @@ test.each([
   { user: "ops@corp.example", host: "10.0.1.11" },
   { user: "svc$", host: "my_host" },
 ])(
-  "OpenSSH parses the login $user at $host correctly, including on the jump host",
+  "OpenSSH correctly parses the user $user and the host $host, for both the server and the jump host",
   async ({ user, host }) => {
     // With -G, the jump host's ssh prints its configuration instead of connecting.
     const jump = { ...server.target, user, host: "2001:db8::1", port: 24 };
@@ -206,7 +206,7 @@ describe("an open session whose host key was not verified", () => {
     if (master.kill()) await exit;
   });
 
-  test("bypasses the pinned host key, except with the ssh wrapper", async () => {
+  test("bypasses the pinned host key unless the ssh wrapper is used", async () => {
     const wrong = otherKey(server.target);
     expect(await asDocker(wrong)).toMatchObject({ code: 0, stdout: "reached\n" });
     useSshWrapper();
@@ -217,7 +217,7 @@ describe("an open session whose host key was not verified", () => {
 
   test("never bypasses the jump host's pinned key, with or without the wrapper", async () => {
     const behind = { ...server.target, jump: otherKey(server.target) };
-    // The outer login must not reuse the open session.
+    // The login to the target server must not reuse the open session.
     const refused = await asDocker(behind, "-o", "ControlPath=none");
     expect(refused).toMatchObject({ code: 255, stdout: "" });
     expect(refused.stderr).toContain("Host key verification failed.");

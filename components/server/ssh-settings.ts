@@ -7,7 +7,7 @@ import { dockerSshOptions } from "./connection.js";
 /**
  * OpenSSH settings that must be off for connections to servers, by their names in `ssh -G`, with their effects.
  * The Docker client starts `ssh`, which reads /etc/ssh/ssh_config and ~/.ssh/config unless the wrapper in bin/ is first
- * on the PATH. Disabling them in `sshOpts` would change the providers' inputs in every existing state.
+ * on the PATH. They are not disabled in `sshOpts`, because that would change the providers' inputs in existing stacks.
  */
 const harmful: Readonly<Record<string, string>> = {
   controlpath: "would reuse an open session without verifying the pinned host key",
@@ -20,7 +20,7 @@ const harmful: Readonly<Record<string, string>> = {
   remoteforward: "would forward a port",
   dynamicforward: "would forward a port",
   tunnel: "would open a network tunnel",
-  permitlocalcommand: "would mix the output of another command into Docker's",
+  permitlocalcommand: "would mix the output of another command into Docker's API traffic",
 };
 
 /** Returns the unsafe settings in the output of `ssh -G`, each as `name value`. */
@@ -40,7 +40,8 @@ export async function refuseHarmfulSettings(
 ): Promise<void> {
   const requested = await Promise.all(
     servers.map(async ({ name, ssh }) => {
-      // Same arguments as the Docker client. Ignore failures: Docker reports them; fallback providers need no `ssh`.
+      // Use the Docker client's arguments. Ignore failures, because Docker reports them later and the fallback
+      // providers do not need `ssh`.
       const login = ["-l", ssh.user, "-p", String(ssh.port), "--", ssh.host];
       const { code, stdout } = await tryRun(["ssh", ...dockerSshOptions(ssh), "-G", ...login]);
       return { name, settings: code === 0 ? harmfulSettings(stdout) : [] };

@@ -13,9 +13,10 @@ export interface TeardownArgs {
 }
 
 /**
- * Creates a resource that acts only on deletion. With `data: delete`, it then removes the retained volumes and the
- * stack's files from all servers. It must not depend on a server or a key, or `destroy --target-dependents` on that
- * resource would delete all data. It also exists with `data: keep`, so changing `data` only updates an input.
+ * Creates a resource that does nothing until it is deleted. With `data: delete`, deleting it removes the retained
+ * volumes and the stack's files from all servers. It must not depend on a server or a key, because running
+ * `destroy --target-dependents` on that server or key would then delete all data. The resource is also created with
+ * `data: keep`, so that changing `data` only updates an input.
  */
 export function teardown(
   name: string,

@@ -4,7 +4,7 @@ import type { PreparedServer } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { runStep } from "../quorum/run-step.js";
 
-/** The data volumes on one server whose services are outside any quorum. They cannot be rebuilt from a replica. */
+/** One server's data volumes, for services that are not quorum members. Their data has no replica to rebuild from. */
 export interface GuardedData {
   readonly stack: string;
   readonly network: pulumi.Input<string>;
@@ -21,9 +21,9 @@ export function guardedData(
 }
 
 /**
- * Returns hooks that check, before the first container on a server is created, that its services' data still exists.
- * Otherwise, the engine would recreate a lost volume and the service would start with no data. A run that creates no
- * container skips the check.
+ * Returns hooks that check that a server's data volumes still hold their data, before the first container is created
+ * there. Without the check, the engine would recreate a lost volume and the service would start with no data. A run
+ * that creates no container skips the check.
  * @param name unique in the program, because all hooks share one registry.
  */
 export function dataGuard(

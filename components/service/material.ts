@@ -1,4 +1,4 @@
 import type * as pulumi from "@pulumi/pulumi";
 
-/** Certificates, keys and blocks, under the names that planned files use. */
+/** Certificates, keys and genesis blocks, indexed by the names by which the plan refers to them. */
 export type Material = ReadonlyMap<string, pulumi.Output<string>>;

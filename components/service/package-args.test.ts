@@ -8,7 +8,7 @@ test("a service without package options adds no container arguments", () => {
   expect(extraUlimits(plainService)).toEqual([]);
 });
 
-test("ports are in the order in which the provider reads them back", () => {
+test("ports are sorted in the same order as the Docker provider reports them", () => {
   const [port] = bridgedService.ports;
   if (!port) throw new Error("the service has no port");
   const ports = [

@@ -29,14 +29,14 @@ export function packageArgs(
   };
 }
 
-/** Returns ports in the order in which the provider reads them back: by container port, sorted as text. */
+/** Returns the ports in the order that the Docker provider reports: by container port, compared as strings. */
 function published(ports: readonly PlannedPort[]): docker.types.input.ContainerPort[] {
   return ports
     .map(({ address, port, target = port }) => ({ internal: target, external: port, ip: address }))
     .sort((a, b) => byName(String(a.internal), String(b.internal)) || a.external - b.external);
 }
 
-/** Returns a health check in the form in which the provider reads it back. */
+/** Returns a health check in the format that the Docker provider reports, to avoid a spurious diff. */
 export function healthcheckArgs({
   test,
   intervalSeconds,
@@ -91,7 +91,7 @@ export function extraUlimits({ options }: PlannedService): docker.types.input.Co
   return sortedEntries(options?.ulimits ?? {}).map(([name, { soft, hard }]) => ({ name, soft, hard }));
 }
 
-/** Returns the bind mounts. They follow the data volumes, because the Docker provider has both in one list. */
+/** Returns the bind mounts. The Docker provider lists them in `volumes`, where they come after the data volumes. */
 export function bindArgs({ binds = [] }: PlannedService): docker.types.input.ContainerVolume[] {
   return binds.map(({ from, path, access }) => ({
     hostPath: from,

@@ -9,7 +9,7 @@ import type { GuardedData } from "./data-guard.js";
 
 /**
  * Creates the readiness gate of a service outside any quorum. It runs again when the container is replaced.
- * @param data the service's guarded volumes, if any. Once the service is ready, they are marked as having held data.
+ * @param data the service's data volumes, if any. Once the service is ready, a marker records that they contain data.
  */
 export function serviceReady(
   { name, container: physical, ready = [] }: PlannedService,

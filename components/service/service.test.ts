@@ -18,7 +18,7 @@ test("the hash of a service's specification is stable across releases", async ()
   expect(await resolved(spec)).toBe("0fdcf3f812adb164");
 });
 
-test("a member's specification changes with that of its sidecar", async () => {
+test("a member's specification hash changes when its sidecar's specification changes", async () => {
   const specWith = (sidecars: readonly string[]) =>
     resolved(
       describeContainer({
@@ -66,7 +66,7 @@ describe("the label for a service's uploaded files", () => {
     return labels?.find(({ label }) => label === "consortium.files")?.value;
   };
 
-  test("is the planned digest", async () => {
+  test("equals the digest in the plan", async () => {
     expect(await filesLabel("OLD")).toBe("5eed");
   });
 
@@ -117,8 +117,8 @@ test("data that a service only reads is mounted read-only", async () => {
   ]);
 });
 
-test("a service in a Docker network needs the network", () => {
+test("describing a bridged service fails if its Docker network is not provided", () => {
   expect(() =>
     describeContainer({ service: bridgedService, network, imageId: "sha256:aaa", material: new Map() }),
-  ).toThrow("mysql: its Docker network was not created");
+  ).toThrow("the Docker network of mysql was not created");
 });

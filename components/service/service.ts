@@ -23,16 +23,16 @@ import { bindArgs, extraUlimits, healthcheckArgs, packageArgs } from "./package-
 export interface ServiceArgs {
   readonly service: PlannedService;
   readonly network: NetworkIdentity;
-  /** The image's id on that server. */
+  /** The id of the image on the service's server. */
   readonly imageId: pulumi.Input<string>;
   /** Content of the planned files that hold crypto material or blocks. Keys are secret. */
   readonly material: Material;
   /**
-   * Name of its Docker network, as an output of that resource: when the network is replaced, its services are deleted
-   * first.
+   * The name of the service's Docker network. Pass the network resource's output, so that Pulumi deletes the service
+   * before it replaces the network.
    */
   readonly bridge?: pulumi.Input<string>;
-  /** Specifications of the service's sidecars. They are part of its specification, as both are updated together. */
+  /** The specification hashes of the service's sidecars. They are part of its own hash, as all are updated together. */
   readonly sidecars?: readonly pulumi.Input<string>[];
 }
 
@@ -72,7 +72,7 @@ export function dataVolume(
   return new docker.Volume(
     volume.name,
     { name: volume.name, driver: "local", labels: [...frozen, ...labels(network, service)] },
-    // Labels are immutable. The preflight and the genesis record validate the frozen values instead.
+    // Docker cannot change a volume's labels. The preflight and the genesis record detect changes to `frozen` values.
     { ...rest, protect: keep, retainOnDelete: true, ignoreChanges: ["labels"] },
   );
 }
@@ -81,9 +81,9 @@ export function dataVolume(
 const forceReplacement = ["healthcheck", "tmpfs", "init", "cpuPeriod", "cpuQuota"];
 
 /**
- * Docker merges `log-opts` and `default-ulimits` from daemon.json into these fields, and the provider reports a diff.
- * Intended changes still apply: they change the `consortium.spec` label, and Pulumi creates the replacement from the
- * program's inputs, including the ignored ones.
+ * Ignored fields. Docker merges `log-opts` and `default-ulimits` from daemon.json into them, which causes a false diff.
+ * Changes from the stack file still apply: they change the `consortium.spec` label, so Pulumi replaces the container,
+ * and the replacement is created from all of the program's inputs, including the ignored ones.
  */
 const mergedWithDaemonDefaults = ["logOpts", "ulimits"];
 
@@ -94,11 +94,11 @@ export interface DescribedContainer {
   readonly spec: pulumi.Output<string>;
 }
 
-/** Describes a service's container. A gate compares its `spec` with the running one before anything is replaced. */
+/** Describes a service's container. Before any replacement, a gate compares `spec` with the running container's label. */
 export function describeContainer(args: ServiceArgs): DescribedContainer {
   const { service, network, bridge, sidecars = [] } = args;
   if (service.bridge && bridge === undefined)
-    throw new Error(`${service.name}: its Docker network was not created`);
+    throw new Error(`the Docker network of ${service.name} was not created`);
   const uploads = pulumi.all(
     service.files.map((file) =>
       contentOf(file, args.material).apply((content) => ({
@@ -165,7 +165,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
   };
 }
 
-/** Returns the digest of the files uploaded for a service, including the content of the material. */
+/** Returns the digest of the files that are uploaded for a service, including their certificates and keys. */
 function uploadDigest(
   { name, placed, placedMaterial }: PlannedService,
   material: Material,
@@ -201,7 +201,7 @@ export function createContainer(
   });
 }
 
-/** Container fields that may hold a password from a vendor's package. Each field is secret as a whole. */
+/** Container fields that may hold a password from a vendor's package. Each whole field is marked as secret. */
 const secretFields = ["envs", "command", "entrypoints", "healthcheck"] as const;
 
 /** Returns container fields with passwords filled in. They replace the planned fields, which omit passwords. */

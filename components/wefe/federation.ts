@@ -41,8 +41,8 @@ type Offers = NonNullable<DeployedNetwork["offers"]>;
 /**
  * A WeFe federation from the vendor package: a WeFe union, WeFe members, or both.
  *
- * Start order: files → data services → their clients → dependent services → websites. Services that use the chain wait
- * for its contracts.
+ * The files are uploaded first. Then the data services start, followed by their clients, the services that depend on
+ * those clients, and the websites. Services that use the chain wait until the contracts are deployed.
  */
 export class WefeFederation extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: PlanWithWefe;
@@ -55,7 +55,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   /** Creates the federation's services and returns its outputs. Call it once. */
   deployTo(target: DeploymentTarget, { secrets, made }: NetworkInputs): DeployedNetwork {
     const plan = this.#plan;
-    // The chain to which a union in this stack writes.
+    // The FISCO BCOS chain that the union writes to, if this stack deploys one.
     const chain = made.get("fisco")?.offers;
     const { wefe } = plan.networks;
     const material: Material = new Map([
@@ -119,7 +119,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     };
   }
 
-  /** Returns the data guards by server. Each runs once per update. */
+  /** Returns each server's hooks that check for lost data volumes. Each check runs at most once per update. */
   #dataGuards(target: DeploymentTarget, services: readonly PlannedService[]) {
     return new Map(
       [...new Set(services.map(({ server }) => server))].flatMap((name) => {
@@ -130,7 +130,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     );
   }
 
-  /** Deploys missing contracts for the union and manager services through the chain's console. */
+  /** Uses the chain's console to deploy any missing contracts that the union and manager services need. */
   #contracts(target: DeploymentTarget, { ready }: Offers): command.local.Command {
     const plan = this.#plan;
     const console = plan.services.find(({ role }) => role === "fisco-console");
@@ -188,14 +188,14 @@ interface UploadedFilesArgs {
   readonly package: { readonly path: string; readonly sha256: string };
   readonly network: NetworkIdentity;
   readonly server: PreparedServer;
-  /** Content of the files that refer to material. Keys are secret. */
+  /** The certificates, keys and passwords that the generated files contain. Keys are secret. */
   readonly material: Material;
 }
 
 /**
- * Uploads the package files that one server's services mount, overlaid with generated files. An update sends only the
- * files that differ. Each service's digest determines whether it is replaced. The files are deleted with this resource,
- * which may be replaced while services still use them.
+ * Uploads the package files that one server's services mount. Generated files replace package files with the same path.
+ * An update sends only the files that differ, and replaces only the services whose file digest has changed. Deleting
+ * this resource deletes the files, but replacing it does not, because running services may still use them.
  */
 function uploadedFiles(
   name: string,

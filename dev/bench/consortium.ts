@@ -3,7 +3,7 @@ import type { LabStack } from "../../test/e2e/support/stack.js";
 import { type BenchEnvironment, loadImages } from "./environment.js";
 import type { ContenderOperations } from "./operation.js";
 
-/** Returns the operations of consortium, as a user would run them. */
+/** Returns the benchmark operations for consortium, which run Pulumi as a user would. */
 export function consortium(target: BenchEnvironment): ContenderOperations {
   const { stack } = target;
   return {

@@ -30,10 +30,10 @@ export function shell(target: BenchEnvironment): ContenderOperations {
   };
 }
 
-/** The plays of `dev/bench/ansible`. */
+/** Returns the operations that run the playbooks in `dev/bench/ansible`. */
 export function ansible(target: BenchEnvironment): ContenderOperations {
   const playbook = (name: string, prepare: () => Promise<unknown> = async () => {}): TimedOperation => {
-    // Each run has its own sockets, and short paths: a socket's path has at most 107 characters.
+    // Each run has its own socket directory. Its path is short, because socket paths are limited to 107 characters.
     let sockets = "";
     return {
       before: async () => {
@@ -60,7 +60,7 @@ export function ansible(target: BenchEnvironment): ContenderOperations {
             ANSIBLE_SSH_COMMON_ARGS: `-o UserKnownHostsFile=${join(recipe, "known_hosts")} -o StrictHostKeyChecking=yes`,
           },
         ),
-      // Close the ControlPersist connections, so that every measurement starts without any.
+      // Close the ControlPersist connections, so that no measurement starts with an open connection.
       after: async () => {
         for (const socket of await readdir(sockets))
           await tryRun(["ssh", "-o", `ControlPath=${join(sockets, socket)}`, "-O", "exit", "host"]);
@@ -75,7 +75,7 @@ export function ansible(target: BenchEnvironment): ContenderOperations {
   };
 }
 
-/** The deploys of `dev/bench/pyinfra`. */
+/** Returns the operations that run the pyinfra scripts in `dev/bench/pyinfra`. */
 export function pyinfra(target: BenchEnvironment): ContenderOperations {
   const deploys = checkoutPath("dev", "bench", "pyinfra");
   const deploy = (name: string) => () =>

@@ -7,7 +7,7 @@ import { hostNames } from "../lab/names.js";
 import { findOtherStack, imagesByServer, stackOf } from "./environment.js";
 import type { Size } from "./schedule.js";
 
-/** Validates a size's stack file with hosts like those that the benchmark creates. */
+/** Validates the stack file for a number of servers against hosts like those that the benchmark creates. */
 function evaluate(servers: Size, capacity: { readonly cpus: number; readonly memory: string }) {
   const { raw, findings } = readStackFile(checkoutPath("dev", "bench", `stack-${servers}.yaml`));
   const { inventory: _inventory, ...rest } = raw;
@@ -28,7 +28,7 @@ test.each([
   { servers: 6, capacity: small, services: 9 },
   { servers: 13, capacity: small, services: 16 },
 ] as const)(
-  "the stack file for $servers servers is valid on their hosts",
+  "the stack file for $servers servers is valid on the hosts that the benchmark creates",
   ({ servers, capacity, services }) => {
     const { findings, good } = evaluate(servers, capacity);
     expect(findings.map(({ rule }) => rule)).toEqual([]);
@@ -36,7 +36,7 @@ test.each([
   },
 );
 
-test("4 and 13 servers run the same services", () => {
+test("the stacks for 4 and 13 servers run the same services", () => {
   const names = (servers: Size) => evaluate(servers, small).good?.plan.services.map(({ name }) => name);
   expect(names(4)).toEqual(names(13));
 });

@@ -19,7 +19,7 @@ import { countSsh } from "./ssh-use.js";
 
 const lab = currentLab();
 
-/** Clean lab hosts of one size, and an empty stack for them. */
+/** The clean lab hosts for one network size, and an empty stack for them. */
 export interface BenchEnvironment {
   readonly servers: Size;
   readonly hosts: readonly string[];
@@ -28,7 +28,7 @@ export interface BenchEnvironment {
   readonly plan: Plan;
 }
 
-/** Returns the name of a size's stack, which is the prefix of its containers and volumes. */
+/** Returns the name of the stack for a number of servers. The name is the prefix of its containers and volumes. */
 export function stackOf(servers: Size): string {
   return `bench${servers}`;
 }
@@ -44,7 +44,7 @@ export async function rejectOtherStacks(sizes: readonly Size[]): Promise<void> {
   const other = findOtherStack(found);
   if (other)
     throw new Error(
-      `stack ${other.stack} runs on lab host ${other.host}, which the benchmark recreates. Destroy it first, or use another lab with CONSORTIUM_LAB=bench`,
+      `stack ${other.stack} runs on lab host ${other.host}, which the benchmark would recreate. Destroy that stack first, or set CONSORTIUM_LAB=bench to use a separate lab`,
     );
 }
 
@@ -58,7 +58,7 @@ export function findOtherStack(
   return undefined;
 }
 
-/** Recreates the hosts of a size and an empty stack, discarding anything left by an interrupted run. */
+/** Recreates the hosts and an empty stack for a number of servers, discarding anything left by an interrupted run. */
 export async function createBenchEnvironment(
   servers: Size,
   logProgress: (line: string) => void,
@@ -78,7 +78,7 @@ export async function createBenchEnvironment(
   const file = `dev/bench/stack-${servers}.yaml`;
   const plan = await loadPlan({ stack: name, label: name, file: checkoutPath(file), folder: root });
   const old = await LabStack.create(name, file);
-  // An interrupted run leaves its lock. Cancelling is safe, because its hosts were deleted.
+  // An interrupted run leaves the stack locked. Releasing the lock is safe, because the hosts have been recreated.
   await old.pulumi("cancel", "--yes", name);
   await old.pulumi("stack", "rm", "--force", "--yes", name);
   const stack = await LabStack.create(name, file);
@@ -90,7 +90,7 @@ function thisMachine() {
   return { cpus: availableParallelism(), memoryGiB: Math.floor(totalmem() / 1024 ** 3) };
 }
 
-/** Removes the hosts of a finished size, so that they do not affect the next one. */
+/** Removes the hosts after a network size has been measured, so that they do not affect the next size. */
 export async function removeBenchEnvironment(
   { hosts }: BenchEnvironment,
   logProgress: (line: string) => void,

@@ -8,12 +8,12 @@ import {
   sizes,
 } from "./schedule.js";
 
-/** All runs of one operation by one contender on one size. */
+/** All runs of one operation by one contender on one number of servers. */
 export interface Group {
   readonly servers: Size;
   readonly operation: OperationName;
   readonly contender: ContenderName;
-  /** One or more. */
+  /** The measurements. Never empty. */
   readonly runs: readonly Measurement[];
 }
 

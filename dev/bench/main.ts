@@ -1,6 +1,6 @@
 /**
  * Benchmarks Fabric deployments on 1, 4, 6 and 13 lab hosts with preloaded images. Other contenders run on 6 and 13.
- * Requires the set-up.
+ * Requires `npm run setup`.
  */
 import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
@@ -57,11 +57,15 @@ interface Options {
   readonly resume?: true;
 }
 
-async function bench({ resume, runs, ...asked }: Options): Promise<void> {
-  const all = roundsOf({ runs, servers: asked.servers ?? sizes, contenders: asked.contenders ?? contenders });
+async function bench({ resume, runs, ...requested }: Options): Promise<void> {
+  const all = roundsOf({
+    runs,
+    servers: requested.servers ?? sizes,
+    contenders: requested.contenders ?? contenders,
+  });
   if (all.length === 0)
     throw new InvalidArgumentError(
-      "nothing to measure: shell runs with --servers 6 and 13, ansible and pyinfra with 13",
+      "there is nothing to measure: the shell contender needs --servers 6 or 13, and ansible and pyinfra need --servers 13",
     );
   const results = resume ? await resumeResults(resultsFile) : undefined;
   const rounds = all.filter((round) => !isComplete(round, results?.measured ?? []));
@@ -108,7 +112,8 @@ async function measureRound(round: Round, target: BenchEnvironment, results: Res
   const works = operationsByContender[round.contender](target);
   for (const operation of operationsOf(round.contender, round.servers)) {
     const work = works[operation];
-    if (!work) throw new Error(`${round.contender} has no ${operation}`);
+    if (!work)
+      throw new Error(`the contender ${round.contender} does not support the operation ${operation}`);
     await work.before?.();
     const measured = await measure({ ...round, operation }, target.hosts, work.measured);
     console.log(lineOf(measured));
@@ -122,15 +127,15 @@ async function machine(): Promise<string> {
   const system = /^PRETTY_NAME="(.*)"/m.exec(release)?.[1] ?? "unknown system";
   const memory = Math.round(totalmem() / 1024 ** 3);
   return (
-    `Run on one machine that is both the operator and all hosts: ${availableParallelism()} CPUs ` +
+    `One machine ran both the deployment tools and all hosts: ${availableParallelism()} CPUs ` +
     `(${cpus()[0]?.model.trim() ?? "unknown"}), ${memory} GiB, ${system}, Node ${process.version}. ` +
-    "The plugins are the fallback providers in `dev/providers/`; the images are the lab's."
+    "The benchmark used the fallback providers in `dev/providers/` and the images that the lab builds."
   );
 }
 
 const details = `
-Runs on lab hosts that it creates and removes afterwards. It refuses hosts on which another stack runs.
-shell runs on 6 and 13 servers, ansible and pyinfra on 13. Each measurement is written to dev/bench/results.csv immediately.
+The benchmark creates lab hosts and removes them afterwards. It fails if another stack runs on one of these hosts.
+The shell contender runs on 6 and 13 servers, and ansible and pyinfra on 13. Each measurement is written to dev/bench/results.csv immediately.
 At the end, dev/bench/RESULTS.md and dev/bench/results.svg are generated from that file. Requires: npm run setup.
 
 Examples:
@@ -143,9 +148,9 @@ Exit status: 0 success, 1 failure (earlier measurements are kept: continue with 
 
 const program = new Command("bench")
   .description(
-    "Measure preview, first up, second run, changes and destroy, compared with other tools that create the same containers.",
+    "Time the preview, first deployment, second run, changes and teardown of a network, and compare with other tools that create the same containers.",
   )
-  .option("--servers <sizes>", `any of ${sizes.join(",")} (default: all)`, parseSizes)
+  .option("--servers <sizes>", `numbers of servers, any of ${sizes.join(",")} (default: all)`, parseSizes)
   .option("--contenders <names>", `any of ${contenders.join(",")} (default: all)`, parseContenders)
   .option("--runs <number>", "number of runs", parseRuns, 5)
   .option("--resume", "keep dev/bench/results.csv and run only the missing measurements")

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sshUsageDelta } from "./measure.js";
 
-test("logins and bytes are the sum and maximum of the increase in each host's counters", () => {
+test("logins and bytes are reported as the total increase over all hosts and the largest increase on one host", () => {
   const before = [
     { logins: 10, bytes: 5_000 },
     { logins: 3, bytes: 1_000 },

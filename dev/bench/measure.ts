@@ -8,10 +8,10 @@ import { type SshUse, sshUse } from "./ssh-use.js";
 export interface Measurement extends Measured, Usage {
   /** Wall clock. */
   readonly seconds: number;
-  /** SSH logins during the operation: the total of all servers, and the maximum of one. */
+  /** SSH logins during the operation: the total over all servers, and the highest count on a single server. */
   readonly logins: number;
   readonly mostLogins: number;
-  /** SSH bytes in both directions: the total of all servers, and the maximum of one. */
+  /** SSH bytes in both directions: the total over all servers, and the highest count on a single server. */
   readonly bytes: number;
   readonly mostBytes: number;
 }

@@ -32,6 +32,6 @@ test("the inventory contains only that server", () => {
 
 test("a machine with too little memory is rejected before anything is created", () => {
   expect(() => singleHostCapacity({ cpus: 2, memoryGiB: 4 })).toThrow(
-    "1 server: the network needs 6 GiB of memory and this machine has 4. Leave it out: --servers 4,13",
+    "the single-server benchmark needs 6 GiB of memory, but this machine has 4 GiB. Skip that benchmark with --servers 4,13",
   );
 });

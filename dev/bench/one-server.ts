@@ -1,6 +1,6 @@
 /**
- * The single-server benchmark's host. The network needs more CPUs than a small machine has, and the preflight checks
- * this, so the host over-reports them. Lab hosts share the machine's CPUs anyway, and thirteen report more in total.
+ * The host for the single-server benchmark. The preflight requires more CPUs than a small machine has, so the host
+ * reports more than it has. This is fair, because lab hosts always share the CPUs, and 13 hosts report more in total.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -23,13 +23,13 @@ export function singleHostCapacity(machine: {
 }): SimulatedCapacity {
   if (machine.memoryGiB < needs.memoryGiB)
     throw new Error(
-      `1 server: the network needs ${needs.memoryGiB} GiB of memory and this machine has ${machine.memoryGiB}. ` +
-        "Leave it out: --servers 4,13",
+      `the single-server benchmark needs ${needs.memoryGiB} GiB of memory, but this machine has ${machine.memoryGiB} GiB. ` +
+        "Skip that benchmark with --servers 4,13",
     );
   return { cpus: Math.max(machine.cpus, needs.cpus), memory: `${needs.memoryGiB}GiB`, disk: undefined };
 }
 
-/** Returns the lab's inventory, reduced to one server. @throws Error if the lab does not have it */
+/** Returns the lab's inventory, reduced to one server. @throws Error if that server is not in the inventory */
 export function singleHostInventory(host: string, lab: Inventory): Inventory {
   const server = lab[host];
   if (!server) throw new Error(`lab host ${host} is not in the lab's inventory`);

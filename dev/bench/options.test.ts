@@ -13,6 +13,6 @@ test("an unknown value is rejected with the list of valid ones", () => {
   expect(() => parseContenders("")).toThrow('"" is not one of consortium, shell, ansible, pyinfra');
 });
 
-test.each(["0", "100", "2.5", "many"])("%s runs are refused", (text) => {
+test.each(["0", "100", "2.5", "many"])("--runs %s is rejected", (text) => {
   expect(() => parseRuns(text)).toThrow("a whole number from 1 to 99");
 });

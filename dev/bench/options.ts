@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from "commander";
 import { type ContenderName, contenders, type Size, sizes } from "./schedule.js";
 
-/** Parses `--servers 4,13` into table order. @throws InvalidArgumentError that lists the valid sizes */
+/** Parses `--servers 4,13` and sorts the values. @throws InvalidArgumentError that lists the valid sizes */
 export function parseSizes(text: string): Size[] {
   return chosen(text, sizes);
 }
@@ -13,7 +13,7 @@ export function parseContenders(text: string): ContenderName[] {
 
 /** Parses `--runs 5`. @throws InvalidArgumentError unless it is 1 to 99 */
 export function parseRuns(text: string): number {
-  if (!/^[1-9]\d?$/.test(text)) throw new InvalidArgumentError("a whole number from 1 to 99");
+  if (!/^[1-9]\d?$/.test(text)) throw new InvalidArgumentError("Use a whole number from 1 to 99.");
   return Number(text);
 }
 

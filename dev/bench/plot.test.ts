@@ -29,7 +29,7 @@ const measured = [
 ];
 
 // The longest run spans 470 pixels, starting at x = 300.
-test("a bar is as long as the median, its whisker goes from the lowest to the highest run", () => {
+test("a bar shows the median, and its whisker spans from the fastest run to the slowest", () => {
   const svg = plotOf(measured);
   expect(svg).toContain(
     '<rect class="consortium" x="300" y="82" width="282" height="16"><title>consortium, first up: 60.0 s (40.0 to 100.0, 3 runs)</title></rect>',
@@ -38,7 +38,7 @@ test("a bar is as long as the median, its whisker goes from the lowest to the hi
   expect(svg).toContain('<rect class="shell" x="300" y="103" width="94" height="16">');
 });
 
-test("the legend omits unmeasured contenders, and each size has a panel", () => {
+test("the legend omits contenders that were not measured, and each network size has its own panel", () => {
   const svg = plotOf([...measured, { ...one("consortium", "destroy", 1, 5), servers: 4 }]);
   expect(svg).not.toContain(">pyinfra<");
   expect([...svg.matchAll(/class="title"[^>]*>([^<]*)</g)].map(([, title]) => title)).toEqual([
@@ -62,6 +62,6 @@ test.each([
   { longest: 5, step: 1 },
   { longest: 85, step: 20 },
   { longest: 301, step: 100 },
-])("a grid up to $longest s has a line every $step s", ({ longest, step }) => {
+])("if the longest run takes $longest s, the grid has a line every $step s", ({ longest, step }) => {
   expect(tickStep(longest)).toBe(step);
 });

@@ -3,7 +3,7 @@ import type { Measurement } from "./measure.js";
 import { contenders } from "./schedule.js";
 import { median, spread } from "./statistics.js";
 
-/** Pixels. */
+/** Layout dimensions in pixels. */
 const width = 860;
 const left = 300;
 const right = 90;
@@ -89,7 +89,7 @@ function panelOf(title: string, groups: readonly Group[], top: number): { text: 
   };
 }
 
-/** Returns the seconds between grid lines: 1, 2 or 5 times a power of ten, so that there are at most six. */
+/** Returns the seconds between grid lines: 1, 2 or 5 times a power of ten, chosen to give at most six intervals. */
 export function tickStep(longest: number): number {
   for (let power = 1; ; power *= 10)
     for (const factor of [1, 2, 5]) if (longest / (power * factor) <= 6) return power * factor;

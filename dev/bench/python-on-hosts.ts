@@ -7,7 +7,7 @@ import { run } from "../../src/runtime/process.js";
 import { docker, execInHost, tryDocker } from "../lab/docker.js";
 import { containerOf, type Lab } from "../lab/lab.js";
 
-/** Unpacks all packages before configuring any. This must be forced, because one pre-depends on another. */
+/** Unpacks all packages before configuring any. This needs `--force-depends`, because some have Pre-Depends. */
 const installScript = `export DEBIAN_FRONTEND=noninteractive
 dpkg --unpack --force-depends --force-unsafe-io /tmp/python/*.deb
 dpkg --configure --pending --force-unsafe-io
@@ -47,7 +47,7 @@ export async function installPython(
   });
 }
 
-/** Downloads python3 and the dependencies that a dpkg status file lacks, into `<folder>/archives`. */
+/** Downloads python3 into `<folder>/archives`, with all dependencies that `dpkgStatus` does not list as installed. */
 async function downloadPackages(folder: string, dpkgStatus: string): Promise<void> {
   await mkdir(join(folder, "archives", "partial"), { recursive: true });
   await writeFile(join(folder, "status"), dpkgStatus);
@@ -69,7 +69,7 @@ async function downloadPackages(folder: string, dpkgStatus: string): Promise<voi
     { timeoutSeconds: 300 },
   ).catch((error: unknown) => {
     throw new Error(
-      `${String(error)}\nAnsible needs python3 on the hosts. Run apt-get update, or leave it out: --contenders consortium,shell,pyinfra`,
+      `${String(error)}\nAnsible needs python3 on the hosts. Run apt-get update, or skip Ansible with --contenders consortium,shell,pyinfra`,
     );
   });
   await rm(join(folder, "archives", "partial"), { recursive: true });

@@ -128,7 +128,7 @@ export interface RecipeContainer {
   readonly checksum: string;
 }
 
-/** Builds Ansible's inventory: one group per role, and per host `containers`, a list of `<name> <checksum>` by role. */
+/** Builds Ansible's inventory, with one group per role. Each host's `containers` maps roles to `<name> <checksum>`. */
 export function ansibleInventory(
   servers: Readonly<Record<string, { readonly address: string }>>,
   containers: readonly RecipeContainer[],

@@ -47,7 +47,7 @@ test("ratios compare medians on 13 servers, and missing measurements are marked"
   );
 });
 
-test("each size has its table, smallest first, and without contenders there are no ratios", () => {
+test("each network size has its own table, smallest first, and ratios are omitted if only consortium was measured", () => {
   const headings = (all: readonly Measurement[]) =>
     reportOf(all, "A machine.")
       .split("\n")

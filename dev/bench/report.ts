@@ -29,7 +29,7 @@ export function reportOf(measurements: readonly Measurement[], machine: string):
   ].join("\n");
 }
 
-/** Renders the ratio of consortium's median wall time to each other contender's. Empty for a size without any. */
+/** Renders the ratios of consortium's median wall time to the other contenders'. Empty if none of them was measured. */
 function ratios(servers: Size, groups: readonly Group[]): string[] {
   const others = contenders.filter(
     (name) => name !== "consortium" && groups.some(({ contender }) => contender === name),
@@ -40,19 +40,23 @@ function ratios(servers: Size, groups: readonly Group[]): string[] {
     return group && median(group.runs.map(({ seconds }) => seconds));
   };
   const rows = compared.map((operation) => {
-    const ours = secondsOf("consortium", operation);
+    const consortiumSeconds = secondsOf("consortium", operation);
     const cells = others.map((other) => {
-      const theirs = secondsOf(other, operation);
-      return ours === undefined || theirs === undefined
+      const otherSeconds = secondsOf(other, operation);
+      return consortiumSeconds === undefined || otherSeconds === undefined
         ? "not measured"
-        : `**${(ours / theirs).toFixed(2)}** of ${theirs.toFixed(1)} s`;
+        : `**${(consortiumSeconds / otherSeconds).toFixed(2)}** of ${otherSeconds.toFixed(1)} s`;
     });
-    return row([operation, ours === undefined ? "not measured" : `${ours.toFixed(1)} s`, ...cells]);
+    return row([
+      operation,
+      consortiumSeconds === undefined ? "not measured" : `${consortiumSeconds.toFixed(1)} s`,
+      ...cells,
+    ]);
   });
   return [
     `## Ratios on ${servers} servers`,
     "",
-    "The median wall time of consortium divided by the other contender's. Below 1, consortium is faster.",
+    "Each ratio is the median wall time of consortium divided by that of the other contender. A ratio below 1 means that consortium is faster.",
     "",
     row(["operation", "consortium", ...others.map((other) => `consortium : ${other}`)]),
     row(Array(others.length + 2).fill("---")),

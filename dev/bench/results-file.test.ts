@@ -18,7 +18,7 @@ const one: Measurement = {
 };
 const line = "ansible,13,second run,2,12.35,2.50,300,4,13,1,130000,12000\n";
 
-test("a measurement is one line, with two decimal places for fractions", () => {
+test("a measurement is written as one line, with fractional values rounded to two decimal places", () => {
   expect(csvLine(one)).toBe(line);
   expect(header).toBe(
     "contender,servers,operation,run,seconds,cpuSeconds,peakMiB,processes,logins,mostLogins,bytes,mostBytes\n",
@@ -34,7 +34,7 @@ test("a truncated last line is ignored", () => {
   expect(parseResults(header + line + line.slice(0, -9))).toHaveLength(1);
 });
 
-test("columns from another version are rejected with a remedy", () => {
+test("a file with the columns of another benchmark version is rejected with a remedy", () => {
   expect(() => parseResults("contender,operation,run\nshell,first up,1\n")).toThrow(
     /another version.*\n.*contender,operation,run\n.*\n.*run without --resume/,
   );
@@ -43,7 +43,7 @@ test("columns from another version are rejected with a remedy", () => {
 test.each([
   { broken: "ansible,7,second run,2,1,1,1,1,1,1,1,1\n", says: /line 2: servers:/ },
   { broken: "ansible,13,second run,2,fast,1,1,1,1,1,1,1\n", says: /line 2: seconds:/ },
-  { broken: "ansible,13,second run,2,1,1,1,1,1,1,1,1,9\n", says: /line 2: 13 columns, allowed 12/ },
-])("$broken is rejected with its line number", ({ broken, says }) => {
+  { broken: "ansible,13,second run,2,1,1,1,1,1,1,1,1,9\n", says: /line 2: found 13 columns, expected 12/ },
+])("the invalid line $broken is rejected with its line number", ({ broken, says }) => {
   expect(() => parseResults(header + broken)).toThrow(says);
 });

@@ -48,8 +48,8 @@ export function parseResults(text: string): Measurement[] {
     if (cells.length === columns.length && parsed.success) return parsed.data;
     const why = parsed.error?.issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ");
     throw new Error(
-      `dev/bench/results.csv, line ${nth + 2}: ${why ?? `${cells.length} columns, allowed ${columns.length}`}\n` +
-        "  remedy:  delete the line; its round is then measured again",
+      `dev/bench/results.csv, line ${nth + 2}: ${why ?? `found ${cells.length} columns, expected ${columns.length}`}\n` +
+        "  remedy:  delete the line. The next run repeats the round that contains this measurement",
     );
   });
 }

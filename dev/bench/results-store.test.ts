@@ -55,7 +55,7 @@ test("a resumed run keeps complete rounds and drops the interrupted one", async 
   expect(await operationsIn()).toEqual(["first up 1", "destroy 1", "first up 2"]);
 });
 
-test("a new run starts empty and backs up the previous file", async () => {
+test("a new run starts with no measurements and backs up the previous results file", async () => {
   const spare = join(folder, "spare.csv");
   await (await startResults(file, spare)).add(one(1, "first up"));
   expect((await startResults(file, spare)).measured).toEqual([]);
@@ -63,6 +63,6 @@ test("a new run starts empty and backs up the previous file", async () => {
   expect(await readFile(spare, "utf8")).toContain("shell,13,first up,1,");
 });
 
-test("a resumed run starts empty if there is no file", async () => {
+test("a resumed run starts with no measurements if there is no results file", async () => {
   expect((await resumeResults(file)).measured).toEqual([]);
 });

@@ -10,16 +10,16 @@ export interface Results {
   add(one: Measurement): Promise<void>;
 }
 
-/** Starts a new file, and backs up the previous one to `spare`. */
-export async function startResults(file: string, spare: string): Promise<Results> {
-  await copyFile(file, spare).catch((error: NodeJS.ErrnoException) => {
+/** Starts a new file, and backs up the previous one to `backupFile`. */
+export async function startResults(file: string, backupFile: string): Promise<Results> {
+  await copyFile(file, backupFile).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== "ENOENT") throw error;
   });
   return write(file, []);
 }
 
 /**
- * Resumes a file. Keeps complete rounds and drops interrupted ones.
+ * Reopens an existing results file. Keeps complete rounds and drops interrupted ones.
  * @throws Error if the file exists and is not a valid results file
  */
 export async function resumeResults(file: string): Promise<Results> {

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { isComplete, type Measured, ofCompleteRounds, operationsOf, roundsOf } from "./schedule.js";
 
 describe("the schedule", () => {
-  test("consortium runs on every size, with the rolling change only if brokers span several servers", () => {
+  test("consortium runs on every network size, but the rolling change is measured only if brokers span several servers", () => {
     expect(operationsOf("consortium", 4)).toEqual([
       "first up",
       "preview",
@@ -20,7 +20,7 @@ describe("the schedule", () => {
     ]);
   });
 
-  test("only consortium and the script run on Raft", () => {
+  test("only consortium and the shell script run on Raft", () => {
     expect(operationsOf("consortium", 6)).not.toContain("rolling change of all brokers");
     expect(operationsOf("shell", 6)).toEqual(["first up", "destroy"]);
     expect(operationsOf("ansible", 6)).toEqual([]);
@@ -33,7 +33,7 @@ describe("the schedule", () => {
     expect(operationsOf("shell", 4)).toEqual([]);
   });
 
-  test("contenders take turns within a size", () => {
+  test("contenders alternate within each network size", () => {
     const rounds = roundsOf({ servers: [4, 13], contenders: ["consortium", "shell"], runs: 2 });
     expect(rounds.map(({ servers, run, contender }) => `${servers} ${run} ${contender}`)).toEqual([
       "4 1 consortium",

@@ -19,7 +19,7 @@ export const operations = [
 ] as const;
 export type OperationName = (typeof operations)[number];
 
-/** One run of a contender's operations on one size, starting and ending with clean hosts. */
+/** One pass through a contender's operations on one network size. It starts and ends with clean hosts. */
 export interface Round {
   readonly servers: Size;
   /** Counted from 1. */

@@ -17,8 +17,8 @@ test("only bytes to and from port 22 are counted", () => {
   expect(parseSshUse(saved, "zk1")).toEqual({ logins: 4, bytes: 12500 });
 });
 
-test("a host that lost its rules is an error, never 0 bytes", () => {
+test("missing iptables rules cause an error instead of a count of 0 bytes", () => {
   expect(() => parseSshUse("logins 4\n*filter\nCOMMIT\n", "zk1")).toThrow(
-    "lab host zk1 does not count its SSH bytes: 0 of 2 iptables rules",
+    "cannot count the SSH bytes of lab host zk1: found 0 of 2 iptables rules",
   );
 });

@@ -9,7 +9,7 @@ export interface SshUse {
   readonly bytes: number;
 }
 
-/** The counting chain. It is empty, so it does not affect any packet. */
+/** The iptables chain that the counting rules jump to. It is empty, so it does not affect any packet. */
 const chain = "BENCH-SSH";
 
 /** Counting rules for the host's filter table. Only the operator connects to port 22 of a lab host. */
@@ -39,7 +39,7 @@ export function parseSshUse(text: string, host: string): SshUse {
   const rules = [...text.matchAll(/^\[\d+:(\d+)\] -A (?:INPUT|OUTPUT) .*-j BENCH-SSH$/gm)];
   if (logins === undefined || rules.length !== 2)
     throw new Error(
-      `lab host ${host} does not count its SSH bytes: ${rules.length} of 2 iptables rules. Was it restarted?`,
+      `cannot count the SSH bytes of lab host ${host}: found ${rules.length} of 2 iptables rules. Restarting a host removes these rules`,
     );
   return {
     logins: Number(logins),

@@ -9,7 +9,7 @@ test.each([
   expect(median(values)).toBe(middle);
 });
 
-test("the median of an empty list throws", () => {
+test("computing the median of an empty list throws an error", () => {
   expect(() => median([])).toThrow("no values");
 });
 

@@ -26,7 +26,7 @@ function venvOf(contender: FromPyPI): string {
 
 /**
  * Installs what the chosen contenders need on the operator's machine, and prints one line per step.
- * @throws Error if a step fails; its line shows the remedy
+ * @throws Error if a step fails. The line that is printed for that step shows the remedy
  */
 export async function setUp(
   chosen: readonly ContenderName[],
@@ -47,7 +47,8 @@ export async function setUp(
       ),
   ];
   const failed = (await runSteps(steps, textReporter(logProgress))).filter(isUnsuccessful);
-  if (failed.length > 0) throw new Error(`not ready: ${failed.map(({ title }) => title).join(", ")}`);
+  if (failed.length > 0)
+    throw new Error(`these set-up steps did not succeed: ${failed.map(({ title }) => title).join(", ")}`);
 }
 
 async function projectIsSetUp(): Promise<{ readonly outcome: "present" }> {
@@ -75,7 +76,7 @@ function venv(name: FromPyPI): Step["run"] {
     await run(["python3", "-m", "venv", "--clear", venvOf(name)], { onLine, timeoutSeconds: 120 }).catch(
       (error: unknown) => {
         throw new Error(
-          `${String(error)}\nPython's venv is a separate package on Debian and Ubuntu: apt-get install python3-venv`,
+          `${String(error)}\nPython's venv is a separate package on Debian and Ubuntu. Run: apt-get install python3-venv`,
         );
       },
     );
@@ -93,7 +94,7 @@ function venv(name: FromPyPI): Step["run"] {
       { onLine, timeoutSeconds: 900 },
     ).catch((error: unknown) => {
       throw new Error(
-        `${String(error)}\nIf PyPI is unreachable, leave it out: --contenders consortium,shell`,
+        `${String(error)}\nIf PyPI is unreachable, skip Ansible and pyinfra with --contenders consortium,shell`,
       );
     });
     await writeCacheKey(stamp, inputs);
@@ -118,6 +119,6 @@ export function checkPython(version: string): void {
   const minor = Number(/^3\.(\d+)\./.exec(version)?.[1] ?? Number.NaN);
   if (minor >= 11 && minor <= 13) return;
   throw new Error(
-    `python3 is ${version}; the pinned packages require 3.11 to 3.13. Put a supported version first on the PATH, or leave them out: --contenders consortium,shell`,
+    `python3 is version ${version}, but the pinned packages require 3.11 to 3.13. Put a supported version first on the PATH, or skip Ansible and pyinfra with --contenders consortium,shell`,
   );
 }

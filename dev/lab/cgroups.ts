@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { containerOf, type Lab } from "./lab.js";
 
 /**
- * Removes the cgroups that hosts left on this machine. Version 1 hierarchies are shared with the machine, and a
+ * Removes the cgroups that hosts left on this machine. With cgroup v1, hosts share this machine's hierarchies, and a
  * killed host leaves empty cgroups behind. Cgroups in use cannot be removed and are skipped.
  */
 export async function removeCgroups(lab: Lab, hosts: readonly string[]): Promise<void> {

@@ -10,7 +10,7 @@ export function tryDocker(args: readonly string[], options: RunOptions = {}): Pr
   return tryRun(["docker", ...args], options);
 }
 
-/** Runs a shell script as root in a lab host. Bypasses sshd, so faults and status work while sshd is down. */
+/** Runs a shell script as root in a lab host. It uses `docker exec`, so it also works while sshd is down. */
 export function execInHost(container: string, script: string, options: RunOptions = {}): Promise<string> {
   return docker(["exec", "-i", container, "bash", "-s"], { ...options, stdin: `set -eu\n${script}\n` });
 }

@@ -17,7 +17,7 @@ export async function downHosts(
   const present = (await presentHosts(lab)).map((host) => host.name);
   const unknown = names.find((name) => !present.includes(name));
   if (unknown !== undefined)
-    throw new Error(`no host ${unknown}: the lab has ${present.join(", ") || "none"}`);
+    throw new Error(`the lab has no host ${unknown}. Existing hosts: ${present.join(", ") || "none"}`);
   for (const name of names) {
     await docker(["rm", "--force", containerOf(lab, name)]);
     await docker(["volume", "rm", "--force", volumeOf(lab, name)]);

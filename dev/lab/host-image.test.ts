@@ -18,7 +18,7 @@ http://mirror.example/debian/ bookworm contrib
 http://mirror.example/debian/ bookworm main
 `;
 
-test("the mirror comes from the release's main component, not from updates or other sources", () => {
+test("the mirror is taken from the apt source for the release's main component, and other sources are ignored", () => {
   expect(mirrorOf(targets, "bookworm")).toBe("http://mirror.example/debian");
   expect(mirrorOf(targets, "trixie")).toBeUndefined();
 });

@@ -37,8 +37,8 @@ interface Release {
 }
 
 /**
- * Builds the lab host image once per set of inputs (about a minute, requires root) and tags it with their checksum.
- * Returns its reference and whether it already existed.
+ * Builds the lab host image unless it exists, and tags it with the checksum of its inputs. A build requires root and
+ * takes about a minute. Returns the image reference and whether the image already existed.
  */
 export async function ensureHostImage(
   onLine: (line: string) => void = () => undefined,

@@ -49,7 +49,7 @@ export interface UpOptions {
   readonly names: readonly string[];
   /** Size of a dedicated disk for each new host, e.g. `4GiB`. If undefined, hosts share this machine's disk. */
   readonly disk: string | undefined;
-  /** Simulated capacity. If undefined, existing hosts keep theirs and new hosts report real values. */
+  /** Simulated capacity. If undefined, existing hosts keep their current setting and new hosts report real values. */
   readonly promise: SimulatedCapacity | undefined;
   readonly logProgress: (line: string) => void;
 }
@@ -82,7 +82,7 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
     const promised = parseCapacityLabel(promise ?? before?.promise ?? "");
     if (disk !== undefined && promised.disk !== undefined)
       throw new Error(
-        `${step.name}: has a dedicated disk of ${disk} and cannot simulate a disk of ${promised.disk}`,
+        `host ${step.name} has a dedicated disk of ${disk}, so it cannot simulate a disk of ${promised.disk}`,
       );
     await createHost(lab, step, { image: image.reference, key, spec, rights, disk, promised });
   });
@@ -99,7 +99,7 @@ interface HostSettings {
   readonly promised: SimulatedCapacity;
 }
 
-async function createHost(lab: Lab, step: HostStep, making: HostSettings): Promise<void> {
+async function createHost(lab: Lab, step: HostStep, settings: HostSettings): Promise<void> {
   const container = containerOf(lab, step.name);
   if (step.action === "replace") await docker(["rm", "--force", container]);
   const volume = volumeOf(lab, step.name);
@@ -120,19 +120,19 @@ async function createHost(lab: Lab, step: HostStep, making: HostSettings): Promi
     `--label=${homeLabel}=${root}`,
     `--label=${nameLabel}=${step.name}`,
     `--label=${addressLabel}=${step.address}`,
-    `--label=${specLabel}=${making.spec}`,
-    `--label=${diskLabel}=${making.disk ?? ""}`,
-    `--label=${promiseLabel}=${formatCapacity(making.promised)}`,
-    ...capacityEnvironment(making.promised).map((line) => `--env=${line}`),
-    `--env=LAB_AUTHORIZED_KEY=${making.key}`,
+    `--label=${specLabel}=${settings.spec}`,
+    `--label=${diskLabel}=${settings.disk ?? ""}`,
+    `--label=${promiseLabel}=${formatCapacity(settings.promised)}`,
+    ...capacityEnvironment(settings.promised).map((line) => `--env=${line}`),
+    `--env=LAB_AUTHORIZED_KEY=${settings.key}`,
     `--env=LAB_CGROUP_PARENT=/${container}`,
-    ...diskArguments(making.disk),
-    `--volume=${volume}:${making.disk === undefined ? "/var/lib/docker" : "/lab-disk"}`,
+    ...diskArguments(settings.disk),
+    `--volume=${volume}:${settings.disk === undefined ? "/var/lib/docker" : "/lab-disk"}`,
     "--tmpfs=/run:exec",
     "--stop-timeout=30",
     "--restart=unless-stopped",
-    ...making.rights,
-    making.image,
+    ...settings.rights,
+    settings.image,
   ]);
   await docker([
     "cp",

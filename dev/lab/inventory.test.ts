@@ -32,7 +32,7 @@ zk1:
 `);
 });
 
-test("known_hosts pins each address", () => {
+test("known_hosts pins the host key of each address", () => {
   expect(renderKnownHosts(servers)).toBe("10.231.0.11 ssh-ed25519 AAAAC3Nz\n");
 });
 
@@ -49,14 +49,19 @@ test.each([
   { memoryGiB: 23.5, diskGiB: 80, memory: "4GiB", disk: "20GiB" },
   { memoryGiB: 3.8, diskGiB: 9.2, memory: "3GiB", disk: "9GiB" },
   { memoryGiB: 0.5, diskGiB: 0.2, memory: "1GiB", disk: "1GiB" },
-])("a machine with $memoryGiB GiB and $diskGiB GiB free declares $memory and $disk", (machine) => {
-  const GiB = 1024 ** 3;
-  expect(
-    capacityOf({ cpus: 2, memoryBytes: machine.memoryGiB * GiB, freeDiskBytes: machine.diskGiB * GiB }),
-  ).toEqual({ cpus: 2, memory: machine.memory, disk: machine.disk });
-});
+])(
+  "a machine with $memoryGiB GiB of memory and $diskGiB GiB of free disk declares $memory of memory and $disk of disk",
+  (machine) => {
+    const GiB = 1024 ** 3;
+    expect(
+      capacityOf({ cpus: 2, memoryBytes: machine.memoryGiB * GiB, freeDiskBytes: machine.diskGiB * GiB }),
+    ).toEqual({ cpus: 2, memory: machine.memory, disk: machine.disk });
+  },
+);
 
 test("architectures other than amd64 and arm64 are rejected", () => {
   expect(archOf("x64")).toBe("amd64");
-  expect(() => archOf("riscv64")).toThrow("riscv64: the lab runs on amd64 and arm64");
+  expect(() => archOf("riscv64")).toThrow(
+    "the architecture riscv64 is not supported. Run the lab on amd64 or arm64",
+  );
 });

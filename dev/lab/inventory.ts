@@ -17,7 +17,7 @@ export interface InventoryServer {
 /** Server name → server, as written to `.cache/lab/inventory.yaml`. */
 export type Inventory = Readonly<Record<string, InventoryServer>>;
 
-/** The capacity that each host declares for planning. Hosts share this machine, so it is not reserved. */
+/** The capacity that each host declares in the inventory. It is not reserved, because all hosts share this machine. */
 export interface Capacity {
   readonly cpus: number;
   readonly memory: string;
@@ -44,7 +44,7 @@ export function capacityOf(machine: {
 export function archOf(processArch: string): "amd64" | "arm64" {
   if (processArch === "x64") return "amd64";
   if (processArch === "arm64") return "arm64";
-  throw new Error(`${processArch}: the lab runs on amd64 and arm64`);
+  throw new Error(`the architecture ${processArch} is not supported. Run the lab on amd64 or arm64`);
 }
 
 /** Strips the comment from a public key line. */

@@ -7,5 +7,5 @@ test("container and volume names include the lab's name", () => {
 });
 
 test("a suffix that is invalid in Docker names or paths is rejected", () => {
-  expect(() => currentLab("../x")).toThrow("CONSORTIUM_LAB=../x: use 1 to 12 of a-z and 0-9");
+  expect(() => currentLab("../x")).toThrow("CONSORTIUM_LAB=../x: use 1 to 12 lowercase letters or digits");
 });

@@ -11,7 +11,7 @@ export interface Lab {
 export function currentLab(suffix: string | undefined = process.env.CONSORTIUM_LAB): Lab {
   if (suffix === undefined || suffix === "") return { name: "consortium-lab" };
   if (!/^[a-z0-9]{1,12}$/.test(suffix))
-    throw new Error(`CONSORTIUM_LAB=${suffix}: use 1 to 12 of a-z and 0-9`);
+    throw new Error(`CONSORTIUM_LAB=${suffix}: use 1 to 12 lowercase letters or digits`);
   return { name: `consortium-lab-${suffix}` };
 }
 

@@ -12,7 +12,7 @@ export async function login(host: string, user: string, command: readonly string
   const server = inventory[host];
   if (!server)
     throw new Error(
-      `no host ${host} in ${inventoryFile}: it has ${Object.keys(inventory).join(", ") || "none"}`,
+      `${inventoryFile} has no host ${host}. Running hosts: ${Object.keys(inventory).join(", ") || "none"}`,
     );
   const { socket } = await ensureAgent();
   const args = [

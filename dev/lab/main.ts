@@ -35,8 +35,8 @@ const program = new Command("lab")
 program
   .command("up")
   .description("create or start hosts; running hosts are unchanged")
-  .option("--hosts <count>", "number of hosts: s1 … sN, or the reference network's names for 13", "4")
-  .option("--names <list>", "names instead of a count, e.g. a,b,c")
+  .option("--hosts <count>", "number of hosts, named s1 … sN; 13 hosts are named as in Pulumi.prod.yaml", "4")
+  .option("--names <list>", "host names, instead of --hosts, e.g. a,b,c")
   .option("--disk <size>", "dedicated disk for each new host, e.g. 4GiB (required by `fault disk-full`)")
   .option("--promise <list>", "simulated capacity that hosts report, e.g. cpus=8,memory=32GiB,disk=300GiB")
   .action(async (options: { hosts: string; names?: string; disk?: string; promise?: string }) => {
@@ -65,7 +65,7 @@ program
   .description("remove the hosts, their disks, the network and the ssh agent")
   .argument("[hosts...]", "only these hosts")
   .option("--images", "also remove the host images")
-  .option("--engine", "also stop the Docker engine, if setup started it")
+  .option("--engine", "also stop the Docker engine, if `npm run setup` started it")
   .action(async (names: string[], options: { images?: true; engine?: true }) => {
     if (names.length > 0) {
       await requireEngine();
@@ -103,11 +103,11 @@ program
 
 program
   .command("images")
-  .description("build an image group; setup builds only the fabric group")
+  .description("build a group of images; `npm run setup` builds only the fabric group")
   .argument("[group]", Object.keys(imageGroups).join(", "), "fabric")
   .option(
     "--fabric-programs <folder>",
-    "build orderer and peer images from an unpacked Fabric release archive instead",
+    "instead of a group, build the orderer and peer images from an unpacked Fabric release archive",
   )
   .action(async (group: string, options: { fabricPrograms?: string }) => {
     if (options.fabricPrograms !== undefined) {
@@ -155,13 +155,13 @@ program
 
 program
   .command("fault")
-  .description("inject a fault, or `heal` all faults")
+  .description("inject a fault, or revert all faults with `fault heal`")
   .argument("<name>", [...faults.map((fault) => fault.name), "heal"].join(", "))
   .argument("[hosts...]", "default: all hosts")
   .option("--process <name>", "for kill: process name, e.g. java")
-  .option("--rate <rate>", "for slow-link, e.g. 1mbit")
-  .option("--delay <time>", "for slow-link, e.g. 100ms")
-  .option("--offset <seconds>", "for clock; negative values set the clock back", Number)
+  .option("--rate <rate>", "for slow-link: outgoing rate limit, e.g. 1mbit")
+  .option("--delay <time>", "for slow-link: delay of outgoing packets, e.g. 100ms")
+  .option("--offset <seconds>", "for clock: time offset; negative values set the clock back", Number)
   .addHelpText(
     "after",
     `\nFaults:\n${faults.map((fault) => `  ${fault.name.padEnd(12)} ${fault.summary}`).join("\n")}`,

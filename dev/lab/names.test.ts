@@ -5,7 +5,7 @@ test("13 hosts get the reference network's names", () => {
   expect(hostNames(13).join(" ")).toBe("zk1 zk2 zk3 k1 k2 k3 k4 o1 o2 o3 p1 p2 p3");
 });
 
-test("names hosts s1 to sN for any count other than 13", () => {
+test("hosts are named s1 to sN for any count other than 13", () => {
   expect(hostNames(3)).toEqual(["s1", "s2", "s3"]);
 });
 

@@ -8,14 +8,17 @@ test.each([
   { home: root, hosts: "some", owner: "us" },
   { home: root, hosts: "none", owner: "us" },
   { home: "/elsewhere", hosts: "none", owner: "nobody" },
-] as const)("a lab created by $home with hosts=$hosts has the owner $owner", ({ home, hosts, owner }) => {
-  expect(determineOwner(lab, { home, hosts })).toBe(owner);
-});
+] as const)(
+  "determineOwner returns $owner for a lab with home=$home and hosts=$hosts",
+  ({ home, hosts, owner }) => {
+    expect(determineOwner(lab, { home, hosts })).toBe(owner);
+  },
+);
 
 test.each([
   { home: "/elsewhere", hosts: "some", says: "belongs to the checkout /elsewhere" },
   { home: undefined, hosts: "none", says: "exists and does not belong to a lab" },
   { home: undefined, hosts: "some", says: "exists and does not belong to a lab" },
-] as const)("a lab created by $home with hosts=$hosts is rejected", ({ home, hosts, says }) => {
+] as const)("determineOwner rejects a lab with home=$home and hosts=$hosts", ({ home, hosts, says }) => {
   expect(() => determineOwner(lab, { home, hosts })).toThrow(says);
 });

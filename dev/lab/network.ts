@@ -62,7 +62,7 @@ async function inspectOwner(lab: Lab, network: NetworkInspection): Promise<"us" 
 }
 
 /**
- * Determines the owner of the lab's network. Another checkout's network without hosts counts as abandoned.
+ * Determines the owner of the lab's network. If another checkout created it and the lab has no hosts, it has no owner.
  * @param found the checkout that created the network, if any, and whether the lab has hosts, including stopped ones
  * @throws Error if the network has another owner
  */
@@ -77,7 +77,7 @@ export function determineOwner(
     );
   if (found.hosts === "none") return "nobody";
   throw new Error(
-    `the lab ${lab.name} belongs to the checkout ${found.home}. Remove it there (npm run lab -- down), or set CONSORTIUM_LAB=<suffix> for a second lab`,
+    `the lab ${lab.name} belongs to the checkout ${found.home}. Run npm run lab -- down in that checkout, or set CONSORTIUM_LAB=<suffix> to use a second lab`,
   );
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { cgroupArguments, privilegeArguments } from "./privilege.js";
 
-test("a machine with every capability runs privileged hosts", () => {
+test("hosts run with --privileged if this machine has every capability", () => {
   expect(privilegeArguments("CapEff:\t000001ffffffffff\n")).toEqual(["--privileged"]);
 });
 
@@ -10,7 +10,7 @@ test("without CAP_SYS_RESOURCE, all other capabilities are added explicitly", ()
   expect(given.slice(0, 2)).toEqual(["--cap-add=ALL", "--cap-drop=SYS_RESOURCE"]);
 });
 
-test("cgroups are shared with the machine on v1 and private on v2", () => {
+test("hosts share this machine's cgroups on cgroup v1, and get a private cgroup namespace on v2", () => {
   expect(cgroupArguments(1)).toEqual(["--volume=/sys/fs/cgroup:/sys/fs/cgroup:rw"]);
   expect(cgroupArguments(2)).toEqual(["--cgroupns=private"]);
 });

@@ -18,7 +18,7 @@ export function privilegeArguments(procStatus: string): string[] {
   ];
 }
 
-/** Returns the Docker cgroup flags: v1 is shared with the machine, v2 gets a private namespace. */
+/** Returns a host's cgroup flags. A host shares this machine's cgroups on v1, and gets a private namespace on v2. */
 export function cgroupArguments(version: 1 | 2): string[] {
   return version === 1 ? ["--volume=/sys/fs/cgroup:/sys/fs/cgroup:rw"] : ["--cgroupns=private"];
 }

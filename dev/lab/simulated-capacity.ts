@@ -1,6 +1,6 @@
 import { formatSize, parseSize } from "../../src/config/units.js";
 
-/** The simulated capacity that a host reports. Undefined fields report the real value. */
+/** The simulated capacity that a host reports. If a field is undefined, the host reports the real value. */
 export interface SimulatedCapacity {
   readonly cpus: number | undefined;
   /** With its unit, e.g. `32GiB`. */

@@ -10,7 +10,7 @@ test.each([
   { taken: "10.231.0.77", chosen: "10.231.1.0/24" },
   { taken: "10.231.0.0/22", chosen: "10.231.4.0/24" },
   { taken: "0.0.0.0/0", chosen: "10.231.0.0/24" },
-])("with $taken in use the lab gets $chosen", ({ taken, chosen }) => {
+])("if $taken is in use, the lab chooses $chosen", ({ taken, chosen }) => {
   expect(chooseSubnet([taken])).toBe(chosen);
 });
 

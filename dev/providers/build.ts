@@ -27,7 +27,7 @@ export const packageNames = ["docker", "command", "random", "tls", "kubernetes"]
 
 const here = dirname(fileURLToPath(import.meta.url));
 
-/** Returns the version of a provider's SDK, which its plugin reports. */
+/** Returns the version of a provider's SDK. The plugin reports this as its own version. */
 export function packageVersion(name: (typeof packageNames)[number]): Promise<string> {
   return installedVersion(`@pulumi/${name}`);
 }

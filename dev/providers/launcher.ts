@@ -1,9 +1,10 @@
 import { quote } from "../../src/runtime/ssh/quote.js";
 
 /**
- * Renders the shell script that the engine runs as `pulumi-resource-<package>`. An engine's first launcher starts the
- * shared process in a new session. Each launcher requests a port, prints it and sleeps until the engine terminates it.
- * The run directory is named after the engine's pid and start time, and is private to the user.
+ * Renders the launcher, the shell script that the engine runs as `pulumi-resource-<package>`. The first launcher
+ * starts the shared process (main.ts) in a new session. Each launcher requests a port from that process, prints
+ * the port and sleeps until the engine terminates the launcher. Requests are files in a run directory, which is named
+ * after the engine's pid and start time, and is private to the user.
  */
 export function providerLauncher(packageName: string, bundle: string): string {
   return `#!/bin/sh

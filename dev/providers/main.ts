@@ -1,7 +1,7 @@
 /**
- * The process that serves all providers of one engine. A launcher (launcher.ts) starts it with a run directory,
- * requests a port by writing `<package>.<launcher pid>.want` there, and reads it from `<launcher pid>.port`. Each
- * request is one provider instance with its own port.
+ * The process that serves all providers for one Pulumi engine. A launcher (launcher.ts) starts the process with
+ * a run directory. Each launcher requests a port by writing `<package>.<launcher pid>.want` to it, and reads
+ * the port from `<launcher pid>.port`. Each request creates one provider instance with its own port.
  */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, watch, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import type { ProviderPackage } from "./rpc/kind.js";
 import { type ServedProvider, serveProvider } from "./rpc/service.js";
 import { tlsPackage } from "./tls/package.js";
 
-/** Replaced by the bundler: SDK versions by package. */
+/** SDK versions by package. The bundler inserts the value. */
 declare const SDK_VERSIONS: Readonly<Record<string, string>>;
 
 /** Interval for checking that the engine is still running. */
@@ -34,7 +34,7 @@ const packages: Readonly<Record<string, ProviderPackage>> = {
 /** Served providers by launcher pid. */
 const served = new Map<number, ServedProvider>();
 
-// The engine sends SIGINT to the whole process tree after a run. Ignore it: its Cancel call stops the work.
+// Ignore the SIGINT that the engine sends to all its descendants after a run. Its Cancel call stops the work.
 process.on("SIGINT", () => {});
 process.on("SIGTERM", () => void stop());
 process.on("unhandledRejection", (error) => process.stderr.write(`${String(error)}\n`));
@@ -103,7 +103,7 @@ async function stop(): Promise<void> {
   process.exit(0);
 }
 
-/** Terminates the sleeping launcher of a killed engine, after checking that the pid is still a launcher. */
+/** Terminates a launcher that outlived its engine, after checking that the pid still belongs to a launcher. */
 function terminateLauncher(pid: number): void {
   try {
     if (readFileSync(`/proc/${pid}/cmdline`, "latin1").startsWith("sleep\0")) process.kill(pid);

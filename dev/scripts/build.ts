@@ -1,4 +1,4 @@
-/** Builds dist/, the package that other programs import: `npm run build`. Only `npm run types` checks types. */
+/** `npm run build` builds dist/, the package that other programs import. To check types, run `npm run types`. */
 import { execFileSync } from "node:child_process";
 import { cpSync, rmSync } from "node:fs";
 import { build } from "esbuild";
@@ -10,7 +10,7 @@ execFileSync("node", ["node_modules/typescript7/bin/tsc", "-p", "tsconfig.build.
   cwd: root,
   stdio: "inherit",
 });
-// Scripts that the components or the Docker client run by path.
+// Copy the shell scripts that the components and the Docker client run.
 for (const script of ["dial.sh", "bin/ssh"])
   cpSync(checkoutPath("components/server", script), checkoutPath("dist/components/server", script));
 await build({

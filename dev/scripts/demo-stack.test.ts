@@ -27,9 +27,12 @@ test.each([
   { what: "at the end", file: edited + salt },
   { what: "in the middle", file: edited.replace("config:", `${salt}config:`) },
   { what: "nowhere", file: edited },
-])("only the salt is removed from a stack that is not in the state: salt $what", async ({ file }) => {
-  expect(await find({ stacks: ["fisco4"], file })).toEqual({ found: false, file: edited });
-});
+])(
+  "for a stack that is not in the state, only the salt line is removed (salt position: $what)",
+  async ({ file }) => {
+    expect(await find({ stacks: ["fisco4"], file })).toEqual({ found: false, file: edited });
+  },
+);
 
 test("a stack that is in the state keeps its salt", async () => {
   expect(await find({ stacks: ["fisco4", "dev"], file: edited + salt })).toEqual({

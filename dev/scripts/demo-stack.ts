@@ -9,13 +9,13 @@ export interface DemoContext {
 }
 
 /**
- * Checks whether the demo's state has a stack. If not, removes the salt from the stack file: it belongs to a stack that
- * was deleted with the cache and its passphrase, and Pulumi would refuse to create a new stack with it.
+ * Checks whether the demo's Pulumi state has a stack. If not, removes the encryption salt from the stack file. Such a
+ * salt belongs to a passphrase that was deleted with the cache, so Pulumi would refuse to create a new stack with it.
  */
-export async function findStack(stack: string, place: DemoContext): Promise<boolean> {
-  const stdout = await run(["pulumi", "stack", "ls", "--json"], { cwd: place.checkout, env: place.env });
+export async function findStack(stack: string, context: DemoContext): Promise<boolean> {
+  const stdout = await run(["pulumi", "stack", "ls", "--json"], { cwd: context.checkout, env: context.env });
   const found = (JSON.parse(stdout) as { name: string }[]).some(({ name }) => name === stack);
-  if (!found) await removeSalt(stack, place);
+  if (!found) await removeSalt(stack, context);
   return found;
 }
 

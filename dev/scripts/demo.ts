@@ -44,10 +44,10 @@ function show(
 }
 
 async function timed(title: string, work: () => Promise<void>): Promise<void> {
-  const begun = Date.now();
+  const startedAt = Date.now();
   console.log(`\n== ${title}`);
   await work();
-  done.push({ title, seconds: (Date.now() - begun) / 1000 });
+  done.push({ title, seconds: (Date.now() - startedAt) / 1000 });
 }
 
 function report(): void {
@@ -77,29 +77,29 @@ async function up(name: string): Promise<void> {
   await timed(`lab: ${hosts.join(" ") || "a Kubernetes cluster"}`, () =>
     show([...node, "dev/lab/main.ts", ...created]),
   );
-  const place = await demoContext();
-  const { env } = place;
+  const context = await demoContext();
+  const { env } = context;
   await timed("pulumi up: deploy the network", async () => {
-    await findStack(stack, place);
+    await findStack(stack, context);
     await show(["pulumi", "stack", "select", "--create", stack], env);
     // The outputs include certificates and are meant for programs. `pulumi stack output` shows them.
     await show(["pulumi", "up", "--yes", "--suppress-outputs", "--stack", stack], env);
   });
   await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
   report();
-  console.log(`\nInspect it: eval "$(./consortium env)" && ./consortium status`);
-  console.log(`Remove it:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
+  console.log(`\nInspect the network: eval "$(./consortium env)" && ./consortium status`);
+  console.log(`Remove the network:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
 }
 
 async function down(name: string): Promise<void> {
   const { stack, hosts } = demoByName(name);
-  const place = await demoContext();
-  const { env } = place;
+  const context = await demoContext();
+  const { env } = context;
   await timed("pulumi destroy", async () => {
-    if (!(await findStack(stack, place))) return console.log(`there is no stack ${stack}`);
+    if (!(await findStack(stack, context))) return console.log(`there is no stack ${stack}`);
     await show(["pulumi", "destroy", "--yes", "--stack", stack], env);
     await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], env);
-    await removeSalt(stack, place);
+    await removeSalt(stack, context);
   });
   if (hosts.length === 0)
     await timed("cluster down", () => show([...node, "dev/lab/main.ts", "kubernetes", "down"]));
@@ -109,10 +109,10 @@ async function down(name: string): Promise<void> {
     (demo) =>
       demo.stack !== stack && (demo.hosts[0] === undefined ? hasCluster : present.includes(demo.hosts[0])),
   );
-  if (other && (await findStack(other.stack, place)))
+  if (other && (await findStack(other.stack, context)))
     await show(["pulumi", "stack", "select", other.stack], env);
   const own = present.filter((host) => hosts.includes(host));
-  // If no other demo is running, also remove the lab's network, SSH agent and engine.
+  // If no other demo is running, also remove the lab's network and SSH agent, and stop the Docker engine.
   const which = hasCluster || own.length < present.length ? own : ["--engine"];
   if (which.length > 0) await timed("lab down", () => show([...node, "dev/lab/main.ts", "down", ...which]));
   report();

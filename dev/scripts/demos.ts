@@ -4,23 +4,23 @@ import type { ImageGroup } from "../lab/images/catalog.js";
 export interface Demo {
   /** The description in `--help`. */
   readonly shows: string;
-  /** Its file is `Pulumi.<stack>.yaml`. */
+  /** The stack name. The stack file is `Pulumi.<stack>.yaml`. */
   readonly stack: string;
   /**
-   * Names of its lab hosts, unique across demos so that they can run side by side.
-   * Empty if it runs on the lab's cluster.
+   * Names of the demo's lab hosts. They are unique across demos, so that several demos can run at once.
+   * The list is empty if the demo runs on the lab's Kubernetes cluster.
    */
   readonly hosts: readonly string[];
-  /** Capacity for the hosts to report, if the stack needs more than this machine has: `npm run lab -- up --promise`. */
+  /** Simulated host capacity, for a stack that needs more than this machine has. Passed to `lab up --promise`. */
   readonly promise?: string;
-  /** Images that the set-up does not build, and the vendor's package where the stack names one. */
+  /** Extra `npm run lab` commands that build the images or the vendor package that the set-up does not build. */
   readonly needs: readonly (readonly ["images", ImageGroup] | readonly ["wefe-package"])[];
   /** The final check: a title, and arguments for `./consortium`. */
   readonly proof: { readonly title: string; readonly args: readonly string[] };
 }
 
 const transfer = {
-  title: "verify --write: transfer, then query the other organisation",
+  title: "verify --write: run a transfer and check the result",
   args: ["verify", "--write"],
 } as const satisfies Demo["proof"];
 
@@ -34,14 +34,14 @@ export const demos: Readonly<Record<string, Demo>> = {
     proof: transfer,
   },
   kafka: {
-    shows: "Fabric on Kafka, adding 3 ZooKeeper servers and 4 brokers, on 4 hosts",
+    shows: "Fabric on Kafka, with 3 ZooKeeper servers and 4 brokers, on 4 hosts",
     stack: "kafka",
     hosts: ["b1", "b2", "b3", "b4"],
     needs: [],
     proof: transfer,
   },
   kubernetes: {
-    shows: "the same Fabric on Raft, on a Kubernetes cluster of 3 nodes (needs micromamba)",
+    shows: "Fabric on Raft, on a Kubernetes cluster of 3 nodes (needs micromamba)",
     stack: "kubernetes",
     hosts: [],
     needs: [],
@@ -57,7 +57,7 @@ export const demos: Readonly<Record<string, Demo>> = {
   },
   wefe: {
     shows:
-      "WeFe, a union with its chain and a member on 2 hosts (closed-source services are stubs; needs micromamba)",
+      "WeFe, with a union, its FISCO BCOS chain and one member, on 2 hosts (closed-source services are stubs; needs micromamba)",
     stack: "wefe-demo",
     hosts: ["u1", "m1"],
     promise: "cpus=9,memory=36GiB,disk=300GiB",

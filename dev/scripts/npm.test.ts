@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { z } from "zod";
 import { checkoutPath } from "../../src/cli/checkout.js";
 
-test("no package runs a script while it is installed", () =>
+test("install scripts of npm packages are disabled", () =>
   expect(readFileSync(checkoutPath(".npmrc"), "utf8")).toMatch(/^ignore-scripts=true$/m));
 
 test("no script relies on npm's pre and post hooks", () => {

@@ -15,7 +15,7 @@ const program = new Command("setup")
   .description(
     "Install or build everything that the demo, the lab and the tests need. A second run takes seconds.",
   )
-  .option("--only <groups>", `any of ${groups.join(",")}`)
+  .option("--only <groups>", `run only these comma-separated groups: ${groups.join(",")}`)
   .addOption(
     new Option("--plugins <kind>", "source of the provider plugins")
       .choices(["any", "official", "fallback"])
@@ -24,13 +24,13 @@ const program = new Command("setup")
   .option("--json", "print the result as JSON on standard output, and progress on standard error")
   .addHelpText(
     "after",
-    "\nExit status: 0 complete, 1 a step failed (its line shows the remedy), 2 usage error.",
+    "\nExit status: 0 on success, 1 if a step failed (the output shows the remedy), 2 on a usage error.",
   )
   .exitOverride((end) => process.exit(end.exitCode === 0 ? 0 : 2))
   .parse();
 
 async function main(options: Options): Promise<number> {
-  const begun = Date.now();
+  const startedAt = Date.now();
   // Go's installer uses this directory and does not add it to the PATH.
   process.env.PATH = `${process.env.PATH ?? ""}:/usr/local/go/bin`;
   const desired = parseGroups(options.only);
@@ -39,10 +39,13 @@ async function main(options: Options): Promise<number> {
   const touched = groupsOf(selectSteps(allSteps(desired, options.plugins), desired));
   const steps = selectSteps(allSteps(touched, options.plugins), desired);
   const results = await withSetupLock(write, () => runSteps(steps, textReporter(write)));
-  const seconds = Math.round((Date.now() - begun) / 100) / 10;
+  const seconds = Math.round((Date.now() - startedAt) / 100) / 10;
   const complete = !results.some(isUnsuccessful);
   if (options.json) console.log(JSON.stringify({ complete, seconds, steps: results }, undefined, 2));
-  else console.log(complete ? `ready in ${seconds} s` : `not complete: see the failed lines above`);
+  else
+    console.log(
+      complete ? `ready in ${seconds} s` : `the set-up is not complete; see the failed steps above`,
+    );
   return complete ? 0 : 1;
 }
 

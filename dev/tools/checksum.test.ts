@@ -23,7 +23,7 @@ test("tests and Markdown files do not affect the checksum", async () => {
   expect(await computeChecksum([more])).toBe(await computeChecksum([await folder()]));
 });
 
-test("content, name, executable bit and facts each change it", async () => {
+test("the checksum changes with a file's content, name or executable bit, and with the `facts` argument", async () => {
   const first = await computeChecksum([await folder()]);
   const content = await folder();
   await writeFile(join(content, "sub", "b"), "three");

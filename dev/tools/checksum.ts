@@ -26,7 +26,7 @@ function isInput(file: string): boolean {
   return !file.endsWith(".test.ts") && !file.endsWith(".md");
 }
 
-/** Computes one checksum over the names, executable bits and contents of these paths, plus free-form `facts`. */
+/** Computes one checksum over the files' names, executable bits and contents, and the extra strings in `facts`. */
 export async function computeChecksum(
   paths: readonly string[],
   facts: readonly string[] = [],

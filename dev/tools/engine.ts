@@ -15,7 +15,7 @@ export async function ensureEngine(): Promise<{
   if (await engineResponds()) return { outcome: "present", detail: await engineVersion() };
   if (process.getuid?.() !== 0) {
     throw new Error(
-      "no Docker engine responds (or you are not in the docker group). Run: sudo npm run setup -- --only engine",
+      "no Docker engine responds. If Docker is running, join the docker group. Otherwise, run: sudo npm run setup -- --only engine",
     );
   }
   const systemd = await access("/run/systemd/system").then(
@@ -69,7 +69,8 @@ export async function stopEngine(): Promise<string> {
   if (pid === undefined) return "the Docker engine was not started by this checkout and was not stopped";
   const running = await tryRun(["docker", "ps", "--format", "{{.Names}}"]);
   const names = running.stdout.split("\n").filter((name) => name !== "");
-  if (names.length > 0) throw new Error(`the engine still runs ${names.join(", ")}: stop these first`);
+  if (names.length > 0)
+    throw new Error(`the Docker engine still has running containers: ${names.join(", ")}. Stop them first`);
   process.kill(pid, "SIGTERM");
   const deadline = Date.now() + 60_000;
   while ((await managedEnginePid()) !== undefined) {

@@ -5,9 +5,9 @@ import { run, tryRun } from "../../src/runtime/process.js";
 import { readCacheKey, writeCacheKey } from "./cache-key.js";
 import { computeChecksum } from "./checksum.js";
 
-/** Pulumi CLI: the newest whose Go module verifies and whose SDK runs on Node 20. */
+/** The newest Pulumi CLI version whose Go module passes checksum verification and whose SDK runs on Node 20. */
 export const pulumiVersion = "3.245.0";
-/** The version that the Fabric binaries report. The pinned commit follows 2.5.0 on release-2.5. */
+/** The version that the Fabric binaries report. They are built from a later commit on the release-2.5 branch. */
 export const fabricVersion = "2.5.0";
 /** CNCF distribution registry. */
 export const registryVersion = "3.0.0";
@@ -84,7 +84,7 @@ export const registryTool: GoTools = {
 export const actionlintTool: GoTools = {
   name: "actionlint",
   packages: ["github.com/rhysd/actionlint/cmd/actionlint"],
-  // By default, it reports the version of the main module, which here is the wrapper in dev/tools/.
+  // Without this flag, actionlint reports the version of the main module, which here is the wrapper in dev/tools/.
   ldflags: `-X github.com/rhysd/actionlint.version=v${actionlintVersion}`,
 };
 
@@ -92,8 +92,8 @@ export const actionlintTool: GoTools = {
 export const toolFolder: string = cachePath("tools", "bin");
 
 /**
- * Builds a group of programs (static, two compilers at a time) unless the same inputs were built before.
- * Returns whether they already existed. Go verifies the module checksums in go.sum.
+ * Builds a group of static binaries, with at most two compiler processes, unless the inputs are unchanged.
+ * Returns whether the binaries already existed. Go verifies the module checksums in go.sum.
  */
 export async function ensureGoTools(
   tools: GoTools,
@@ -111,7 +111,7 @@ export async function ensureGoTools(
   if (present.every((file) => file) && (await readCacheKey(`go-${tools.name}`)) === inputs) return "present";
   if ((await tryRun(["go", "version"])).code !== 0) {
     throw new Error(
-      "no Go compiler: install Go 1.21 or later (e.g. unpack the official download to /usr/local/go) and run: npm run setup -- --only tools",
+      "no Go compiler was found. Install Go 1.21 or later, for example in /usr/local/go, then run: npm run setup -- --only tools",
     );
   }
   const partial = cachePath("tools", "partial");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { requireListed } from "./jars.js";
 
-/** `printf one | sha256sum` */
+/** The SHA-256 of the text "one", from `printf one | sha256sum`. */
 const sumOfOne = "7692c3ad3540bb803c020b3aee66cd8887123234ea0c6e7143c0add73ff431ed";
 
 let folder = "";

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { run } from "../../src/runtime/process.js";
 import { sha256OfFile } from "./checksum.js";
 
-/** Pinned, so that no other version is looked up. */
+/** The Maven goal that copies jars. Its plugin version is pinned, so that Maven does not look up the latest one. */
 const copyDependencies = "org.apache.maven.plugins:maven-dependency-plugin:3.6.0:copy-dependencies";
 
 /**
@@ -40,7 +40,7 @@ export async function fetchJars(
 }
 
 /**
- * Verifies jars against committed checksums. Maven only compares a jar with a checksum from the same repository.
+ * Verifies jars against committed checksums. Maven only checks a jar against a checksum from the same repository.
  * @param list a file in `sha256sum` format
  * @throws Error that names every file that is unlisted or has a different checksum
  */
@@ -52,6 +52,6 @@ export async function requireListed(folder: string, list: string): Promise<void>
   const others = found.filter((line) => !listed.has(line));
   if (others.length > 0)
     throw new Error(
-      `these files do not match ${list} and are not used:\n${others.join("\n")}\nIf you changed a version, verify them against another source and add them to the list. Otherwise, check whether the Maven repository was impersonated.`,
+      `these files do not match ${list} and are not used:\n${others.join("\n")}\nIf you changed a version, verify the files against another source and add their checksums to the list. Otherwise, check whether the Maven repository was impersonated.`,
     );
 }

@@ -11,7 +11,7 @@ test("an exited process is parsed as undefined", () => {
   expect(parseStat("")).toBeUndefined();
 });
 
-test("a tree contains a process and all its descendants, in any input order", () => {
+test("a process tree contains the root and all its descendants, regardless of input order", () => {
   const process = (pid: number, parent: number) => ({ pid, parent, ticks: 0, waitedTicks: 0, pages: 0 });
   const all = [process(5, 4), process(4, 2), process(3, 1), process(2, 1), process(9, 8)];
   expect(processTree(2, all).map(({ pid }) => pid)).toEqual([5, 4, 2]);

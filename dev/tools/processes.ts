@@ -6,11 +6,11 @@ export interface Usage {
   readonly peakMiB: number;
   /** Highest number of processes at once. */
   readonly processes: number;
-  /** CPU time in seconds, of running processes and of exited ones that their parent waited for. */
+  /** CPU time in seconds. It includes running processes and exited processes that their parent has reaped. */
   readonly cpuSeconds: number;
 }
 
-/** The sampling interval. Each sample reads the whole process table, and must not distort the measurement. */
+/** The sampling interval. It is long because each sample reads the whole process table, which costs CPU time. */
 const milliseconds = 500;
 /** The unit of CPU time on Linux (sysconf _SC_CLK_TCK), on every architecture that Docker supports. */
 const ticksPerSecond = 100;
@@ -55,7 +55,7 @@ export class ProcessTreeMonitor {
     const all = (await Promise.all(pids.map(readProcess))).filter((one) => one !== undefined);
     const tree = processTree(this.#root, all);
     const children = tree.filter(({ pid }) => pid !== this.#root);
-    // The maximum retains the time of orphaned processes that have left the tree.
+    // Keep the maximum, so that the total does not drop when an orphaned process leaves the tree.
     this.#ticks = Math.max(this.#ticks, descendantTicks(this.#root, tree));
     this.#peakMiB = Math.max(
       this.#peakMiB,
@@ -65,7 +65,7 @@ export class ProcessTreeMonitor {
   }
 }
 
-/** Returns the CPU time of a process's descendants, including exited ones that a process in the tree waited for. */
+/** Returns the CPU time of a process's descendants, including exited ones that a process in the tree has reaped. */
 export function descendantTicks(root: number, tree: readonly Process[]): number {
   return tree.reduce((sum, { pid, ticks, waitedTicks }) => sum + (pid === root ? 0 : ticks) + waitedTicks, 0);
 }
@@ -74,9 +74,9 @@ export function descendantTicks(root: number, tree: readonly Process[]): number 
 export interface Process {
   readonly pid: number;
   readonly parent: number;
-  /** Its own CPU time. */
+  /** The CPU time of the process itself. */
   readonly ticks: number;
-  /** The CPU time of the exited descendants that it waited for. */
+  /** The CPU time of the exited descendants that the process has reaped. */
   readonly waitedTicks: number;
   readonly pages: number;
 }
@@ -95,12 +95,12 @@ async function readProcess(pid: string): Promise<Process | undefined> {
   return parseStat(await readFile(`/proc/${pid}/stat`, "utf8").catch(() => ""));
 }
 
-/** Reads `/proc/<pid>/stat`; a program's name may hold spaces and brackets. */
+/** Parses `/proc/<pid>/stat`. The process name may contain spaces and parentheses. */
 export function parseStat(text: string): Process | undefined {
   const end = text.lastIndexOf(")");
   if (end === -1) return undefined;
   const fields = text.slice(end + 2).split(" ");
-  // Fields 4, 14 to 17 and 24 of proc(5), counted from the third.
+  // Field numbers are those of proc(5). `fields` starts at field 3, after the process name.
   const field = (number: number) => Number(fields[number - 3]);
   const pages = field(24);
   if (Number.isNaN(pages)) return undefined;

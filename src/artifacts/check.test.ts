@@ -69,13 +69,13 @@ test.each([
   { amd64: ["x86.tar"], arm64: [], memberArch: "amd64" },
   { amd64: ["x86.tar"], arm64: ["arm.tar"], memberArch: "arm64-v8.2" },
 ])(
-  "archives $amd64 and $arm64 are valid for a member on $memberArch",
+  "the amd64 archives $amd64 and arm64 archives $arm64 are valid for a member on $memberArch",
   async ({ amd64, arm64, memberArch }) => {
     expect(await validateFederation(amd64, arm64, memberArch)).toEqual({ planned: true, errors: [] });
   },
 );
 
-test("an archive listed under the wrong architecture is rejected once, by name", async () => {
+test("an archive listed under the wrong architecture causes one error that names the archive", async () => {
   const { planned, errors } = await validateFederation(["arm.tar"], []);
   expect(planned).toBe(false);
   expect(errors).toMatchObject([
@@ -84,7 +84,7 @@ test("an archive listed under the wrong architecture is rejected once, by name",
       rule: "package-image-architecture",
       message: "the archive arm.tar holds no image for amd64",
       found: `${tags.length} images for arm64: ${tags.slice(0, 3).join(", ")} …`,
-      remedy: "get the vendor's archive for amd64, or list this one under arm64",
+      remedy: "get the vendor's archive for amd64, or list this archive under arm64",
     },
   ]);
   expect(errors).toHaveLength(1);

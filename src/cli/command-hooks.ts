@@ -38,7 +38,7 @@ export interface CallResults {
   readonly notShown: readonly string[];
 }
 
-/** A member that is about to be rebuilt. */
+/** A quorum member that is about to be rebuilt. */
 export interface LeavingMember {
   readonly service: PlannedService;
   readonly quorum: PlannedQuorum;
@@ -49,11 +49,11 @@ export interface LeavingMember {
   readonly place: StackRef;
 }
 
-/** The operation that deletes a stopped service's derived state. */
+/** The operation that deletes a stopped service's derived data, such as a state database built from blocks. */
 export interface DropOperation {
-  /** Runs as root on its server. */
+  /** A script to run as root on the service's server. */
   readonly script: string;
-  /** Runs in its pod instead of the service's command. */
+  /** On Kubernetes, a command to run in the service's pod instead of its normal command. */
   readonly command: readonly string[];
 }
 
@@ -61,7 +61,7 @@ export interface DropOperation {
 export interface CommandHooks {
   /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
   dropDerived?(stack: string, service: PlannedService): DropOperation | undefined;
-  /** Returns a service's data that no `running` service replicates, e.g. `collection prices of mycc`. */
+  /** Describes the data of a service that no `running` service has a copy of, e.g. `collection prices of mycc`. */
   unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
   /** Removes a member from the network before it is rebuilt with new keys. */
   removeMember?(leaving: LeavingMember): Promise<void>;
@@ -86,7 +86,8 @@ export interface CommandHooks {
   /** Names the resources that {@link drift} compares, e.g. `channels`; undefined if the stack has no such network. */
   driftSubject?(plan: Plan): string | undefined;
   /**
-   * Compares those resources with the applied configuration in the state and the decrypted stack outputs.
+   * Compares the resources named by `driftSubject` with the last applied configuration, which it reads from the state
+   * and the decrypted stack outputs.
    * @param running names of the running services
    */
   drift?(plan: Plan, state: StateExport, outputs: unknown, running: readonly string[]): Promise<NetworkDrift>;

@@ -7,8 +7,8 @@ import type { Paint } from "./output/table.js";
 
 /**
  * A CLI command, listed in `commands.ts` and executed by `runner.ts`. `needs` selects what `run` receives: no stack,
- * the stack named by `--stack` and `--file`, or also connections to its servers or cluster. `run` only reads; a
- * mutating command returns its effects as {@link Outcome.change}.
+ * the stack named by `--stack` and `--file`, or that stack with connections to its servers or cluster. `run` must not
+ * change anything. A mutating command returns its changes as {@link Outcome.change}.
  */
 export type CliCommand<Options = object> = Declaration &
   (
@@ -33,7 +33,7 @@ interface Declaration {
   readonly summary: string;
   /** Default: the summary. */
   readonly description?: string;
-  /** Help text after the options, with examples and exit statuses. A function receives the audited command names. */
+  /** Help text after the options, with examples and exit statuses. If a function, it receives the audited commands. */
   readonly details: string | ((audited: readonly string[]) => string);
   /** Adds the command's own arguments and options. */
   configure?(command: Command): unknown;
@@ -59,7 +59,7 @@ interface Invocation<Options> {
   readonly options: Options & { readonly json?: true; readonly dryRun?: true; readonly yes?: true };
   /** Colours for stdout. */
   readonly paint: Paint;
-  /** Writes text to stdout at once, or to stderr with `--json`. */
+  /** Writes text to stdout immediately, or to stderr with `--json`. */
   show(text: string): void;
 }
 
@@ -79,17 +79,17 @@ export interface Outcome {
 
 /** The effects of a mutating command. */
 export interface Change {
-  /** The prompt that `--yes` skips, or false for none. Default: the user must type "yes". */
+  /** The confirmation prompt, which `--yes` skips. `false` disables it. Default: the user must type "yes". */
   readonly confirm?: { readonly question: string; readonly answer: string } | false;
-  /** The arguments for the audit log, without secrets, or false for no entry. */
+  /** The arguments to record in the audit log, without secrets. `false` disables the entry. */
   readonly audit: EventArguments | false;
   /** Overrides the declared `auditName`. */
   readonly auditName?: string;
   /** @param withLease runs `work` under the lease on these waves' quorums; requires `needs: "connections"` */
   apply(withLease: WithLease): Promise<Outcome>;
-  /** Turns an error of `apply` into a result with exit status 1. Without it the error propagates. */
+  /** Converts an error from `apply` into a result with exit status 1. If omitted, the error propagates. */
   onError?(message: string): Outcome;
 }
 
-/** @throws LeaseError that names the current holder, before `work` starts */
+/** Runs `work` under a lease. @throws LeaseError before `work` starts, if another command holds the lease */
 export type WithLease = <T>(waves: readonly Wave[], work: () => Promise<T>) => Promise<T>;

@@ -39,7 +39,7 @@ beforeEach(() => {
   vi.stubEnv("CONSORTIUM_SSH_BROKER", "");
 });
 
-/** Runs a command in this process, so that this file's limits apply. */
+/** Runs a command in this process, so that the timeouts set in this file apply. */
 async function call(words: readonly string[]): Promise<{ status: number; stdout: string; stderr: string }> {
   let status = 0;
   const printed = { stdout: "", stderr: "" };

@@ -101,7 +101,7 @@ describe("--json prints one document when nothing is changed:", () => {
 
   const chaincode = "mycc-mychannel-bar.org5.example.com";
 
-  test("stop stops nothing with --dry-run or for a stopped service", async () => {
+  test("stop changes nothing with --dry-run or if the service is already stopped", async () => {
     servers.containers.set("kafka1", { status: "exited" });
     expect(
       await Promise.all([runJson("stop", chaincode, "--dry-run"), runJson("stop", "kafka1", "--yes")]),
@@ -111,7 +111,7 @@ describe("--json prints one document when nothing is changed:", () => {
     ]);
   }, 120_000);
 
-  test("start starts nothing with --dry-run or for a running service", async () => {
+  test("start changes nothing with --dry-run or if the service is already running", async () => {
     servers.containers.set("kafka1", { status: "exited" });
     expect(
       await Promise.all([runJson("start", "kafka1", "--dry-run"), runJson("start", chaincode)]),
@@ -145,7 +145,7 @@ test("hibernate --json lists the stopped services even if one fails to stop", as
   expect(failed).toContain("engine is busy");
 }, 120_000);
 
-describe("a mutating command runs to completion when its output", () => {
+describe("a mutating command runs to completion", () => {
   const chaincodes = [
     "stop mycc-mychannel-bar.org5.example.com",
     "stop mycc-mychannel-foo27.org5.example.com",
@@ -160,7 +160,7 @@ describe("a mutating command runs to completion when its output", () => {
   });
 
   test.each(["stdout", "stderr"] as const)(
-    "is closed (%s), and exits with 0",
+    "and exits with 0 if %s is closed",
     async (stream) => {
       const { child, ended } = call(["stop", "role:chaincode", "--yes"]);
       child[stream]?.destroy();
@@ -169,7 +169,7 @@ describe("a mutating command runs to completion when its output", () => {
     120_000,
   );
 
-  test("cannot be written, and exits with 2", async () => {
+  test("and exits with 2 if its output cannot be written", async () => {
     const full = openSync("/dev/full", "w");
     const { ended, printed } = call(["stop", "role:chaincode", "--yes"], full);
     closeSync(full);

@@ -12,7 +12,7 @@ import { fiscoCommandHooks } from "./fisco/command-hooks.js";
 import type { StackRef } from "./operations/stack-ref.js";
 import { wefePackage } from "./wefe/wefe-package.js";
 
-/** Each network type's hooks for the generic commands. Its own commands are listed below. */
+/** Each network type's hooks for the generic commands. Network-specific commands are listed below. */
 export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoCommandHooks];
 
 /** Network-specific commands that create or complete a stack file. */
@@ -25,7 +25,7 @@ export const clientCommands: readonly AnyCommand[] = [verify, sdk];
 export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuorum];
 
 /**
- * Reads the client certificates that quorum members require from the stack outputs.
+ * Reads from the stack outputs the client certificates that are needed to probe quorum members.
  * @throws UsageError when they are required and cannot be read
  */
 export async function readQuorumClients(plan: Plan, place: StackRef): Promise<QuorumClients> {

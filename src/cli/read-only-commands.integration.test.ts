@@ -92,7 +92,7 @@ test("images lists the containers' images and reports a server that is down", as
   expect(code).toBe(2);
 }, 120_000);
 
-test("exec passes input, output, errors and exit status through, and is recorded without its arguments", async () => {
+test("exec forwards stdin, stdout, stderr and the exit status, and the audit log omits its arguments", async () => {
   const { code, stdout, stderr } = await consortium(
     ["exec", "kafka1", "--", "sh", "-c", "cat; echo canary-secret >&2; exit 7"],
     "from outside",

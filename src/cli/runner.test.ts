@@ -89,7 +89,7 @@ async function run(line: string) {
   return result;
 }
 
-/** Everything that a command could change, including the audit log next to the stack file. */
+/** Returns a snapshot of everything that a command could change, including the audit log. */
 function snapshot() {
   const files = readdirSync(folder);
   return structuredClone({
@@ -121,7 +121,7 @@ const commands = new Map(
   ),
 );
 
-/** These change nothing, except for the generated files of `plan` and `firewall --out`. */
+/** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
   "wefe-package,certs list,validate,check,plan,firewall,status,ps,logs,stats,images,drift,events,env".split(
     ",",
@@ -129,7 +129,7 @@ const readOnly =
 
 const chaincode = "mycc-mychannel-bar.org5.example.com";
 
-/** A dry run of each mutating command. Undefined where it needs ledgers or certificates, which the fakes lack. */
+/** A dry run of each mutating command. Undefined if the command needs ledgers or certificates, which the fakes lack. */
 const mutating: Record<string, { args: string; shows: string; prompts?: true } | undefined> = {
   init: { args: "--servers 4", shows: "consortium:fabric" },
   "certs revoke": undefined,
@@ -145,7 +145,7 @@ const mutating: Record<string, { args: string; shows: string; prompts?: true } |
   "recover-quorum": undefined,
   repair: { args: "", shows: "release the state lock", prompts: true },
   replace: undefined,
-  forget: { args: "lost", shows: "remove from the state", prompts: true },
+  forget: { args: "lost", shows: "remove these resources from the state", prompts: true },
   purge: { args: "", shows: "remove volume dev-kafka1-data on k1", prompts: true },
 };
 
@@ -178,11 +178,11 @@ test.each([
     status: 0,
     event: { verb: "purge", arguments: { removed: ["k1/dev-kafka1-data"] } },
   },
-  // These two need no confirmation. The fake Docker fails to start the Kafka broker, so both exit with status 1.
+  // These two commands need no confirmation. Both exit with 1, because the fake Docker cannot start the Kafka broker.
   { line: "start kafka1", status: 1, event: { verb: "start", result: "exit status 1" } },
   { line: "wake", status: 1, event: { verb: "wake", result: "exit status 1" } },
 ])(
-  "$line applies its change, prints one document and is audited",
+  "$line applies its change, prints one JSON document and writes to the audit log",
   async ({ line, status, event }) => {
     servers.elect("LFF");
     servers.refused.add("kafka1");
@@ -194,7 +194,7 @@ test.each([
   120_000,
 );
 
-test("exec does not consume the options of its program", async () => {
+test("exec does not parse the options that belong to the command it runs", async () => {
   await expect(run("exec kafka2 tool prune --yes")).rejects.toThrow("put -- before the program");
 });
 
@@ -218,7 +218,7 @@ describe("the help", () => {
     "recover-quorum",
   ];
 
-  test("for generic commands mentions network types only in examples", () => {
+  test("for generic commands mentions network types only in its examples", () => {
     for (const [name, command] of commands)
       if (!specific.includes(name))
         expect(helpOf(command).replace(/^ {2}\.\/consortium .*$/gm, ""), name).not.toMatch(

@@ -8,10 +8,10 @@ import { withCommandContext } from "./operations/with-command-context.js";
 import { createPrompt } from "./output/prompt.js";
 import { paintFor } from "./output/table.js";
 
-/** The options that the runner adds. */
+/** The options that the runner adds to commands. */
 type CommonOptions = Partial<Record<"stack" | "file", string> & Record<"json" | "dryRun" | "yes", true>>;
 
-/** Shared by all commands of a program. */
+/** The state that all commands share when they are registered. */
 interface Registration {
   /** The names of the commands that write to the audit log. */
   readonly audited: readonly string[];
@@ -19,7 +19,7 @@ interface Registration {
   finish(status: number): void;
 }
 
-/** Adds a command with the common options that its declaration calls for. */
+/** Registers a command and adds the common options that its declaration requires. */
 export function register(parent: Command, declared: AnyCommand, registration: Registration): void {
   const { name, summary, description = `${summary}.`, details } = declared;
   const command = parent
@@ -116,7 +116,7 @@ async function applyChange(change: Change, auditName: string, { place, context }
   return outcome;
 }
 
-/** Prompts on the terminal and returns whether the user typed the expected answer. False without a terminal. */
+/** Prompts for confirmation and returns whether the user confirmed. Returns false if stdin is not a terminal. */
 async function confirm({
   confirm: prompt = { question: "Continue? Type yes:", answer: "yes" },
 }: Change): Promise<boolean> {

@@ -15,21 +15,21 @@ import type { ServerStats, ServiceStats } from "./operations/stats-read.js";
 
 /** The operations of the CLI that differ between servers and a cluster. An instance applies to one plan. */
 export interface TargetOperations {
-  /** Formats the planned services and their resource needs. Needs no connection. */
+  /** Formats the planned services and their resource requirements, without connecting to the target. */
   summary(): string;
-  /** Runs the preflight checks that concern these services. @param network undefined before the first update */
+  /** Runs the preflight checks for these services. @param network the network ID; undefined before deployment */
   preflight(
     services: Services,
     settings: Pick<StackSettings, "images">,
     network: string | undefined,
   ): Promise<PreflightReport[]>;
-  /** Guards mutating commands. @throws UsageError if they would affect the services of another stack */
+  /** Verifies ownership before a mutating command. @throws UsageError if the services belong to another stack */
   requireOwnership(): Promise<void>;
   /** @throws ClusterError with the remedy if stopping one of these services would delete its data */
   requireDurableVolumes(services: Services): Promise<void>;
-  /** Returns the problems that the two guards above would report, for `status`. */
+  /** Returns the errors of `requireOwnership` and `requireDurableVolumes` as findings for `status`. */
   findings(services: Services): Promise<StatusFinding[]>;
-  /** Lists and inspects the containers. An unreachable server does not affect the others. */
+  /** Lists and inspects the containers. If one server is unreachable, the other servers are still inspected. */
   inspect(
     connections: ConnectionPool,
     services: Services,
@@ -39,13 +39,13 @@ export interface TargetOperations {
   measure(services: Services): Promise<StatsReport>;
   /** Lists the images that the containers run. */
   listImages(services: Services): Promise<ImageInventory>;
-  /** Compares the deployed objects with the desired ones. @throws UsageError if that requires a missing state */
+  /** Compares the deployed objects with the desired state. @throws UsageError if it needs a state that is missing */
   detectDrift(source: DecryptedState): Promise<TargetDrift>;
-  /** Finds the data of a destroyed stack. */
+  /** Finds the data that remains after a stack was destroyed. */
   findRetained(place: StackRef, state: StateExport): Promise<RetainedData>;
   /** Returns the sidecars in `chosen` that must be stopped and started separately from this service. */
   separateSidecars(service: PlannedService, chosen: Services): Services;
-  /** Deletes the derived state of a stopped service. @throws Error with the last output lines */
+  /** Deletes a stopped service's state database. @throws Error with the last output lines */
   dropState(service: PlannedService, drop: DropOperation, connections: ConnectionPool): Promise<void>;
   /** Allows a member to start with empty volumes, and deletes the resources that the rebuild recreates. Idempotent. */
   resetMember(reset: MemberReset, connections: ConnectionPool): Promise<void>;
@@ -65,13 +65,13 @@ export interface StatsReport {
   readonly away: Readonly<Record<string, string>>;
 }
 
-/** The images by server or pod, and the errors of those that could not be queried. */
+/** The images by server or pod, and the errors of the servers or pods that could not be queried. */
 export interface ImageInventory {
   readonly held: ReadonlyMap<string, ServerImages>;
   readonly away: Readonly<Record<string, string>>;
 }
 
-/** A stack's state with its secrets, or the reason why it is missing. */
+/** A stack's Pulumi state with decrypted secrets, or the reason why the state is unavailable. */
 export interface DecryptedState {
   readonly state: StateExport | undefined;
   readonly missing: string | undefined;
@@ -86,8 +86,8 @@ export interface RetainedData {
 /** A member that is rebuilt after a data loss. */
 export interface MemberReset extends Pick<Replacement, "way"> {
   readonly service: PlannedService;
-  /** Name of its quorum. */
+  /** Name of the member's quorum. */
   readonly quorum: string;
-  /** The Docker volumes that `delete and begin` deletes. */
+  /** The Docker volumes to delete if `way` is `delete and begin`. */
   readonly volumes: readonly string[];
 }

@@ -6,7 +6,7 @@ import { referenceStack } from "../topology/testing/stack.js";
 /** The SSH endpoint of a server in the CLI tests. */
 export interface TestEndpoint {
   readonly port: number;
-  /** In OpenSSH format; any comment is dropped. */
+  /** The host key in OpenSSH format. A trailing comment is ignored. */
   readonly hostKey: string;
 }
 

@@ -4,13 +4,13 @@ import { cachePath, checkoutPath } from "./checkout.js";
 export const stateFolder: string = cachePath("state");
 /** Passphrase for the secrets of stacks in that backend. */
 export const passphraseFile: string = cachePath("passphrase");
-/** The checkout's Pulumi home with plugins and credentials, separate from the user's. */
+/** This checkout's `PULUMI_HOME` (plugins and credentials), which is separate from the user's own. */
 export const pulumiHome: string = cachePath("pulumi");
 
 /** Returns the variables to add to `process.env` for the Pulumi CLI and the checkout's tools. */
 export function toolEnvironment(): Record<string, string> {
   return {
-    // The `ssh` wrapper in the first directory keeps the operator's SSH configuration out of Docker's connections.
+    // The first directory has an `ssh` wrapper that stops Docker from using the operator's SSH configuration.
     PATH: [
       checkoutPath("components", "server", "bin"),
       cachePath("tools", "bin"),

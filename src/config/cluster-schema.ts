@@ -4,7 +4,10 @@ import { bytes, domain, port } from "./server-schema.js";
 /** A namespace name: one lower-case DNS label. */
 const label = z
   .string()
-  .regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, "lower-case letters, digits and hyphens, at most 63")
+  .regex(
+    /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,
+    "lower-case letters, digits and hyphens, at most 63 characters",
+  )
   .meta({ examples: ["ledger"] });
 
 const objectName = z
@@ -21,7 +24,7 @@ const key = z
 
 const labelValue = z
   .string()
-  .regex(/^([A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?)?$/, "letters, digits and _ . -, at most 63");
+  .regex(/^([A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?)?$/, "letters, digits and _ . -, at most 63 characters");
 
 const host = z
   .string()
@@ -67,7 +70,7 @@ const outside = z.discriminatedUnion("type", [
   }),
 ]);
 
-/** The declared Kubernetes cluster. Preflight verifies it. */
+/** The Kubernetes cluster as declared in the stack file. The preflight verifies these settings. */
 export const cluster = z.strictObject({
   context: z.string().min(1).meta({
     description:
@@ -105,7 +108,7 @@ export const cluster = z.strictObject({
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:
-      "Whether the pod affinity rules are required or only preferred. The rules place each quorum member on a separate node, and each smart contract on the same node as the service that calls it. Spreading across zones is always preferred.",
+      "Whether the pod affinity rules are required or only preferred. The rules place each quorum member on a separate node, and each dependent pod on the same node as the service that calls it. Spreading across zones is always preferred.",
   }),
   user: z
     .int()

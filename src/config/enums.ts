@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** Sets only hardware and limits. It does not affect the network topology. */
+/** A tier sets only hardware requirements and resource limits. It does not affect the network topology. */
 export const tier = z.enum(["trial", "economy", "production", "professional", "enterprise"]);
 
 /** The retention policy for data volumes on `pulumi destroy`. */

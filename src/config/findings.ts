@@ -4,7 +4,7 @@ import { byName } from "./order.js";
 
 /** A configuration problem with its location and remedy. */
 export interface Finding {
-  /** Path in the stack configuration, e.g. `servers.k3.hostKey`. Prefixed with the file name for an inventory. */
+  /** Path in the stack configuration, e.g. `servers.k3.hostKey`. A path in an inventory starts with the file name. */
   readonly path: string;
   /** Rule ID. The ID of a warning can be listed in `accept`. */
   readonly rule: string;
@@ -19,7 +19,7 @@ export interface Finding {
   readonly remedy: string;
 }
 
-/** The description of a rule, independent of findings. docs/reference/rules.md is generated from these. */
+/** The description of a rule. docs/reference/rules.md is generated from these descriptions. */
 export interface RuleDescription {
   /** Stable ID: users list warning IDs in `accept`. */
   readonly id: string;
@@ -28,7 +28,7 @@ export interface RuleDescription {
   readonly holds: string;
   /** Source of the rule: upstream documentation or code, a standard, or `project rule` with the rationale. */
   readonly source: string;
-  /** Set if the rule validates server names. It is skipped on a cluster and if the servers could not be read. */
+  /** Set if the rule validates server names. Such a rule is skipped on Kubernetes and if the servers are unreadable. */
   readonly needsServers?: true;
 }
 
@@ -67,7 +67,7 @@ export function showValue(value: unknown): string {
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
 }
 
-/** Checks whether any finding is an error. Warnings never block. */
+/** Checks whether any finding is an error. Warnings never block a deployment. */
 export function hasErrors(findings: readonly Finding[]): boolean {
   return findings.some(({ severity }) => severity === "error");
 }

@@ -9,7 +9,7 @@ export const imageReference = z
     "registry/name@sha256:digest (docker buildx imagetools inspect NAME prints the digest)",
   )
   .meta({
-    remedy: "pin it by digest; docker buildx imagetools inspect NAME prints the digest",
+    remedy: "pin the image by digest; docker buildx imagetools inspect NAME prints the digest",
     examples: [`registry.example.com/mycc@sha256:${"0123456789abcdef".repeat(4)}`],
   });
 
@@ -18,7 +18,7 @@ export const images = z
   .strictObject({
     archives: z.string().min(1).optional().meta({
       description:
-        "Directory of `docker save` archives named NAME.tar, relative to the project directory (which contains Pulumi.yaml). Use it if you have no registry. Each archive is uploaded once.",
+        "Directory of `docker save` archives named NAME.tar, relative to the project directory (which contains Pulumi.yaml). Use archives if you have no registry. Each archive is uploaded once.",
     }),
     registry: z
       .strictObject({

@@ -63,7 +63,7 @@ function unknownKey(schema: Schema, raw: unknown, path: readonly PropertyKey[]):
     severity: "error",
     message: guess === undefined ? "unknown key" : `unknown key: ${guess}`,
     allowed: known.join(", "),
-    remedy: guess === undefined ? "remove it, or use one of the known keys" : "correct the name",
+    remedy: guess === undefined ? "remove the key, or use one of the known keys" : "correct the name",
   };
 }
 
@@ -96,14 +96,14 @@ function read(issue: Issue, field: Schema | undefined, value: unknown, found: st
         rule: "out-of-range",
         message: "out of range",
         allowed: rangeOf(issue, field),
-        remedy: Array.isArray(value) ? "add one" : "use a value in that range",
+        remedy: Array.isArray(value) ? "add an entry" : "use a value in that range",
       };
     case "invalid_key":
       return {
         rule: "bad-name",
         message: "not a valid name",
         allowed: issue.issues.map(({ message }) => message).join("; "),
-        remedy: "rename it; names are used in host names, container names and certificates",
+        remedy: "choose another name; names are used in host names, container names and certificates",
       };
     case "invalid_format":
     case "custom":
@@ -142,7 +142,7 @@ function notAllowed(value: unknown, allowed: readonly unknown[]): IssueDetails {
 
 function wrongType(expected: string, field: Schema | undefined, value: unknown, found: string): IssueDetails {
   const allowed = { object: "a map", record: "a map by name", array: "a list", int: "an integer" }[expected];
-  // A version such as 2.5 is valid in quotes. A size without its unit is not.
+  // Suggest quotes only if they make the value valid: they fix the version 2.5, but not a size without a unit.
   const quotes =
     (typeof value === "number" || typeof value === "boolean") &&
     field !== undefined &&
@@ -176,7 +176,7 @@ function unionText(issue: Issue, field: Schema | undefined): string {
 
 function exampleRemedy(field: Schema | undefined): string {
   const example = field && metaOf(field).examples?.[0];
-  return example === undefined ? "correct it" : `use a value such as ${showValue(example)}`;
+  return example === undefined ? "correct the value" : `use a value such as ${showValue(example)}`;
 }
 
 /*
@@ -191,9 +191,9 @@ const notShown = "(not shown)";
 function displayValue(schema: Schema, path: readonly PropertyKey[], value: unknown): string {
   const field = schemaAt(schema, path);
   const map = schemaAt(schema, path.slice(0, -1));
-  const isOpen =
+  const mayShow =
     field && !holdsSecret(field) && !(map && isBesideSecret(map)) && resemblesFieldType(field, value);
-  return isOpen ? showValue(value) : notShown;
+  return mayShow ? showValue(value) : notShown;
 }
 
 /** Checks whether an unknown key may be shown: a misspelt known key, or a plain word in a map without secrets. */
@@ -208,11 +208,11 @@ function isBesideSecret(map: Schema): boolean {
   return inner instanceof z.ZodObject && Object.values(inner.shape).some((field) => metaOf(field).secret);
 }
 
-/** `reader:PASSWORD`, but not `10.0.1.11:22`. */
+/** Matches credentials such as `reader:PASSWORD`, but not an address such as `10.0.1.11:22`. */
 const login = /^[^\s/:@]+:(?!\d+$)[^/:]+$/;
 
 /** A number with an optional unit: `16GB`, `1.5`. */
-const figure = /^-?\d{1,15}([.,]\d{1,9})?\s*[A-Za-z]{0,3}$/;
+const numberWithUnit = /^-?\d{1,15}([.,]\d{1,9})?\s*[A-Za-z]{0,3}$/;
 
 /** Checks whether an invalid value resembles the field's type. */
 function resemblesFieldType(field: Schema, value: unknown): boolean {
@@ -220,7 +220,7 @@ function resemblesFieldType(field: Schema, value: unknown): boolean {
   const inner = unwrap(field);
   const text = String(value);
   if (inner instanceof z.ZodEnum) return closest(text, inner.options.map(String)) !== undefined;
-  if (inner instanceof z.ZodNumber || "pattern" in metaOf(field)) return figure.test(text);
+  if (inner instanceof z.ZodNumber || "pattern" in metaOf(field)) return numberWithUnit.test(text);
   if (inner instanceof z.ZodUnion) return inner.options.every((option) => resemblesFieldType(option, value));
   const isText = inner instanceof z.ZodString || inner instanceof z.ZodStringFormat;
   return isText && !login.test(text) && !text.includes("PRIVATE KEY");

@@ -32,7 +32,7 @@ test.each([
   expect(invalidKeys(file)).toEqual(keys);
 });
 
-test("sizes and defaults appear in the JSON Schema in their input form", () => {
+test("the JSON Schema shows sizes and defaults as users write them, not as parsed values", () => {
   const text = JSON.stringify(fields["consortium:fabric"]);
   expect(text).toContain('"default":"10MiB"');
   expect(JSON.stringify(fields["consortium:servers"])).toContain(

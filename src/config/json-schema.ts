@@ -42,12 +42,12 @@ function inputSchema(schema: z.core.$ZodType): JsonSchema {
   return z.toJSONSchema(schema, { io: "input", unrepresentable: "any", reused: "inline", override: adapt });
 }
 
-/** Adds what zod cannot express in JSON Schema, and drops metadata used only by findings. */
+/** Adds the constraints that zod cannot convert to JSON Schema, and removes metadata that only findings use. */
 function adapt({ zodSchema, jsonSchema }: { zodSchema: z.core.$ZodTypes; jsonSchema: JsonSchema }): void {
   const { secret, examples } = metaOf(zodSchema);
   delete jsonSchema.remedy;
   delete jsonSchema.secret;
-  // For a transformed field, zod treats examples as output values. These are input values.
+  // zod omits the examples of a transformed field, because it treats them as output values. Restore them.
   if (examples !== undefined) jsonSchema.examples = [...examples];
   // An object schema with a preprocess transform also accepts a string shorthand, e.g. `orderer0: o1`.
   if (zodSchema instanceof z.ZodPipe && zodSchema.in instanceof z.ZodTransform) {

@@ -59,7 +59,7 @@ test.each([
     text: `# s1:22 SSH-2.0-OpenSSH_9.2\ns1 ${rsaKey}\n# s1:22 SSH-2.0-OpenSSH_9.2\ns1 ssh-dss AAAA\ns1 ${hostKey}\n`,
   },
   { pasted: "known_hosts with a revoked key", text: `@revoked s1 ${rsaKey}\ns1 ${hostKey}` },
-])("a host key may be pasted as $pasted", ({ text }) => {
+])("the host key is extracted from $pasted", ({ text }) => {
   const { settings, findings } = load({ servers: { s1: { ...server, hostKey: text } } });
   expect(findings).toEqual([]);
   expect(settings?.servers.s1?.hostKey).toBe(hostKey);
@@ -73,12 +73,12 @@ test.each([
   { text: "-----BEGIN OPENSSH PRIVATE KEY-----\nb3Bl\n", allowed: /^the public key; this is a private key/ },
   {
     text: `s1 ${hostKey}\ns2 ${anotherKey}`,
-    allowed: /^the key of one server; found 2 of type ssh-ed25519$/,
+    allowed: /^the key of one server; found 2 keys of type ssh-ed25519$/,
   },
   { text: hostKey.slice(0, -4), allowed: /^a whole key: the base64 part is cut off or damaged$/ },
   { text: "ssh-dss AAAAB3NzaC1kc3M=", allowed: /as ssh-keyscan prints it, e\.g\. ssh-ed25519 AAAA…$/ },
   { text: `@cert-authority *.example.com ${hostKey}`, allowed: /as ssh-keyscan prints it/ },
-])("an invalid host key gives one specific finding: $text", ({ text, allowed }) => {
+])("the invalid host key $text produces one finding that explains the problem", ({ text, allowed }) => {
   const { findings } = load({ servers: { s1: { ...server, hostKey: text } } });
   expect(findings).toMatchObject([
     { path: "servers.s1.hostKey", rule: "malformed", allowed: expect.stringMatching(allowed) },
@@ -91,7 +91,7 @@ test.each([
   { machine: { address: "10.0.1.11", ssh: { host: "2001:db8::11" } }, command: "2001:db8::11" },
   { machine: { address: "10.0.1.11", ssh: { jump: "bastion" } }, command: "10.0.1.11 (on bastion)" },
   { machine: {}, command: "ADDRESS" },
-])("the remedy for a missing host key scans the SSH endpoint: $command", ({ machine, command }) => {
+])("the remedy for a missing host key suggests $command", ({ machine, command }) => {
   const { findings } = load({
     servers: { s1: { ...server, address: undefined, hostKey: undefined, ...machine } },
   });
@@ -230,7 +230,7 @@ test.each([
     path: 'servers["k1;reboot"]',
     rule: "bad-name",
     found: '"k1;reboot"',
-    allowed: "letters, digits and hyphens, at most 63, e.g. node0",
+    allowed: "letters, digits and hyphens, at most 63 characters, e.g. node0",
   },
   {
     raw: { servers: {}, tier: "prodution" },
@@ -264,7 +264,7 @@ test.each([
   { images: { credentials: "reader:271828" }, path: "images.credentials" },
   { images: { credentials: ["271828"] }, path: "images.credentials" },
   { images: ["271828"], path: "images" },
-])("a password is not shown when it replaces its parent map: $path", ({ images, path }) => {
+])("a password written in place of the map $path is not shown", ({ images, path }) => {
   const { findings } = load({ servers: {}, images });
   expect(findings.map((one) => [one.path, one.found])).toEqual([[path, "(not shown)"]]);
   expect(JSON.stringify(findings)).not.toContain("271828");
@@ -291,7 +291,7 @@ test("the thrown error lists every finding with its remedy", () => {
   );
 });
 
-test("warnings alone do not throw", () => {
+test("no error is thrown if all findings are warnings", () => {
   const warning = { path: "a", rule: "b", severity: "warning", message: "c", remedy: "d" } as const;
   expect(() => throwOnErrors("prod", [warning])).not.toThrow();
 });
@@ -305,15 +305,18 @@ test.each([
     says: ["fabric.ordering.kafka unknown-key"],
     allowed: ["type, organization, orderers, batch, options"],
   },
-])("ordering with brokers and type $type reports $says", ({ type, says, allowed }) => {
-  const ordering = { type, organization: { domain: "example.com" }, kafka: {}, orderers: {} };
-  const { findings } = load({
-    servers: { s1: server },
-    fabric: { version: "2.5", ordering, organizations: {} },
-  });
-  expect(findings.map(({ path, rule }) => `${path} ${rule}`)).toEqual(says);
-  expect(findings.map((finding) => finding.allowed)).toEqual(allowed);
-});
+])(
+  "an ordering service with Kafka brokers and type $type produces the finding $says",
+  ({ type, says, allowed }) => {
+    const ordering = { type, organization: { domain: "example.com" }, kafka: {}, orderers: {} };
+    const { findings } = load({
+      servers: { s1: server },
+      fabric: { version: "2.5", ordering, organizations: {} },
+    });
+    expect(findings.map(({ path, rule }) => `${path} ${rule}`)).toEqual(says);
+    expect(findings.map((finding) => finding.allowed)).toEqual(allowed);
+  },
+);
 
 test("other ordering errors are reported together with an invalid type", () => {
   const ordering = { type: "raft", organization: { domain: "example.com" }, kafka: { k: {} }, orderers: {} };

@@ -13,7 +13,7 @@ export type LoadedSettings = StackSettings & { readonly servers: Record<string, 
 /** A stack configuration after schema validation. */
 export interface LoadedStack {
   readonly stack: string;
-  /** Usable only without errors: paths in `assumed` hold placeholders. Undefined if the input is unrecoverable. */
+  /** Do not deploy these if there are errors: the paths in `assumed` hold placeholders. Undefined if parsing failed. */
   readonly settings: LoadedSettings | undefined;
   /** Schema violations. The rules in `src/topology/rules` may add more findings. */
   readonly findings: readonly Finding[];

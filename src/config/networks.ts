@@ -18,5 +18,5 @@ export type NetworkKey = keyof typeof networkSchemas;
 /** Configuration keys of all network types. */
 export const networkKeys = Object.keys(networkSchemas) as readonly NetworkKey[];
 
-/** Per-role resource limits by network type. WeFe is omitted: it sizes the union and each member as a whole. */
+/** Per-role resource limits by network type. WeFe is omitted, because its tiers size whole servers, not roles. */
 export const networkTiers: readonly TierRows[] = [fabricTiers, fiscoTiers];

@@ -1,4 +1,4 @@
-/** Shared collator: creating one per comparison dominates the run time for large lists. */
+/** The collator is shared, because creating one per comparison dominates the run time for large lists. */
 const collator = new Intl.Collator("en", { numeric: true });
 
 /** Compares in natural order (`peer2` before `peer10`), independent of locale. Distinct names are never equal. */

@@ -12,7 +12,7 @@ export interface Parsed<T> {
   readonly assumed: readonly Path[];
 }
 
-/** Maximum number of parse attempts: a placeholder can reveal another error. */
+/** Maximum number of parse attempts. Several may be needed, because a placeholder can reveal another error. */
 const maxAttempts = 5;
 
 /**

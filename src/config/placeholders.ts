@@ -5,7 +5,7 @@ import { isOptional, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk
 /** A configuration whose schema errors are replaced by placeholders, so that the rules can validate the rest. */
 export interface WithPlaceholders {
   readonly raw: unknown;
-  /** Paths that were replaced or removed. Findings at these paths are not user errors. */
+  /** Paths that were replaced or removed. Later findings at these paths come from the placeholders, not the user. */
   readonly paths: readonly Path[];
 }
 
@@ -27,7 +27,7 @@ export function assumeValid(
     paths.push(path);
     const field = schemaAt(schema, path);
     if (issue.code === "invalid_key") remove(holder, ["root", ...path]);
-    // An enum gets its first, least demanding value: a misspelt tier must not report servers as too small.
+    // An enum gets its first value. A misspelt tier thus becomes the smallest, so servers do not seem too small.
     else if (field && isOptional(field) && !(unwrap(field) instanceof z.ZodEnum))
       remove(holder, ["root", ...path]);
     else if (field) put(holder, ["root", ...path], placeholderFor(field, index));

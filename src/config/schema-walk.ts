@@ -6,7 +6,7 @@ export type Schema = z.core.$ZodType;
 /** Metadata of a schema field. */
 export interface FieldMeta {
   readonly description?: string;
-  /** Remedy for a missing or invalid value. May depend on the raw parent map. */
+  /** Remedy for a missing or invalid value, or a function that builds it from the unparsed parent map. */
   readonly remedy?: string | ((map: unknown) => string);
   /** Valid example values, for documentation and editors. */
   readonly examples?: readonly unknown[];
@@ -26,7 +26,7 @@ export function metaOf(schema: Schema): FieldMeta {
   return { ...(inner && metaOf(inner)), ...(z.globalRegistry.get(schema) as FieldMeta | undefined) };
 }
 
-/** Checks whether a field is or contains a secret. An invalid value there may be the secret itself. */
+/** Checks whether a field is or contains a secret. An invalid value of such a field may be the secret itself. */
 export function holdsSecret(schema: Schema): boolean {
   if (metaOf(schema).secret) return true;
   const inner = unwrap(schema);
@@ -36,7 +36,7 @@ export function holdsSecret(schema: Schema): boolean {
   return inner instanceof z.ZodArray && holdsSecret(inner.element);
 }
 
-/** Returns the default of a field in its input form, or undefined if it has none. */
+/** Returns a field's default as a user would write it, or undefined if the field has no default. */
 export function defaultOf(schema: Schema): unknown {
   if (schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault) return schema._zod.def.defaultValue;
   if (schema instanceof z.ZodPipe) return undefined;

@@ -10,7 +10,7 @@ export const name = z
   .string()
   .regex(
     /^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/,
-    "letters, digits and hyphens, at most 63, e.g. node0",
+    "letters, digits and hyphens, at most 63 characters, e.g. node0",
   );
 
 /** A TCP port that a service may listen on. */
@@ -56,7 +56,7 @@ export const host = z
   .regex(/^[A-Za-z0-9]([A-Za-z0-9._:-]*[A-Za-z0-9])?$/, "a host name or an IP address")
   .meta({ examples: ["bastion.example.com"] });
 
-/** A user name. Directory accounts may contain capitals, dots and a domain: `CORP\\ann`, `ann@corp.example`. */
+/** A user name. LDAP and Active Directory names may contain capitals, dots and a domain, e.g. `CORP\\ann`. */
 export const user = z
   .string()
   .regex(
@@ -65,7 +65,7 @@ export const user = z
   )
   .meta({ examples: ["root"] });
 
-/** Returns the remedy for a missing host key, with the `ssh-keyscan` command for the machine's SSH settings. */
+/** Returns the remedy for a missing host key. It includes an `ssh-keyscan` command for the machine's SSH endpoint. */
 function scanRemedy(machine: unknown): string {
   const first = (...paths: string[]) =>
     paths.map((path) => valueAt(machine, path.split("."))).find((value) => value !== undefined);
@@ -108,7 +108,7 @@ const ssh = z
   })
   .meta({ description: "SSH connection settings." });
 
-/** A declared server. Planning trusts these values; preflight verifies them. */
+/** A server as declared in the stack file. The plan is computed from these values, and the preflight verifies them. */
 export const server = z.strictObject({
   address: z.union([z.ipv4(), z.ipv6()], { error: "an IP address, e.g. 10.0.1.11" }).meta({
     examples: ["10.0.1.11"],
@@ -144,7 +144,7 @@ export const server = z.strictObject({
   ssh: ssh.prefault({}),
 });
 
-/** In-memory file systems and system directories. Docker would make its data root accessible only to root. */
+/** Invalid data roots: in-memory file systems, and system directories that Docker would make root-only. */
 const systemPathPattern =
   /^\/((proc|sys|dev|(var\/)?run|tmp|boot)(\/.*)?|(var\/)?(tmp|lib|log)|bin|sbin|lib\d*|usr|etc|var|home|root|opt)\/?$/;
 

@@ -19,7 +19,7 @@ export function readServers(raw: Readonly<Record<string, unknown>>, directory: s
     return inventory === undefined ? parsed : { ...parsed, findings: [bothGiven, ...parsed.findings] };
   }
   if (inventory === undefined) return noServers([noneGiven]);
-  // The stack schema reports a wrong type.
+  // The stack schema already reports an `inventory` of the wrong type.
   if (typeof inventory !== "string" || inventory === "") return noServers([]);
   const file = readYaml(resolve(directory, inventory), inventory);
   if (!file.ok) return noServers(file.findings);

@@ -51,7 +51,7 @@ test("a file not named Pulumi.<stack>.yaml uses its base name as the stack name"
   expect(readStackFile(written("lab13.yaml", "config: { 'consortium:tier': trial }")).stack).toBe("lab13");
 });
 
-test("paths are relative to the enclosing project", () => {
+test("paths are resolved relative to the project directory that contains the stack file", () => {
   mkdirSync(join(directory, "project/stacks"), { recursive: true });
   written("project/Pulumi.yaml", "name: consortium\n");
   const path = written("project/stacks/a.yaml", "config: { 'consortium:tier': trial }");
@@ -66,7 +66,7 @@ test.each([
   ["a misspelt namespace", "config: { 'consortum:tier': trial }\n", "namespace"],
   ["broken YAML", "config: { a\n", "yaml"],
   ["a duplicate key", "config:\n  consortium:tier: trial\n  consortium:tier: economy\n", "yaml"],
-])("%s is reported", (_, text, rule) => {
+])("an error is reported for %s", (_, text, rule) => {
   expect(readStackFile(written("bad.yaml", text)).findings.map((finding) => finding.rule)).toEqual([rule]);
 });
 

@@ -71,7 +71,7 @@ function maskSecrets(value: unknown): unknown {
   return Object.fromEntries(keys.map((key) => [key, maskSecrets(value[key])]));
 }
 
-/** `pulumi config set consortium:servers '{…}'` stores the map as JSON text. */
+/** Parses a map that is stored as JSON text, as `pulumi config set consortium:servers '{…}'` stores it. */
 function parsedJson(value: unknown): unknown {
   if (typeof value !== "string" || !/^\s*[[{]/.test(value)) return value;
   try {
@@ -88,7 +88,7 @@ function jsonFindings(key: string, value: unknown): readonly Finding[] {
   return content.ok ? [] : content.findings;
 }
 
-/** Reports a key without a namespace, or with a misspelt one: Pulumi would ignore it silently. */
+/** Reports a key whose namespace is missing or misspelt, because Pulumi would silently ignore that key. */
 function namespaceFindings(key: string): Finding[] | undefined {
   const [space, rest] = key.split(":", 2);
   if (rest === undefined)

@@ -9,7 +9,7 @@ test.each(["prod", "lab13", "a.b", "1_x-y", "x".repeat(100)])("%s is a valid sta
 });
 
 test.each(["..", ".", "-x", "_x", "$(id)", "a;b", "a b", "a\nb", "a/b", "ü", "x".repeat(101)])(
-  "%j is rejected as a stack name, both in a file name and from the engine",
+  "%j is rejected as a stack name, whether it comes from a file name or from the Pulumi engine",
   (name) => {
     expect(readStackFile(join("/nowhere", `Pulumi.${name}.yaml`.replace("/", ":")))).toMatchObject({
       raw: {},

@@ -22,7 +22,8 @@ export function stackNameFindings(stack: string): Finding[] {
       severity: "error",
       message: "invalid stack name",
       found: showValue(stack),
-      allowed: "letters, digits, dots, dashes and underscores, starting with a letter or digit, at most 100",
+      allowed:
+        "letters, digits, dots, dashes and underscores, starting with a letter or digit, at most 100 characters",
       remedy: "rename the stack; stack files are named like Pulumi.prod.yaml",
     },
   ];

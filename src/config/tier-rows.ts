@@ -10,12 +10,12 @@ export interface RoleLimits {
   readonly heapMiB?: number;
   /** Disk space for the service's data. Docker does not enforce it; planning and preflight check it. */
   readonly diskMiB: number;
-  /** Source of the row's values. */
+  /** The source of these values. */
   readonly source: string;
 }
 
-/** Rows by role. */
+/** Resource limits by role. */
 export type Rows = Readonly<Record<string, RoleLimits>>;
 
-/** Rows by tier and role. If a Huawei BCS edition has no row for a role, the economy row is used. */
+/** Resource limits by tier and role. If a Huawei BCS edition does not define a role, the economy limits apply. */
 export type TierRows = Readonly<Record<CommonTier, Rows> & Partial<Record<Edition, Rows>>>;

@@ -9,7 +9,7 @@ test.each([
   ["trial", "zookeeper", { memoryMiB: 512, heapMiB: 256 }],
   ["production", "orderer", { memoryMiB: 2048, cpus: 1 }],
   ["production", "peer", { memoryMiB: 6144, cpus: 3 }],
-] as const)("%s/%s matches its source", (tier, role, expected) => {
+] as const)("the limits of %s/%s match their cited source", (tier, role, expected) => {
   expect(limitsFor(tier, role)).toMatchObject(expected);
 });
 
@@ -18,7 +18,7 @@ test.each(everyRow)("%s/%s has a memory limit of at least twice the heap", (tier
   expect(memoryMiB).toBeGreaterThanOrEqual(2 * heapMiB);
 });
 
-test.each(everyRow)("%s/%s has a source", (tier, role) => {
+test.each(everyRow)("the limits of %s/%s cite a source", (tier, role) => {
   expect(limitsFor(tier, role).source).not.toBe("");
 });
 
@@ -59,13 +59,16 @@ test.each([
   { tier: "trial", cpus: 4, memoryGiB: 16, diskGiB: 300 },
   { tier: "economy", cpus: 8, memoryGiB: 16, diskGiB: 500 },
   { tier: "production", cpus: 16, memoryGiB: 32, diskGiB: 500 },
-] as const)("in $tier two FISCO BCOS nodes take at most half of WeFe's union host", ({ tier, ...host }) => {
-  const row = limitsFor(tier, "fisco-node");
-  expect(2 * row.cpus).toBeLessThanOrEqual(host.cpus / 2);
-  expect(2 * row.memoryMiB).toBeLessThanOrEqual((host.memoryGiB / 2) * 1024);
-  expect(2 * row.diskMiB).toBeLessThanOrEqual((host.diskGiB / 2) * 1024);
-});
+] as const)(
+  "in tier $tier, two FISCO BCOS nodes use at most half of a WeFe union server",
+  ({ tier, ...host }) => {
+    const row = limitsFor(tier, "fisco-node");
+    expect(2 * row.cpus).toBeLessThanOrEqual(host.cpus / 2);
+    expect(2 * row.memoryMiB).toBeLessThanOrEqual((host.memoryGiB / 2) * 1024);
+    expect(2 * row.diskMiB).toBeLessThanOrEqual((host.diskGiB / 2) * 1024);
+  },
+);
 
-test("a row is named by tier and role", () => {
+test("the display name of a set of limits consists of the tier and the role", () => {
   expect(rowName("production", "peer")).toBe("production/peer");
 });

@@ -10,7 +10,7 @@ export interface SystemReserve {
 
 const GiB = 1024;
 
-/** The stack's own registry, which belongs to no network. */
+/** Resource limits of the stack's own image registry, which is not part of any network type. */
 const registry: TierRows = {
   trial: {
     registry: {
@@ -28,7 +28,7 @@ const registry: TierRows = {
   },
 };
 
-/** Returns the rows of a tier, by role. */
+/** Returns the resource limits of a tier, by role. */
 function rowsOf(tier: Tier): Rows {
   return Object.assign(
     {},
@@ -49,18 +49,18 @@ const reserves = {
   large: { memoryMiB: 512, source: "measured 115 MB, plus headroom for admin tools" },
 } as const satisfies Record<string, SystemReserve>;
 
-/** The roles that have a row in every tier. */
+/** The roles that have resource limits in every tier. */
 export const roles: readonly string[] = Object.keys(tables.trial);
 
-/** Checks whether a role has a row. Services from a vendor package share the row of their side instead. */
+/** Checks whether the tiers define limits for a role. Services from a vendor package are sized separately. */
 export function hasRow(role: string): boolean {
   return Object.hasOwn(tables.trial, role);
 }
 
-/** Returns the limits of a role in a tier. @throws Error for a role without a row */
+/** Returns the limits of a role in a tier. @throws Error if the tier does not define the role */
 export function limitsFor(tier: Tier, role: string): RoleLimits {
   const row = tables[tier][role];
-  if (!row) throw new Error(`no row ${tier}/${role} in the tiers`);
+  if (!row) throw new Error(`no resource limits are defined for ${tier}/${role}`);
   return row;
 }
 
@@ -69,7 +69,7 @@ export function reserveFor(tier: Tier): SystemReserve {
   return tier === "production" ? reserves.large : reserves.small;
 }
 
-/** Returns the display name of a tier row, e.g. `production/peer`. */
+/** Returns the display name of a role's limits in a tier, e.g. `production/peer`. */
 export function rowName(tier: Tier, role: string): string {
   return `${tier}/${role}`;
 }

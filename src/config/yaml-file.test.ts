@@ -42,7 +42,7 @@ test.each([
   ["a duplicate key written as a number", '1: a\n"1": b\n', "yaml f:2"],
   ["a key that the schema parser would skip", "servers:\n  __proto__: { cpus: 4 }\n", "yaml f:2"],
   ["a map as a key", "{ a: 1 }: 2\n", "yaml f:1"],
-])("%s produces one finding", (_, text, finding) => {
+])("a file with %s produces one finding", (_, text, finding) => {
   expect(findingLocations(text)).toEqual([finding]);
 });
 
@@ -71,18 +71,18 @@ test.each([
   expect(readYaml(path, "f")).toMatchObject({ ok: false, findings: [{ path: "f", rule }] });
 });
 
-test("an endless device is read only up to the size limit", () => {
+test("a device file with endless content is read only up to the size limit", () => {
   expect(readYaml("/dev/zero", "f")).toMatchObject({ ok: false, findings: [{ rule: "too-large" }] });
 });
 
 test("a directory is rejected", () => {
   expect(readYaml(directory, "f")).toMatchObject({
     ok: false,
-    findings: [{ path: "f", rule: "file", found: "it is a directory" }],
+    findings: [{ path: "f", rule: "file", found: "the path is a directory" }],
   });
 });
 
-test("a map stored as a JSON string has the same limits", () => {
+test("the size limits also apply to a map that is stored as a JSON string", () => {
   const path = join(directory, "Pulumi.json.yaml");
   const deep = `${'{"a":'.repeat(20_000)}1${"}".repeat(20_000)}`;
   writeFileSync(path, `config:\n  consortium:servers: '${deep}'\n`);

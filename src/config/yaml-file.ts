@@ -13,7 +13,7 @@ export type YamlContent =
 /** Maximum file size in bytes, enough for 3,000 servers. Worst-case parsing at this size takes seconds. */
 export const maxFileBytes = 1024 ** 2;
 
-/** Reads a YAML file. Findings refer to it as `shown`. */
+/** Reads a YAML file. @param shown the file name to use in findings */
 export function readYaml(path: string, shown: string): YamlContent {
   let bytes: Buffer;
   try {
@@ -32,7 +32,7 @@ export function readYaml(path: string, shown: string): YamlContent {
  */
 export function parseYaml(text: string, shown: string): YamlContent {
   const lines = new LineCounter();
-  // The parser's duplicate key check would take minutes on a large map.
+  // Turn off the parser's own check for duplicate keys, because it takes minutes on a large map.
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
   const problems =
     document.errors.length > 0
@@ -51,7 +51,7 @@ export function parseYaml(text: string, shown: string): YamlContent {
   };
 }
 
-/** Reads at most one byte more than the size limit. Devices and pipes may never end. */
+/** Reads at most one byte more than the size limit, because a device or pipe may never reach end-of-file. */
 function readUpToLimit(path: string): Buffer {
   const bytes = Buffer.alloc(maxFileBytes + 1);
   const file = openSync(path, "r");
@@ -74,7 +74,7 @@ function tooLarge(path: string): Finding {
     found: "more than 1MiB",
     allowed: "1MiB, which is enough for 3,000 servers",
     remedy:
-      "check that this is a stack file or an inventory; move networks that share no server to separate stacks",
+      "check that this is a stack file or an inventory; if it is, move networks that do not share servers to separate stacks",
   };
 }
 
@@ -84,13 +84,13 @@ function notText(path: string): Finding {
     rule: "yaml",
     severity: "error",
     message: "the file is not UTF-8 text",
-    remedy: "save it as UTF-8",
+    remedy: "save the file as UTF-8",
   };
 }
 
 const reasons: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
-  EISDIR: "it is a directory",
+  EISDIR: "the path is a directory",
   ELOOP: "too many levels of symbolic links",
 };
 
@@ -104,7 +104,7 @@ function unreadable(path: string, error: unknown): Finding {
     message: missing ? "file not found" : "the file cannot be read",
     ...(missing ? {} : { found: Object.hasOwn(reasons, code) ? reasons[code] : code }),
     remedy: missing
-      ? "create it, or correct the path (an inventory is relative to the project directory; the lab generates one with: npm run lab -- up)"
+      ? "create the file, or correct the path. An inventory path is relative to the project directory. To generate the lab's inventory, run: npm run lab -- up"
       : "specify a file that the current user can read",
   };
 }

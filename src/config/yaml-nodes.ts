@@ -19,12 +19,12 @@ interface Extent {
 const single: Extent = { values: 1, depth: 1 };
 
 /**
- * Finds problems that the parser accepts: duplicate keys, unresolved aliases, too many values and excessive nesting.
- * Aliases can expand a short text beyond the available memory.
+ * Finds problems that the parser does not report: duplicate keys, unresolved aliases, too many values and excessive
+ * nesting. Values are counted with aliases expanded, because expanding a short text can exhaust the memory.
  */
 export function checkNodes(contents: Node | null): YamlProblem[] {
   const problems: YamlProblem[] = [];
-  /** Extents by anchor. Undefined while the value is being read: an alias inside it would be circular. */
+  /** Extents by anchor. An entry is undefined while its value is being read, which reveals a circular alias. */
   const anchored = new Map<string, Extent | undefined>();
 
   function extentOf(node: unknown): Extent {
@@ -61,10 +61,10 @@ function duplicates(keys: readonly unknown[]): YamlProblem[] {
   const known = new Set<string>();
   return keys.flatMap((key): YamlProblem[] => {
     if (!isScalar(key))
-      return isAlias(key) || isMap(key) || isSeq(key) ? [{ ...noText, offset: offsetOf(key) }] : [];
+      return isAlias(key) || isMap(key) || isSeq(key) ? [{ ...nonStringKey, offset: offsetOf(key) }] : [];
     const name = String(key.value);
-    if (name === "__proto__") return [{ ...noKey, offset: offsetOf(key) }];
-    if (known.has(name)) return [{ ...twice, offset: offsetOf(key) }];
+    if (name === "__proto__") return [{ ...protoKey, offset: offsetOf(key) }];
+    if (known.has(name)) return [{ ...duplicateKey, offset: offsetOf(key) }];
     known.add(name);
     return [];
   });
@@ -74,22 +74,26 @@ function offsetOf({ range }: Pick<Node, "range">): number {
   return range?.[0] ?? 0;
 }
 
-const twice = { rule: "yaml", message: "duplicate key", remedy: "keep one of them" } as const;
-
-/** The schema parser would silently drop this key. */
-const noKey = {
+const duplicateKey = {
   rule: "yaml",
-  message: "__proto__ is not a valid key",
-  remedy: "rename or remove it",
+  message: "duplicate key",
+  remedy: "remove one of the duplicate keys",
 } as const;
 
-const noText = {
+/** The schema parser would silently drop this key. */
+const protoKey = {
+  rule: "yaml",
+  message: "__proto__ is not a valid key",
+  remedy: "rename or remove the key",
+} as const;
+
+const nonStringKey = {
   rule: "yaml",
   message: "the key is not a string",
   remedy: "use a string as the key, and quote it if it starts with * [ or {",
 } as const;
 
-/** Omits the alias name, which may be an unquoted password. */
+/** Returns the problem for an invalid alias. Omits the alias name, which may be an unquoted password. */
 function badAlias(alias: Pick<Node, "range">, inside: boolean): YamlProblem {
   return {
     offset: offsetOf(alias),
@@ -109,10 +113,10 @@ const tooMany: YamlProblem = {
   message: "too many values",
   found: "more than 50,000",
   allowed: "50,000 values, with aliases (*) expanded",
-  remedy: "remove unused settings; move networks that share no server to separate stacks",
+  remedy: "remove unused settings, or move networks that do not share servers to separate stacks",
 };
 
-/** A value that is nested deeper than any setting. */
+/** The problem reported when the nesting depth exceeds `maxDepth`. */
 export const tooDeep: YamlProblem = {
   offset: 0,
   rule: "too-large",

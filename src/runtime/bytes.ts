@@ -1,4 +1,4 @@
-/** A queue of byte chunks. They are concatenated only when enough bytes have arrived, so the cost is linear. */
+/** A queue of byte chunks. Chunks are concatenated only when enough bytes have arrived, which avoids quadratic cost. */
 export class ByteQueue {
   #pieces: Buffer[] = [];
   #length = 0;

@@ -13,7 +13,7 @@ afterAll(async () => {
   await agent.close();
 });
 
-test("connections close immediately, even while a server accepts TCP and sends nothing", async () => {
+test("the pool closes immediately, even while a server accepts the TCP connection and never responds", async () => {
   const sockets: Socket[] = [];
   const silent = createServer((socket) => sockets.push(socket.on("error", () => {})));
   await new Promise<void>((resolve) => silent.listen(0, "127.0.0.1", resolve));

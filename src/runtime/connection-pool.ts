@@ -12,7 +12,7 @@ export const interactiveDialPolicy: DialPolicy = { attempts: 3, perDialSeconds: 
 
 /** A dial policy, and what happens after a server's connection has failed. */
 export interface PoolPolicy extends DialPolicy {
-  /** Report any failure as `unreachable`, and never retry that server. Default: each use makes one new attempt. */
+  /** Reports any failure as `unreachable` and never retries that server. By default, each later use retries once. */
   readonly failFast?: true;
 }
 
@@ -24,7 +24,7 @@ export class ConnectionPool {
   readonly #connections = new Map<string, Promise<Connection>>();
   readonly #policy: PoolPolicy;
   readonly #end = new AbortController();
-  /** Servers whose connection failed. Quorum polling retries them repeatedly. */
+  /** Servers whose connection has failed. Each later use makes only one attempt, because gates poll repeatedly. */
   readonly #failed = new Set<string>();
   /** The errors of a fail-fast pool, by server name. */
   readonly #unreachable = new Map<string, SshError>();
@@ -120,7 +120,7 @@ export class ConnectionPool {
   }
 }
 
-/** The non-empty lines that servers printed, and one error for each server that is unreachable or failed. */
+/** The non-empty output lines of all servers, and one error for each server on which the command did not succeed. */
 export interface ServerOutput {
   readonly lines: readonly { readonly server: string; readonly line: string }[];
   readonly errors: readonly string[];

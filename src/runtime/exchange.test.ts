@@ -27,7 +27,7 @@ describe("an exchange", () => {
     expect((await exchange(socket, "srvr")).toString()).toBe("one two");
   });
 
-  test("ends as soon as the response is complete, although the connection stays open", async () => {
+  test("ends as soon as the response is complete, even if the connection stays open", async () => {
     const socket = await to((client) => client.once("data", () => client.write("abcd")));
     expect((await exchange(socket, "x", () => 4)).toString()).toBe("abcd");
     expect(socket.destroyed).toBe(true);
@@ -56,7 +56,7 @@ describe("HTTP", () => {
     await expect(httpGet(socket, "x", "/")).rejects.toThrow("closed the connection without a response");
   });
 
-  test("returns the status and body", async () => {
+  test("a request returns the status and body of the response", async () => {
     const socket = await to((client) =>
       client.once("data", (request) => {
         const [line] = request.toString().split("\r\n");
@@ -69,7 +69,7 @@ describe("HTTP", () => {
     });
   });
 
-  test("a closed connection and another protocol are errors", async () => {
+  test("a request fails if the server closes the connection or responds in another protocol", async () => {
     await expect(
       httpGet(await to((client) => client.once("data", () => client.end())), "x", "/"),
     ).rejects.toThrow("closed the connection without a response");
@@ -108,7 +108,7 @@ describe("HTTP over a stream that is not a socket", () => {
     { sends: `${ok}Content-Length: 12\r\nConnection: close\r\n\r\nheight 12345 and more`, next: "ends" },
     { sends: `${ok}Transfer-Encoding: chunked\r\n\r\nc\r\nheight 12345\r\n0\r\n\r\n`, next: "stays open" },
     { sends: `${ok}\r\nheight 12345`, next: "ends" },
-  ] as const)("reads $sends from a server that $next", async ({ sends, next }) => {
+  ] as const)("the response $sends is read from a server that then $next", async ({ sends, next }) => {
     const stream = peer(sends, next);
     expect(await httpGet(stream, "x", "/")).toEqual({ status: 200, body: "height 12345" });
     expect(stream.destroyed).toBe(true);
@@ -127,11 +127,14 @@ describe("HTTP over a stream that is not a socket", () => {
     },
     { sends: `${ok}\r\nheight 12`, next: "fails", error: "connection reset" },
     { sends: `${ok}\r\nheight 12`, next: "stays open", error: "no response within 0.2 s" },
-  ] as const)("a truncated body is an error: $sends, $next", async ({ sends, next, error }) => {
-    const stream = peer(sends, next);
-    await expect(httpGet(stream, "x", "/")).rejects.toThrow(error);
-    expect(stream.destroyed).toBe(true);
-  });
+  ] as const)(
+    "the truncated response $sends is an error if the stream then $next",
+    async ({ sends, next, error }) => {
+      const stream = peer(sends, next);
+      await expect(httpGet(stream, "x", "/")).rejects.toThrow(error);
+      expect(stream.destroyed).toBe(true);
+    },
+  );
 
   test("a body above the size limit is an error", async () => {
     const stream = peer(`${ok}\r\n${"x".repeat(1024 * 1024 + 1)}`, "stays open");
@@ -153,7 +156,7 @@ describe("HTTP over a stream that is not a socket", () => {
 
 test("the error for a refused port forward is shortened, and other errors are reported in full", () => {
   const refused = new Error(
-    "root@10.0.1.11:22: cannot open a TCP connection to 10.0.1.11:2181 ((SSH) Channel open failure: Connection refused); check that the service listens there",
+    "root@10.0.1.11:22: cannot open a TCP connection to 10.0.1.11:2181 ((SSH) Channel open failure: Connection refused); check that the service is listening on that address",
   );
   expect(shortReason(refused)).toBe("connection refused");
   expect(shortReason(new Error("no response within 5 s"))).toBe("no response within 5 s");

@@ -4,7 +4,7 @@ import { ByteQueue } from "./bytes.js";
 import { limits } from "./limits.js";
 import { messageOf } from "./ssh/errors.js";
 
-/** Bytes of a response that are searched for its length. */
+/** The number of bytes at the start of a response that are passed to `lengthOf`. */
 const startBytes = 16 * 1024;
 
 /**
@@ -61,7 +61,7 @@ export interface HttpResponse {
 
 /**
  * Sends one GET over an open connection, and closes it.
- * @param login sent as basic authentication
+ * @param login credentials for HTTP basic authentication
  * @throws Error if the response is not HTTP, is truncated or too large, or times out.
  */
 export function httpGet(
@@ -112,7 +112,7 @@ export function responseTo(outgoing: ClientRequest): Promise<IncomingMessage> {
     // A protocol upgrade emits neither an error nor a response.
     outgoing.once("close", () => reject(new Error("closed the connection without a response")));
     outgoing.once("response", (response) => {
-      // Otherwise a body without a length would end at the failure as if it were complete.
+      // Without this handler, a response that has no Content-Length would appear complete after a connection error.
       outgoing.on("error", (error) => response.complete || response.destroy(error));
       resolve(response);
     });

@@ -7,7 +7,7 @@ import { useLimits } from "./testing.js";
 const MiB = 1024 * 1024;
 useLimits({ grpcBytes: 20 * MiB });
 
-/** Calls a server that handles the request with `serve`, and returns the responses up to the first. */
+/** Calls a server that handles the request with `serve`, and stops after the first response. */
 async function call(serve: (stream: ServerHttp2Stream) => void, seconds = 5): Promise<Uint8Array[]> {
   const server = createServer().on("stream", (stream) => serve(stream.on("error", () => {})));
   onTestFinished(() => void server.close());
@@ -27,14 +27,17 @@ const sending = (bytes: number) => (stream: ServerHttp2Stream) => {
 test.each([
   { sent: "not%20found", text: "not found" },
   { sent: "100%", text: "100%" },
-])("the status message $sent fails only the call", async ({ sent, text }) => {
-  const failed = call((stream) =>
-    stream.respond({ "grpc-status": "14", "grpc-message": sent }, { endStream: true }),
-  );
-  await expect(failed).rejects.toEqual(new GrpcError(14, text));
-});
+])(
+  "an error status with the message $sent fails the call without crashing the process",
+  async ({ sent, text }) => {
+    const failed = call((stream) =>
+      stream.respond({ "grpc-status": "14", "grpc-message": sent }, { endStream: true }),
+    );
+    await expect(failed).rejects.toEqual(new GrpcError(14, text));
+  },
+);
 
-test("a gRPC message may exceed the size limit of other responses", async () => {
+test("a gRPC message may be larger than the size limit for other responses", async () => {
   expect((await call(sending(17 * MiB))).map(({ length }) => length)).toEqual([17 * MiB]);
 });
 
@@ -42,6 +45,6 @@ test("a message above the gRPC limit is an error", async () => {
   await expect(call(sending(21 * MiB))).rejects.toThrow("the response is larger than 20 MiB");
 });
 
-test("a server that does not respond is an error", async () => {
+test("a call fails if the server does not respond", async () => {
   await expect(call(() => {}, 0.1)).rejects.toThrow("no response within 0.1 s");
 });

@@ -7,7 +7,7 @@ import { limits } from "./limits.js";
 /** Size of the prefix (flag and length) before each message. */
 const prefixBytes = 5;
 
-/** With the default of 64 KiB, a block of 49 MiB takes 800 round trips. */
+/** The HTTP/2 flow control window. With the default of 64 KiB, a block of 49 MiB takes 800 round trips. */
 const windowBytes = 4 * 1024 * 1024;
 
 /** A gRPC call that ended with a status other than OK. */
@@ -24,7 +24,7 @@ export class GrpcError extends Error {
 /**
  * Sends one message to a gRPC method over an open connection and collects the responses. `@grpc/grpc-js` cannot use
  * such a connection (docs/internals/dependencies.md). The connection is closed afterwards.
- * @param path of the method, e.g. `/orderer.AtomicBroadcast/Deliver`
+ * @param path the method's path, e.g. `/orderer.AtomicBroadcast/Deliver`
  * @param isLast returns true for the last response that is needed
  * @param seconds timeout for the last response, extended by the transfer time of the sent and received bytes
  * @throws GrpcError, or Error if the connection is lost or the call times out

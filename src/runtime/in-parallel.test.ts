@@ -3,7 +3,7 @@ import { inParallel } from "./in-parallel.js";
 
 const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
-test("results keep their order and no more than the limit run at once", async () => {
+test("results are returned in input order, and the concurrency limit is never exceeded", async () => {
   let running = 0;
   let most = 0;
   const results = await inParallel(2, [30, 10, 20, 5], async (milliseconds) => {

@@ -1,7 +1,7 @@
-/** Maximum line length in characters. A single-line stack trace has tens of thousands. */
+/** Maximum line length in characters. A stack trace logged on one line can have tens of thousands of characters. */
 const maxLineLength = 1024 * 1024;
 
-/** Splits chunks of text into lines. An unterminated line is emitted in parts of 1 Mi characters. */
+/** Splits chunks of text into lines. A line longer than `maxLineLength` is emitted in parts. */
 export class Lines {
   readonly #end: string | RegExp;
   #open: string[] = [];

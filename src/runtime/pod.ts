@@ -1,14 +1,14 @@
 import type { Host } from "./host.js";
 
-/** A namespace of a cluster. The credentials come from the operator's kubeconfig and are never stack data. */
+/** A namespace in a cluster. The credentials come from the operator's kubeconfig and are never stored in the stack. */
 export interface ClusterTarget {
   readonly context: string;
   readonly namespace: string;
 }
 
-/** The location of a pod. On a cluster, it takes the place of a server. */
+/** The location of a pod. On Kubernetes, this type is used wherever a Docker stack uses a server. */
 export interface Pod {
-  /** Name of its workload and of its Service. */
+  /** Name of the pod's workload and Service. */
   readonly name: string;
   /** The address that other pods connect to. */
   readonly address: string;

@@ -8,7 +8,7 @@ export class Deadline {
     this.#end = Date.now() + seconds * 1000;
   }
 
-  /** Milliseconds left, 0 when it has passed. */
+  /** The remaining milliseconds, or 0 if the deadline has passed. */
   get left(): number {
     return Math.max(0, this.#end - Date.now());
   }
@@ -17,12 +17,12 @@ export class Deadline {
 /** A wait timed out. The message names the awaited condition and the last observed state. */
 export class TimeoutError extends Error {}
 
-/** Resolves after a delay. Unlike `node:timers/promises`, it follows the fake timers of tests. */
+/** Resolves after a delay. Unlike `node:timers/promises`, it works with fake timers in tests. */
 export function sleep(milliseconds: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, milliseconds));
 }
 
-/** The pauses between attempts: each is `factor` times the previous one, up to `maxMs`. Default: constant. */
+/** The delays between attempts. Each is `factor` times the previous delay, up to `maxMs`. Default: a constant delay. */
 export interface Backoff {
   readonly pauseMs: number;
   readonly factor?: number;
@@ -30,8 +30,8 @@ export interface Backoff {
 }
 
 /**
- * Calls `probe` until `isFinal` accepts its result, and returns that result. An error from either ends the polling.
- * @param isFinal also receives the time since the first attempt began and the pause before the next one
+ * Calls `probe` until `isFinal` accepts the result, and returns that result. Polling stops if either function throws.
+ * @param isFinal also receives the time since the first attempt started and the delay before the next attempt
  */
 export async function poll<T>(
   { pauseMs, factor = 1, maxMs = pauseMs }: Backoff,

@@ -17,7 +17,7 @@ export function hasExited(known: string): boolean {
     process.kill(Number(known.slice(at + 1)), 0);
     return false;
   } catch (error) {
-    // Signalling another user's process is not permitted, but that process exists.
+    // Only ESRCH means that the process has exited. EPERM means that it exists and belongs to another user.
     return (error as NodeJS.ErrnoException).code === "ESRCH";
   }
 }

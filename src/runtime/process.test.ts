@@ -5,7 +5,7 @@ test("a missing program returns status 127", async () => {
   expect((await tryRun(["no-such-program-here"])).code).toBe(127);
 });
 
-test("a failure names the command, its status and its last lines", async () => {
+test("the error for a failed command includes the command, its exit status and its last output lines", async () => {
   await expect(run(["sh", "-c", "echo out; echo err >&2; exit 3"])).rejects.toThrow(
     "sh -c echo out; echo err >&2; exit 3: exit status 3\n  out\n  err",
   );
@@ -26,7 +26,7 @@ test("a program that times out is terminated with status 143", async () => {
   expect((await tryRun(["sleep", "30"], { timeoutSeconds: 0.1 })).code).toBe(143);
 });
 
-test("the timeout of a missing program does not keep the caller alive", async () => {
+test("the timeout timer does not keep this process alive if the program is missing", async () => {
   const script = `import { tryRun } from "${import.meta.dirname}/process.ts"; await tryRun(["no-such-program-here"], { timeoutSeconds: 600 });`;
   const ended = await tryRun(["node", "--import", "tsx", "--input-type=module", "-e", script], {
     timeoutSeconds: 15,

@@ -15,7 +15,7 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   readonly stdin?: string | Uint8Array | Readable;
   readonly timeoutSeconds?: number;
-  /** Called with each line of both streams when it arrives (progress). */
+  /** Called with each line of stdout and stderr as it arrives, e.g. to show progress. */
   readonly onLine?: (line: string) => void;
 }
 
@@ -41,7 +41,7 @@ export function lastLines(text: string, count: number): string {
     .join("\n");
 }
 
-/** Runs a program without a shell and collects its output; a missing program is status 127. */
+/** Runs a program without a shell and collects its output. Returns status 127 if the program does not exist. */
 export function tryRun(
   argv: readonly [string, ...string[]],
   options: RunOptions = {},
@@ -53,7 +53,7 @@ export function tryRun(
       env: { ...process.env, ...options.env },
       stdio: [options.stdin === undefined ? "ignore" : "pipe", "pipe", "pipe"],
     });
-    // Node's timeout option keeps this process alive when the program does not exist.
+    // Avoid Node's `timeout` option, because it keeps this process alive if the program does not exist.
     const { timeoutSeconds } = options;
     const timer =
       timeoutSeconds === undefined ? undefined : setTimeout(() => child.kill(), timeoutSeconds * 1000);

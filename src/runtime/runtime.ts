@@ -26,31 +26,31 @@ export interface ActionTarget {
 export interface ServiceHandle {
   /** Returns the state of the service's container. */
   state(): Promise<ContainerState>;
-  /** Runs its container's health check immediately. Returns false if it has none. */
+  /** Runs the container's health check immediately. Returns false if the container has no health check. */
   checkPasses(): Promise<boolean>;
   /** Returns the output of the last health check if it failed, otherwise undefined. */
   failedCheck(): Promise<string | undefined>;
-  /** Opens a connection from its server, e.g. to the server's loopback address. */
+  /** Opens a TCP connection from the service's server, e.g. to that server's loopback address. */
   dial(host: string, port: number): Promise<Duplex>;
-  /** Checks whether its process accepts connections on the port. */
+  /** Checks whether the service accepts connections on the port. */
   listens(port: number): Promise<boolean>;
-  /** Connects from its container's network namespace. A non-zero status means that the address is unreachable. */
+  /** Connects from the container's network namespace. A non-zero status means that the address is unreachable. */
   dialInside(host: string, port: number): Promise<ExecResult>;
-  /** Runs a command in its container. A non-zero status is returned, not thrown. */
+  /** Runs a command in the container. A non-zero exit status is returned, not thrown. */
   run(words: readonly string[], options?: Pick<ExecOptions, "stdin" | "timeoutSeconds">): Promise<ExecResult>;
-  /** Runs a command in its container for an operator, with standard input open. A non-zero status is returned. */
+  /** Runs an operator's command in the container, with standard input open. A non-zero exit status is not an error. */
   exec(words: readonly string[], streams: Omit<ExecOptions, "env">): Promise<ExecResult>;
   /** Starts, stops or restarts the service. The containers of a pod start and stop together. */
   perform(action: Action, service: Omit<ActionTarget, "container">): Promise<void>;
-  /** Removes its container or workload, if it exists. Named volumes are retained. @param name for messages */
+  /** Removes the container or workload if it exists, and retains named volumes. @param name used in messages */
   remove(name: string): Promise<void>;
-  /** Streams its log: to the end in `read` mode, until the container stops in `follow` mode. */
+  /** Streams the log. `read` mode ends after the last existing line; `follow` mode ends when the container stops. */
   logs(range: LogRange, mode: "read" | "follow", signal?: AbortSignal): AsyncIterable<LogLine>;
   /** Returns the service's auxiliary containers with this role, including stopped ones. */
   auxiliaryContainers(role: string): Promise<AuxiliaryContainer[]>;
-  /** Returns its last log lines. */
+  /** Returns the container's last log lines. */
   lastLines(): Promise<string>;
-  /** Returns the log lines that contain `words`, since its container last started. */
+  /** Returns the lines that contain `words` and were logged since the container last started. */
   searchLog(words: string): Promise<string>;
 }
 
@@ -59,15 +59,15 @@ export interface ServiceHandle {
  * connections.
  */
 export interface Runtime {
-  /** @throws SshError if its server is unreachable */
+  /** @throws SshError if the service's server is unreachable */
   to(service: ServiceLocation): Promise<ServiceHandle>;
 }
 
-/** The part of a runtime that needs no connection to a service's server, and so also works while it is down. */
+/** The platform-specific operations that need no connection to a service's server, so they work while it is down. */
 export interface Platform {
   /** The platform's name in messages. */
   readonly name: "Docker" | "Kubernetes";
-  /** The noun for the place where a service runs. */
+  /** The word that messages use for a service's location. */
   readonly unit: "server" | "pod";
   /** Returns the command with which an operator reads more of a container's log. */
   logCommand(container: string): string;

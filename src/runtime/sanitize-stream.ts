@@ -2,8 +2,8 @@ import { styleText } from "node:util";
 import { sanitizeColouredLines, sanitizeLines } from "./sanitize.js";
 
 /**
- * Patches a stream to escape all text written to it, so callers need not escape. Colours pass through on a colour
- * terminal. Binary writes are unchanged: they are the output of commands that the user runs on a server.
+ * Patches a stream to escape all text written to it, so that callers do not have to. Colour codes are preserved on a
+ * colour terminal. Binary writes are not escaped, because they carry the output of the user's own remote commands.
  */
 export function sanitizeStream(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream);

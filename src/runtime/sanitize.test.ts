@@ -35,7 +35,9 @@ test.each([
   },
   // Hidden text, black, a background colour, and a sequence that is not a colour.
   { text: "\u001b[8m\u001b[30m\u001b[41m\u001b[2J", as: "\\u001b[8m\\u001b[30m\\u001b[41m\\u001b[2J" },
-])("only colour sequences pass through: $as", ({ text, as }) => expect(sanitizeColouredLines(text)).toBe(as));
+])("only colour sequences are left unescaped in $as", ({ text, as }) =>
+  expect(sanitizeColouredLines(text)).toBe(as),
+);
 
 const hostile = fc.string({
   unit: fc.oneof(

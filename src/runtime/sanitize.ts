@@ -1,7 +1,7 @@
 /*
- * Escapes untrusted text (servers, packages, the stack file) for display. Terminals interpret some characters, CI
- * runners interpret some lines, and other characters can mislead a reader. They are escaped as in JSON, so that a JSON
- * document that contains them still parses to the same value.
+ * Escapes untrusted text (from servers, packages and the stack file) for display. Terminals interpret some characters,
+ * CI runners interpret some lines, and other characters can mislead a reader. JSON escapes are used, so that an
+ * escaped JSON document still parses to the same value.
  */
 
 /** Control and format characters: terminal controls, bidirectional controls, invisible characters, line breaks. */
@@ -10,7 +10,7 @@ const hidden = String.raw`[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]`;
 /** The first character of a CI command: `::set-env …::` at the start of a line, `##[…]` or `##vso[…]` anywhere. */
 const commands = String.raw`(?<=^[^\S\n]*):(?=:[a-z][^\n]*::)|#(?=#[a-z]*\[)`;
 
-/** Colours of text, bold and dim. No background and no black, which could hide text. */
+/** The allowed ANSI codes: text colours, bold and dim. Background colours and black could hide text. */
 const colour = "(?:[0-2]|22|39|[39][1-6])";
 const colours = String.raw`\u001b\[(?:0?${colour}(?:;0?${colour})*)?m`;
 

@@ -21,7 +21,7 @@ function sudoOf(user: string): string {
   return user === "root" ? "" : "sudo -n ";
 }
 
-/** Returns a successful command's output. @throws Error with the server, the exit status and the last lines */
+/** Returns a successful command's output. @throws Error with the server, the exit status and the end of stderr */
 export function outputOf(server: string, what: string, { code, stdout, stderr }: ExecResult): string {
   if (code === 0) return stdout;
   throw new Error(`${server}: ${what} failed with exit status ${code}\n${lastLines(stderr, 5)}`);

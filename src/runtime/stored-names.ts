@@ -1,4 +1,4 @@
-/** Labels, and paths on the servers. Deployed networks depend on them, so changing one requires a migration. */
+/** Label keys and server paths. Deployed networks depend on them, so changing one requires a migration. */
 
 /** Labels of Docker and Kubernetes objects. */
 export const labelKey = {
@@ -12,7 +12,7 @@ export const labelKey = {
   service: "consortium.service",
   /** Docker: the checksum of a container's uploaded files. */
   files: "consortium.files",
-  /** Docker: the container ID of a sidecar. */
+  /** Docker: the ID of this container's sidecar. */
   sidecar: "consortium.companion",
   /** Kubernetes: name of the workload that a pod belongs to. */
   pod: "consortium.pod",
@@ -31,14 +31,14 @@ export const stateDirectory = "/var/lib/consortium";
 export function storedPaths(stack: string, root = "") {
   const directory = `${root}${stateDirectory}/${stack}`;
   return {
-    /** Also holds the leases. */
+    /** The stack's directory, which also holds the leases. */
     directory,
     /** The ownership record: the ID of the network that owns the server. */
     owner: `${directory}/owner`,
     /** The log of quorum changes: one JSON object per line, readable only by root. */
     events: `${directory}/events.jsonl`,
     bootstrapMarkers: `${directory}/formed`,
-    /** One marker for each volume that has held data. */
+    /** The directory with one marker for each volume that has held data. */
     volumeMarkers: `${directory}/filled`,
     /** The markers that `drift` compares. */
     driftMarkers: `${directory}/stamps`,

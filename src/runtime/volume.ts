@@ -18,7 +18,7 @@ export interface ServiceVolume {
   readonly volume: string;
   /** Mount path in the container. */
   readonly path: string;
-  /** Source of a helper pod's image and security context. Default: the live workload. */
+  /** The pod template that provides a helper pod's image and security context. Default: the deployed workload's. */
   readonly template?: PodTemplate | undefined;
 }
 
@@ -28,15 +28,15 @@ export type VolumeShell = (
   options?: Pick<ExecOptions, "stdin" | "timeoutSeconds">,
 ) => Promise<Buffer>;
 
-/** Opens a volume. Undefined when it does not exist. @throws Error when it is unreachable */
+/** Opens a volume. Returns undefined if the volume does not exist. @throws Error if the volume is unreachable */
 export type OpenVolume = (volume: ServiceVolume) => Promise<VolumeShell | undefined>;
 
-/** Twice the size of a block file, which is the largest single read. */
+/** Maximum output of a script: twice the size of a block file, which is the largest file that is read. */
 const outputBytes = 128 * 1024 ** 2;
 
 /**
  * Gives `work` access to the volumes of running or stopped services: as root on a server, or through a helper pod.
- * @param access `inspect` creates no helper pod. `write` also provisions PVCs that are not bound yet
+ * @param access with `inspect`, no helper pod is created. With `write`, unbound PVCs are provisioned
  */
 export async function withVolumes<T>(
   connections: Pick<ConnectionPool, "to">,
@@ -77,7 +77,7 @@ export async function volumeExists(
 
 type Exec = (script: string, options: ExecOptions) => Promise<ExecResult>;
 
-/** Prints nothing for a missing volume, and fails when the Docker daemon is down. */
+/** Returns a script that prints a volume's mount point, or nothing for a missing volume. Fails if Docker is down. */
 function mountpointScript(volume: string): string {
   return `command -v docker >/dev/null || exit 0
 docker volume inspect --format '{{.Mountpoint}}' ${quote(volume)} || docker volume ls -q >/dev/null`;

@@ -17,12 +17,12 @@ export interface NetworkSteps {
   preflight?(spec: PreflightSpec, facts: Facts): readonly PreflightRow[];
   /**
    * Runs before a command starts services.
-   * @param recorded heights at hibernation
-   * @throws Error when starting them with their current data would harm the network
+   * @param recorded the block heights that were recorded at hibernation
+   * @throws Error when starting the services with their current data would harm the network
    */
   checkStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
   /** Like {@link checkStart}, but it may change servers, so it does not run in a dry run. */
   prepareStart?(plan: Plan, services: readonly PlannedService[], recorded: HeightsByService): Promise<void>;
-  /** Ready checks of services outside a quorum, by role, for services whose plan has none. */
+  /** Default readiness checks by role, for services outside a quorum that have no checks in the plan. */
   readonly checks?: Readonly<Record<string, (service: PlannedService) => readonly ReadyCheck[]>>;
 }

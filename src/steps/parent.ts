@@ -9,7 +9,7 @@ const pollIntervalMs = 200;
 export function exitWithParent(parent: number): void {
   const probe = setInterval(() => {
     if (process.ppid === parent) return;
-    // Only once: a second signal would stop a handler that is cleaning up.
+    // Send the signal only once, because a second one would interrupt a handler that is cleaning up.
     clearInterval(probe);
     process.kill(process.pid, "SIGTERM");
   }, pollIntervalMs).unref();

@@ -19,8 +19,8 @@ test.each([
 
 test.each([
   ["one server is ahead", state, [down, at(5), at(6)]],
-  ["a copy of it reached the same serial", state, [at(5, 2000)]],
-  ["it predates revisions", { ...state, revision: undefined }, [at(1)]],
+  ["another copy of the state reached the same serial", state, [at(5, 2000)]],
+  ["it has no revision but a server has one", { ...state, revision: undefined }, [at(1)]],
 ])("a state is stale when %s", async (_title, spec, stores) => {
   await expect(requireCurrent(spec, stores)).rejects.toThrow(StaleStateError);
 });

@@ -11,7 +11,7 @@ import type { Step } from "./step.js";
 
 /** One update of a stack. */
 export interface Revision {
-  /** Counts from 1. */
+  /** The number of the update, starting at 1. */
   readonly serial: number;
   /** Start time in ms since 1970. Distinguishes two copies of a state that reached the same serial. */
   readonly timeMs: number;
@@ -20,7 +20,7 @@ export interface Revision {
 /** The location of a network's stored revision. */
 export interface RevisionSpec extends RecordLocation {
   readonly network: string;
-  /** The state's revision as JSON. Absent or empty if it has none. */
+  /** The revision in the Pulumi state, as JSON. Absent or empty if the state has none. */
   readonly revision?: string | undefined;
 }
 
@@ -90,7 +90,7 @@ export async function requireCurrent(
   );
 }
 
-/** Fails only for a stale state. Connection errors are left to the preflight, which explains them. */
+/** Fails if the Pulumi state is stale. Connection errors are ignored here, because the preflight reports them. */
 export const checkRevision: Step<RevisionSpec> = {
   async run(spec) {
     await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
@@ -108,7 +108,7 @@ export const nextRevision: Step<RevisionSpec> = {
   },
 };
 
-/** Stores the saved revision wherever the network is already deployed. */
+/** Copies the revision from the Pulumi state to the servers or the namespace that the network already owns. */
 export const publishRevision: Step<RevisionSpec> = {
   run: (spec) =>
     withRevisionStores(spec, async (stores) => {

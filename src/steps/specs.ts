@@ -20,22 +20,22 @@ export interface GateMember {
   readonly port: number;
   /** Operations endpoint (`/metrics`) of orderers and peers, JSON-RPC of sealers. */
   readonly operations?: { readonly host: string; readonly port: number };
-  /** Its ID within the quorum; for a sealer, the ID of its group. */
+  /** The member's ID within the quorum. For a sealer, this is the ID of its group. */
   readonly id?: number;
-  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  /** Set if a key of the member was revoked. Members that have the CRL may reject it until it is replaced. */
   readonly rekeyed?: true;
   /** Host name used by other members (Kafka's advertised name). */
   readonly host: string;
   /** The CA of the certificates that the client port requires. Undefined: the port uses plain text. */
   readonly authority?: string;
-  /** The client certificate for that port. Never in a spec: a step fills it in from its secrets. */
+  /** The client certificate for that port. It is never part of a spec; the step adds it from its secrets. */
   readonly client?: TlsClient;
-  /** Volumes with data that it must not lose, by physical name. */
+  /** The physical names of the volumes whose data the member must not lose. */
   readonly volumes: readonly string[];
 }
 
 /**
- * A member with the hash of its planned container. The running container carries its own hash as label
+ * A member with the hash of its planned container spec. A running container stores its hash in the label
  * `consortium.spec`.
  */
 export interface SpecifiedMember extends GateMember {
@@ -46,7 +46,7 @@ export interface SpecifiedMember extends GateMember {
 export interface WatchedQuorum<Member extends GateMember = GateMember> {
   readonly name: string;
   readonly kind: string;
-  /** In the order in which they are replaced. */
+  /** The members, in the order in which they are replaced. */
   readonly members: readonly Member[];
   /** Kafka: minimum number of in-sync replicas. Default 1. */
   readonly minInSync?: number;
@@ -86,7 +86,7 @@ export interface InSyncSpec {
   /** Includes the members' spec hashes when `order` is set. */
   readonly quorum: GateQuorum<GateMember | SpecifiedMember>;
   readonly member: string;
-  /** The container's ID, which binds the gate to that container. */
+  /** The container's ID. It causes the gate to run again when the container is replaced. */
   readonly container: string;
   /** Names of all members, in the order that the ready gate chose. Default: the planned one. */
   readonly order?: readonly string[];
@@ -99,7 +99,7 @@ export interface InSyncSpec {
 export interface BootstrapGateSpec {
   readonly step: "formed";
   readonly quorum: GateQuorum;
-  /** The containers' IDs. They bind the gate to those containers; the step does not read them. */
+  /** The containers' IDs. The step does not read them; they cause it to run again when a container is replaced. */
   readonly containers: readonly string[];
 }
 
@@ -127,7 +127,7 @@ export interface GuardedVolumes {
   readonly stack: string;
   /** Random ID of the network that owns the data. */
   readonly network: string;
-  /** By physical name. */
+  /** The physical names of the volumes. */
   readonly volumes: readonly string[];
 }
 
@@ -160,9 +160,9 @@ export interface ServiceReadySpec {
 export interface PreflightService {
   readonly name: string;
   readonly container: string;
-  /** Addresses and ports it will listen on. */
+  /** The addresses and ports that the service will listen on. */
   readonly ports: readonly { readonly name: string; readonly address: string; readonly port: number }[];
-  /** Its data volumes, with the immutable settings recorded for each. */
+  /** The service's data volumes, with the immutable settings recorded for each. */
   readonly volumes: readonly { readonly name: string; readonly frozen: Readonly<Record<string, string>> }[];
 }
 
@@ -194,6 +194,6 @@ export interface PreflightSpec {
   readonly engine: EngineRange;
   /** The minimum Arm architecture version (such as v8.2), as declared in the stack file. */
   readonly armLevel?: ArmLevel;
-  /** Bridge networks that its services will be in. */
+  /** The bridge networks that the server's services will be attached to. */
   readonly bridges?: readonly { readonly name: string; readonly subnet: string }[];
 }

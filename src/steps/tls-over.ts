@@ -6,7 +6,7 @@ import { limits } from "../runtime/limits.js";
 export interface TlsClient {
   /** The only trusted CA. */
   readonly ca: string;
-  /** Presented to a server that requires it. Its private key is in `key`. */
+  /** The client certificate, presented if the server requires one. Its private key is in `key`. */
   readonly certificate?: string;
   readonly key?: string;
 }
@@ -69,7 +69,7 @@ function waitForHandshake(socket: Duplex, secure: TLSSocket, seconds: number): P
   return new Promise((resolve, reject) => {
     const failed = (error: Error) => {
       clearTimeout(timer);
-      // Ignores a late alert of an abandoned connection.
+      // Ignore any TLS alert that arrives after the connection was abandoned.
       secure.on("error", () => {});
       socket.destroy();
       reject(error);

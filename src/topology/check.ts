@@ -28,8 +28,8 @@ export interface CheckedStack {
 /**
  * Validates a loaded stack against all rules, offline. If errors prevent a full plan, validates the part that can be
  * planned.
- * @param packages the vendor packages that were read. A network whose package is missing is validated by its settings
- * only and is omitted from the plan.
+ * @param packages the vendor packages that were read. If a network's package is missing, only the network's settings
+ * are validated, and the network is omitted from the plan.
  */
 export function checkStack(
   { stack, settings, findings, assumed }: LoadedStack,
@@ -47,7 +47,7 @@ export function checkStack(
   return { findings: all, good: valid };
 }
 
-/** Plans the services on known servers, so that ports and sizes are validated despite other errors. */
+/** Plans only the services whose servers are defined, so that ports and sizes are validated despite other errors. */
 function planValidServices(
   settings: LoadedSettings,
   options: PlanOptions,

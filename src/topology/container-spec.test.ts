@@ -77,13 +77,13 @@ test("every field of a vendor service is hashed, in a fixed order", () => {
   expect(pin(service)).toBe("4c373c3ae0d230be");
 });
 
-test("plan fields outside the list do not change the spec", () => {
+test("plan fields that version 1 does not include have no effect on the spec", () => {
   const { ready: _, ...without } = bridgedService;
   const more = { ...bridgedService, ready: [], owner: "Org1", belongsTo: "peer0" };
   expect(containerSpecV1(more)).toBe(containerSpecV1(without));
 });
 
-test("log options and ulimits, which the provider ignores, change the spec", () => {
+test("log options and ulimits change the spec, because the provider ignores changes to them", () => {
   const { limits, options } = bridgedService;
   const before = pin(bridgedService);
   expect(pin({ ...bridgedService, limits: { ...limits, openFiles: 777 } })).not.toBe(before);

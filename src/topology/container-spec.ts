@@ -29,10 +29,10 @@ export function containerSpecV1(service: SpecifiedService): string {
   return JSON.stringify(listV1(service, files, undefined));
 }
 
-/** The log options implied by version 1. Other options must change the text, because the provider ignores them. */
+/** The log options that version 1 assumes. Others are hashed, because the Docker provider ignores changes to them. */
 const logOptsV1 = '{"max-file":"5","max-size":"50m"}';
 
-/** Returns the fixed field list. JSON omits undefined values. */
+/** Returns the fields of version 1 in their fixed order. Undefined values are omitted when they are serialised. */
 function listV1(service: SpecifiedService, files: readonly object[], ready: PlannedService["ready"]): object {
   const { name, container, role, phase, server, image, command, env, hosts, stopSeconds } = service;
   const { volumes, ports, limits, bridge, healthcheck, options, binds, secrets } = service;

@@ -3,7 +3,7 @@
  * as its image's user unless its service specifies another.
  */
 export const containerDefaults = {
-  /** Host networking: no address translation between advertised and dialled addresses. */
+  /** Host networking avoids NAT, so clients connect to the same address that a service advertises. */
   networkMode: "host",
   /** Restarts after a Docker or server restart, but not after a manual stop. */
   restart: "unless-stopped",

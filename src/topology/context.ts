@@ -8,7 +8,7 @@ import type { PortPlan } from "./ports.js";
 
 /** Vendor packages read from the local machine. Each network type that needs a package declares it here. */
 export interface Packages {
-  /** Short image IDs (12 hex digits) by image name, for images where each build runs as a separate service. */
+  /** Short image IDs (12 hex digits) by image name. Set for images that get a separate service for each build. */
   readonly imageIds?: Readonly<Record<string, string>>;
 }
 
@@ -19,7 +19,7 @@ export interface SourceText {
   readonly text: string;
 }
 
-/** A service that shares its server with another network, which may reserve all of the server's resources. */
+/** A service on a server that it shares with another network. That network may reserve all the server's resources. */
 export interface Shared {
   readonly server: string;
   readonly role: string;

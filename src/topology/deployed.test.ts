@@ -80,7 +80,9 @@ describe.each(Object.entries({ ...onServers, cluster }))("%s", (_name, stack) =>
     [':"p1"', ':{"server":"p1","port":8051}', "fabric.organizations.Org1.peers.peer0.port"],
     ['"foo27":"p2",', "", ""],
     ['"foo27":"p2"', '"foo27":"p2","new":"spare"', ""],
-  ])("%s → %s is rejected at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
+  ])("changing %s to %s causes errors at %j", (from, to, path) =>
+    expect(refused(stack, from, to)).toBe(path),
+  );
 });
 
 describe.each(Object.entries(onServers))("%s on servers", (_name, stack) => {
@@ -90,7 +92,9 @@ describe.each(Object.entries(onServers))("%s on servers", (_name, stack) => {
     ['"o1"', '"o9"', "servers.o9"],
     ['"foo27":"p2"', '"foo27":"spare"', "fabric.organizations.Org5.peers.foo27.server"],
     ['"foo27":"p2"', '"new":"spare"', ""],
-  ])("%s → %s is rejected at: %j", (from, to, path) => expect(refused(stack, from, to)).toBe(path));
+  ])("changing %s to %s causes errors at %j", (from, to, path) =>
+    expect(refused(stack, from, to)).toBe(path),
+  );
 });
 
 const agencies = { a: { nodes: { n0: "o1", n1: "o2" } }, bank: { nodes: { n2: "o3", n3: "o4" } } };
@@ -106,9 +110,11 @@ test.each([
   ["100.91", "100.99", "servers.o1.address", fisco],
   ["alpha", "alfa", "wefe.members.alfa", wefe],
   [':"m1"', ':"m2"', "wefe.members.alpha.server", wefe],
-])("%s → %s is rejected at: %j", (from, to, path, stack) => expect(refused(stack, from, to)).toBe(path));
+])("changing %s to %s causes an error at %j", (from, to, path, stack) =>
+  expect(refused(stack, from, to)).toBe(path),
+);
 
-test("a WeFe member may leave a forgotten server, but an orderer keeps its address", () => {
+test("after consortium forget, a WeFe member may change its server, but an orderer keeps its address", () => {
   const state = stateOf(raft).filter(({ name }) => name !== "o1");
   expect(
     refused(
@@ -121,7 +127,7 @@ test("a WeFe member may leave a forgotten server, but an orderer keeps its addre
   expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
 });
 
-test("a state without a record is checked by its gates and CAs", () => {
+test("without a deployment record, identities are read from the gates and CAs in the state", () => {
   const members = [
     { name: "orderer0.ord.example.com", port: 7050, server: { name: "o1", address: "198.51.100.91" } },
   ];
@@ -142,7 +148,7 @@ test.each([
   ['"mycc":', '"mycx":', ["fabric.channels.mychannel.chaincodes.mycx"]],
   ['"mychannel":', '"second":{"organizations":["Org1"]},"mychannel":', []],
   ['"mycc":', '"second":{"image":"mycc","version":"1","policy":"OR(\'Org1MSP.peer\')"},"mycc":', []],
-])("%s → %s in a deployed channel is rejected at: %j", (from, to, paths) => {
+])("changing %s to %s in a deployed channel causes errors at %j", (from, to, paths) => {
   const state = [
     stored("join", { channel: "mychannel" }),
     stored("commit-chaincode", { channel: "mychannel", chaincode: { name: "mycc" } }),
@@ -160,11 +166,11 @@ describe("with exactly four BFT orderers", () => {
     ['"orderer4":{"server":"o4","port":8050}', ""],
     ['"orderer4":"spare"', ""],
     ['"orderer4":"o4"', "fabric.ordering.orderers.orderer4"],
-  ])("one may be swapped for %s unless rejected at: %j", (to, path) =>
+  ])("replacing one orderer with %s causes errors at %j", (to, path) =>
     expect(refused(four, '"orderer3":"o4"', to)).toBe(path),
   );
 
-  test("one pod may be swapped", () => expect(refused(inPods, "orderer3", "orderer4")).toBe(""));
+  test("one orderer pod may be replaced", () => expect(refused(inPods, "orderer3", "orderer4")).toBe(""));
 
   test.each([four, inPods])("renaming all of them is rejected", (stack) => {
     const renamed = JSON.parse(JSON.stringify(stack).replaceAll(/"orderer(\d)"/g, '"ordrer$1"'));
@@ -172,7 +178,7 @@ describe("with exactly four BFT orderers", () => {
   });
 });
 
-test("a state without a record takes the P2P ports from its preflight", () => {
+test("without a deployment record, the P2P ports are read from the stored preflight spec", () => {
   const members = [{ name: "n0", port: 20200, server: { name: "o1", address: "198.51.100.91" } }];
   const state = [
     server("o1"),
@@ -185,7 +191,7 @@ test("a state without a record takes the P2P ports from its preflight", () => {
   );
 });
 
-test("a build from an older release keeps its containers, also after a failed update", () => {
+test("containers deployed by an older release are not replaced, even after a failed update", () => {
   const container = {
     ...server("cc"),
     type: "docker:index/container:Container",

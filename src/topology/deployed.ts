@@ -12,7 +12,7 @@ export interface DeploymentRecord {
   readonly identities: readonly Identity[];
   /** The image IDs used for planning. The ID is empty for `legacyBuilds`. */
   readonly imageIds: ImageIds;
-  /** Builds deployed by releases that did not identify services by image ID. Their containers are not replaced. */
+  /** Image IDs that were deployed before service names included the image ID. Their containers are not replaced. */
   readonly legacyBuilds?: readonly string[];
 }
 
@@ -54,8 +54,8 @@ export function plannedIdentities(settings: LoadedSettings, plan: Plan): Planned
 }
 
 /**
- * Returns all identities in a state. Identities that the record lacks are read from the resources. This
- * happens in older states and after a failed removal.
+ * Returns all identities in a Pulumi state. The deployment record can be incomplete in older states and after a failed
+ * removal, so any identities that it lacks are read from the resources.
  */
 export function deployedIdentities(state: readonly StoredResource[]): Identity[] {
   const members = bootstrappedMembers(state);
@@ -67,7 +67,7 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
   const servers = state
     .filter(({ type }) => type === "consortium:server:Server")
     .map(({ name }) => `server ${name}`);
-  // A server that `consortium forget` removed holds no data, so only the endpoints on it stay fixed.
+  // A server that `consortium forget` removed holds no data. Its services may move, but must keep their endpoints.
   return [...new Map(all.map((one) => [one.id, one])).values()]
     .filter(({ id }) => !id.startsWith("server ") || servers.includes(id))
     .map((one) => {

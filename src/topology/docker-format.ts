@@ -5,7 +5,7 @@
 
 const nano = 1e9;
 
-/** Number of 0.001 CPU increments to try. 20 are enough for every value. */
+/** The maximum number of 0.001 CPU increments to try. In practice, no value needs more than 20. */
 const triedThousandths = 100;
 
 /**

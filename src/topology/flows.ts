@@ -16,7 +16,7 @@ export function callersOf(
 /** Callers that are not servers of the stack. In output, these names never denote a server. */
 const externalCallers: readonly string[] = ["operator", "clients"];
 
-/** Returns a server's name for caller lists. A name that clashes with an external caller becomes `server clients`. */
+/** Returns a server's name for caller lists. A server named `clients` or `operator` gets the prefix `server `. */
 export function callerName(server: string): string {
   return externalCallers.includes(server) ? `server ${server}` : server;
 }
@@ -75,7 +75,7 @@ function callersIn(
   return { servers: [...new Set(names)].sort(byName), clients: callers.includes("clients") };
 }
 
-/** Checks whether a caller connects to a port. A role of another network does so only if it has the host entry. */
+/** Checks whether a caller connects to a port. A caller from another network type must have a host entry for it. */
 function mayDial(caller: PlannedService, role: string, port: string): boolean {
   const as = rolesThatDial(role, port).find((one) => one.role === caller.role);
   return as === undefined || Object.hasOwn(caller.hosts, as.host);

@@ -43,14 +43,14 @@ describe("the current genesis settings", () => {
       transitions: [toRaft, toBft],
       hold: { ordering: "bft", brokers: {}, consenters: { orderer0: "on o1" } },
     },
-  ])("after $after", ({ transitions, hold }) => {
+  ])("have the expected values after $after", ({ transitions, hold }) => {
     expect(currentGenesisSettings({ firstDay, transitions })).toEqual(hold);
   });
 
   test.each<{ what: string; transitions: Transition<Values>[] }>([
     { what: "a transition without its predecessor", transitions: [toBft] },
     { what: "the same transition twice", transitions: [toRaft, toRaft] },
-  ])("$what is an error", ({ transitions }) => {
+  ])("cannot be computed from $what", ({ transitions }) => {
     expect(() => currentGenesisSettings({ firstDay, transitions })).toThrow(
       /^transition \S+ of \S+ does not match the preceding state: it starts from a different ordering$/,
     );
@@ -78,11 +78,11 @@ describe("genesis settings", () => {
     expect(founded.map(({ key }) => key)).toEqual(["fabric", "fisco"]);
   });
 
-  test.each(founded)("$key: are undefined without such a network", ({ genesis }) => {
+  test.each(founded)("of $key are undefined if the stack has no such network", ({ genesis }) => {
     expect(genesis.of(planWithoutFabric())).toBeUndefined();
   });
 
-  test.each(founded)("$key: survive a round trip through the state", ({ genesis }) => {
+  test.each(founded)("of $key survive a round trip through the state", ({ genesis }) => {
     const values = genesis.of(both);
     expect(values).toBeDefined();
     expect(JSON.parse(JSON.stringify(values))).toEqual(values);

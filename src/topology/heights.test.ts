@@ -9,7 +9,7 @@ test("merging two records keeps all ledgers, each at the greater height", () => 
   });
 });
 
-test("a height is retained if the ledger has reached it, and not if it is unreadable", () => {
+test("a recorded height counts as retained only if the ledger is readable and has reached it", () => {
   const before = { p10: { ch: 5 }, p2: { ch: 5, sys: 3 }, p3: { ch: 9 } };
   expect(compareHeights(before, { p2: { ch: 4, sys: 3 }, p10: { ch: 8 } })).toEqual([
     { service: "p2", channel: "ch", before: 5, now: 4, kept: false },

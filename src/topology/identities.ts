@@ -60,7 +60,7 @@ export function targetIdentities(plan: Plan): PlannedIdentity[] {
   ];
 }
 
-/** Returns the trait of a quorum member. @param server undefined on a cluster */
+/** Returns the trait of a quorum member. @param server undefined on Kubernetes */
 export function memberTrait(
   quorum: { readonly name: string; readonly kind: string },
   server: string | undefined,

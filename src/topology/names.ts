@@ -1,4 +1,4 @@
-/** Names are an interface: containers, volumes and certificates keep their names for the life of a network. */
+/** These names must not change, because containers, volumes and certificates keep them for the life of a network. */
 import { byName } from "../config/order.js";
 
 export { byName };

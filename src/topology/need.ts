@@ -9,7 +9,7 @@ export interface NeedRow {
   readonly diskMiB: number;
 }
 
-/** A network's total requirements for one server, used if its services have no tier rows. */
+/** A network's total requirements for one server. Used if the tier tables do not size its services individually. */
 export interface OwnNeeds {
   readonly rows: readonly NeedRow[];
   /** Roles of other networks whose requirements the rows already include. */

@@ -7,14 +7,14 @@ import { groupedBy, servicesOn } from "./services-on.js";
 /** The itemised requirements of a server. */
 export interface ServerNeeds {
   readonly rows: readonly NeedRow[];
-  /** `included` if a row already covers the system and Docker. */
+  /** `included` if one of the rows already covers the operating system and Docker. */
   readonly system: "included" | "besides";
   readonly dataRoot?: string;
 }
 
 type Planned = Pick<Plan, "tier" | "services" | "networks">;
 
-/** Returns a server's requirements: the tier rows of its services, plus any totals that a network declares. */
+/** Returns a server's requirements: the tier sizes of its services, plus any totals that a network declares. */
 export function needsOf(plan: Planned, server: string): ServerNeeds {
   const own = networkTypes.map((kind) => kind.needs?.(plan, server)).find((needs) => needs !== undefined);
   const covered = new Set(own?.covers ?? []);
@@ -29,7 +29,7 @@ export function needsOf(plan: Planned, server: string): ServerNeeds {
     return [
       {
         ...{ name: rowName(plan.tier, role), count: 1 + more.length, cpus, diskMiB },
-        // A chaincode's memory limit may exceed its tier row.
+        // A chaincode's memory limit may exceed the size that its tier defines.
         memoryMiB: Math.max(memoryMiB, limits.memoryMiB),
       },
     ];

@@ -28,7 +28,7 @@ export interface NetworkPart {
   readonly quorums: readonly PlannedQuorum[];
   readonly bridges: readonly PlannedBridge[];
   readonly own: Networks;
-  /** Connections between servers that no host entry implies. */
+  /** Connections between servers that cannot be derived from the services' host entries. */
   readonly dials?: readonly (readonly [from: string, to: string])[];
   /** Passwords from locally read files, by their names in the plan. */
   readonly secrets?: PackageSecrets;
@@ -78,21 +78,22 @@ export interface NetworkType {
   hasOwnArchives?(settings: LoadedSettings): boolean;
   /** Returns the vendor archives that were read. */
   archives?(packages: Packages): readonly VendorArchive[];
-  /** Returns its settings without the services on unknown servers. Empty if the rest cannot be planned. */
+  /** Returns the network's settings without the services on unknown servers. Empty if the rest cannot be planned. */
   onKnownServers(settings: LoadedSettings): Partial<LoadedSettings>;
   /**
-   * Returns its settings with each service reassigned to another server. Absent if it cannot run on a cluster.
+   * Returns the network's settings with each service reassigned to another server. Network types that cannot run on a
+   * cluster omit this hook.
    * @param serverOf maps a service name to its server
    */
   reassignServers?(settings: StackSettings, serverOf: (service: string) => string): Partial<StackSettings>;
   /** Returns the network's planner, or undefined if a required package was not read. */
   planner(context: StackContext): NetworkPlanner | undefined;
-  /** Returns the sources of the contracts that it deploys on another network of the stack. */
+  /** Returns the sources of the contracts that this network deploys on another network of the stack. */
   contracts?(context: Pick<StackContext, "settings" | "packages">): readonly SourceText[];
   /** Returns reduced limits for another network's service if this network reserves the whole server. */
   share?(limits: Limits, settings: StackSettings, place: Shared): Limits;
   readonly roles: Readonly<Record<string, RoleTraits>>;
-  /** Its phases, in order. Services of one phase may start together. */
+  /** The network's start phases, in order. Services of one phase may start together. */
   readonly phases: readonly string[];
   readonly quorums: readonly QuorumRules[];
   /** Set if the network's data depends on its genesis settings. */
@@ -105,7 +106,7 @@ export interface NetworkType {
   servingBuilds?(state: readonly Partial<StoredResource>[]): Readonly<Record<string, string>>;
   /** Returns findings for other changes that cannot be applied safely to the deployed network. */
   unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
-  /** Returns its total requirements for a server, if its services have no tier rows. */
+  /** Returns the network's total requirements for a server, if the tier tables do not size each service. */
   needs?(plan: Pick<Plan, "networks" | "services">, server: string): OwnNeeds | undefined;
   /** Returns type-specific preflight input for a server. */
   preflight?(plan: Plan, server: string): Readonly<Record<string, unknown>>;
@@ -114,11 +115,11 @@ export interface NetworkType {
   readonly status?: NetworkStatusRules;
   /** Known exit causes whose log messages are misleading. */
   readonly reasons?: readonly KnownReason[];
-  /** Returns the stack output name of the certificate in this material. Undefined if another network owns it. */
+  /** Returns the stack output name of the certificate in a material. Undefined for another network's certificate. */
   certificate?(material: string): string | undefined;
   /** Returns the configured validity of the leaf certificates that `pulumi up` renews. */
   lifetime?(plan: Plan): Lifetime | undefined;
-  /** Returns the instructions for renewing a certificate. Undefined if another network owns it. */
+  /** Returns the instructions for renewing a certificate. Undefined for another network's certificate. */
   renewal?(certificate: string): string | undefined;
   /** Returns this network's sections of the plan overview page. */
   text(plan: Plan): NetworkText | undefined;

@@ -12,7 +12,7 @@ import { wefeNetworkType } from "./wefe/network-type.js";
 /** The registry of network types, in planning order. */
 export const networkTypes: readonly NetworkType[] = [fabricNetworkType, fiscoNetworkType, wefeNetworkType];
 
-/** The phases of a first `up`. Services of one phase may start together; the next starts when all of them are ready. */
+/** The start phases of the first `pulumi up`. A phase starts when all services of the previous phase are ready. */
 export const phases: readonly string[] = [registryPhase, ...networkTypes.flatMap((kind) => kind.phases)];
 
 const traits = new Map<string, RoleTraits>([

@@ -63,7 +63,7 @@ describe("the reference network on thirteen servers", () => {
     });
   });
 
-  test("a broker advertises its name and fetches messages a mebibyte larger than the largest block", () => {
+  test("a broker advertises its name, and its fetch limit is 1 MiB above the largest block", () => {
     const { properties, hosts } = serviceOf(plan, "kafka3");
     expect(properties?.listeners).toBe("PLAINTEXT://10.0.0.16:9092");
     expect(properties?.["advertised.listeners"]).toBe("PLAINTEXT://kafka3:9092");
@@ -91,7 +91,7 @@ describe("the reference network on thirteen servers", () => {
     });
   });
 
-  test("a node's server gets its own two keys and no other", () => {
+  test("a node's server receives only that node's two private keys", () => {
     const keys = serviceOf(plan, "foo27.org5.example.com").files.filter((file) => file.mode === "0600");
     expect(keys.map((file) => file.source)).toEqual([
       { kind: "material", name: "foo27.org5.example.com/msp/key" },
@@ -99,7 +99,7 @@ describe("the reference network on thirteen servers", () => {
     ]);
   });
 
-  test("a peer bootstraps gossip from its organisation's anchor peer by address", () => {
+  test("a peer bootstraps gossip from the address of its organisation's anchor peer", () => {
     expect(serviceOf(plan, "foo27.org5.example.com").env.CORE_PEER_GOSSIP_BOOTSTRAP).toBe("10.0.0.23:7051");
     expect(serviceOf(plan, "bar.org5.example.com").env.CORE_PEER_GOSSIP_BOOTSTRAP).toBe("10.0.0.23:7051");
   });
@@ -136,7 +136,7 @@ describe("a change of the settings", () => {
       .map((s) => s.name);
   };
 
-  test("a peer's log level affects only that peer", () => {
+  test("changing a peer's log level affects only that peer", () => {
     expect(
       changed((input) => {
         const peers = input.fabric?.organizations.Org5?.peers;
@@ -145,7 +145,7 @@ describe("a change of the settings", () => {
     ).toEqual(["foo27.org5.example.com"]);
   });
 
-  test("a Kafka property affects only the brokers", () => {
+  test("changing a Kafka property affects only the brokers", () => {
     expect(
       changed((input) => {
         input.fabric.ordering.kafkaProperties = { "num.io.threads": 4 };
@@ -206,7 +206,7 @@ describe("least privilege", () => {
       });
   });
 
-  test("quorum members are identical to the planned services", () => {
+  test("each quorum member equals the corresponding entry in the plan's services", () => {
     for (const { members } of plan.quorums)
       for (const member of members)
         expect(plan.services.find(({ name }) => name === member.name)).toEqual(member);

@@ -94,7 +94,7 @@ export interface PlanOptions {
 
 /**
  * Plans the networks of a stack from validated settings. The function is pure and deterministic.
- * @throws Error for an unresolved reference; `checkSettings` reports those first, with a path
+ * @throws Error for an unresolved reference. `checkSettings` reports such references earlier, with their paths
  */
 export function planNetwork(settings: StackSettings, options: PlanOptions): Plan {
   return planStack(settings, options).plan;

@@ -8,13 +8,13 @@ describe("ports of a server", () => {
     expect(new PortPlan().allocate("s1", 9092)).toBe(9092);
   });
 
-  test("a second instance on the same server gets the next free one, a thousand higher", () => {
+  test("a second instance on the same server gets the default port plus 1000", () => {
     const ports = new PortPlan();
     ports.allocate("s1", 9092);
     expect(ports.allocate("s1", 9092)).toBe(10092);
   });
 
-  test("another server has its own ports", () => {
+  test("ports are allocated independently on each server", () => {
     const ports = new PortPlan();
     ports.allocate("s1", 9092);
     expect(ports.allocate("s2", 9092)).toBe(9092);
@@ -38,12 +38,15 @@ describe("a service's secondary ports", () => {
     // A FISCO BCOS node requires ports above 1024.
     { written: 22_779, main: 30_300, other: 8545, port: 8545 },
     { written: 22_780, main: 30_300, other: 8545, port: 1025 },
-  ])("keep their offset from the explicit port: %j", ({ written, main, other, port }) => {
-    expect(secondaryPort(written, main, other)).toBe(port);
-  });
+  ])(
+    "a secondary port keeps its offset from the explicit main port: %j",
+    ({ written, main, other, port }) => {
+      expect(secondaryPort(written, main, other)).toBe(port);
+    },
+  );
 });
 
-test("with explicit ports, adding a peer that sorts first does not change existing ports", () => {
+test("with explicit ports, adding a peer whose name sorts first does not change existing ports", () => {
   const portsOfPeer1 = (peers: Record<string, { server: string; port: number }>) => {
     const stack = referenceStack();
     if (stack.fabric) stack.fabric.organizations.Org1 = { domain: "org1.example.com", peers };

@@ -5,8 +5,8 @@ const minPort = 1025;
 const step = 1000;
 
 /**
- * Returns the preferred secondary port: its default, shifted by the offset of the explicit main port. Setting one port
- * therefore pins all ports of a service.
+ * Returns the preferred secondary port. If the main port is set explicitly, the default secondary port is shifted by
+ * the same amount as the main port. Setting one port therefore pins all ports of a service.
  * @param main the role's default main port
  * @param other the role's default secondary port
  */

@@ -1,9 +1,9 @@
 import type { PlannedService } from "./model/service.js";
 
 /**
- * Returns the sidecars of a service: dedicated services that it needs to run, such as a peer's state database. They are
- * updated as a unit: the service stops before them and starts after them. A chaincode is not a sidecar, because the
- * peer runs without it.
+ * Returns the sidecars of a service: dedicated services that it needs to run, such as a peer's state database. A
+ * service and its sidecars are updated as a unit. The service stops before its sidecars and starts after them. A
+ * chaincode is not a sidecar, because the peer can run without it.
  */
 export function sidecarsOf<Service extends PlannedService>(
   { name, after = [] }: Pick<PlannedService, "name" | "after">,

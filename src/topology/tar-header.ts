@@ -28,7 +28,7 @@ export function fileHeader(path: string, size: number): Buffer {
   return header;
 }
 
-/** Eleven octal digits hold up to 8 GiB; above that the number is binary, marked by the first bit. */
+/** Writes the size field. Sizes below 8 GiB are 11 octal digits. Larger sizes are binary, with the first bit set. */
 function writeSize(header: Buffer, size: number): void {
   if (size < 8 ** 11) header.write(`${size.toString(8).padStart(11, "0")}\0`, 124);
   else {

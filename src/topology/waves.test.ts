@@ -38,7 +38,7 @@ test("unselected services are omitted", () => {
   ]);
 });
 
-test("within a phase, services follow their dependencies, including those through unselected services", async () => {
+test("within a phase, a service starts after its dependencies, including indirect ones through unselected services", async () => {
   const { plan: federation } = await planOf(wefeStack());
   const wavesWith = (after: Readonly<Record<string, readonly string[]>>, ...names: string[]) =>
     wavesOf(

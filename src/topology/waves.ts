@@ -47,7 +47,7 @@ function waveOf(
 
 type After = Readonly<Record<string, readonly string[]>>;
 
-/** Sorts services into layers, each after its dependencies, including those through unselected services. */
+/** Sorts services into layers in dependency order. Indirect dependencies through unselected services count too. */
 function layersOf(services: readonly PlannedService[], after: After): PlannedService[][] {
   const layers: PlannedService[][] = [];
   for (let left = [...services]; left.length > 0; ) {

@@ -13,13 +13,13 @@ const generic = [...importsOf(root)].filter(
 
 /** Files that select an implementation of an interface, with their number of references. */
 const selectionPoints = {
-  // DeploymentTarget
+  // Selects the DeploymentTarget.
   "components/networks.ts": 1,
-  // TargetOperations
+  // Selects the TargetOperations.
   "src/cli/target.ts": 1,
-  // The server or pod of a service, from which Runtime and Platform are selected
+  // Selects a service's server or pod, which determines the Runtime and the Platform.
   "src/steps/gates/member.ts": 1,
-  // RecordStore
+  // These files select the RecordStore.
   "src/steps/records/open.ts": 2,
   "src/steps/records/record-store.ts": 1,
 };
@@ -28,9 +28,9 @@ const selectionPoints = {
 const branches = {
   // The stale state check is deferred only on servers.
   "components/revision.ts": 1,
-  // A cluster's error is thrown as it is; the servers' errors are collected.
+  // An error from a cluster is rethrown unchanged, whereas errors from servers are collected.
   "src/cli/operations/command-context.ts": 1,
-  // The guard of the commands that support only servers.
+  // Rejects a cluster stack for commands that support only servers.
   "src/cli/operations/stack-ref.ts": 1,
   // An exited pod was scaled to zero, so waiting for it is pointless.
   "src/steps/gates/probe-service.ts": 1,
@@ -38,13 +38,13 @@ const branches = {
   "src/steps/gates/service-ready.ts": 1,
 };
 
-/** References that decide nothing about the deployment target. */
+/** References that are counted but do not branch on the deployment target. */
 const otherReferences = {
-  // A Kafka or ZooKeeper cluster.
+  // Here `cluster` means a Kafka or ZooKeeper cluster.
   "components/fabric/pki/messaging-pki.ts": 1,
   // The plan's digest includes the cluster settings.
   "components/revision.ts": 1,
-  // The implementation for servers narrows its argument.
+  // The implementation for servers narrows the type of its argument.
   "src/cli/servers/operations.ts": 1,
 };
 
@@ -80,11 +80,11 @@ test.each([
   ["plan.cluster?.target", 1],
   ['"cluster" in server || plan["cluster"]', 2],
   ['import { isPod } from "./pod.js"; const text = "cluster"; // plan.cluster', 0],
-])("%s has %i references", (source, count) => {
+])("the code `%s` contains %i references to pods or clusters", (source, count) => {
   expect(countReferences(source)).toBe(count);
 });
 
-test("only the listed files branch on servers versus clusters", () => {
+test("only the listed files branch on whether the deployment target is servers or a cluster", () => {
   const expected: Record<string, number> = {};
   for (const [file, count] of [selectionPoints, branches, otherReferences].flatMap(Object.entries))
     expected[file] = (expected[file] ?? 0) + count;
@@ -92,7 +92,7 @@ test("only the listed files branch on servers versus clusters", () => {
   expect(Object.fromEntries(found.filter(([, count]) => count !== 0))).toEqual(expected);
 });
 
-test("at most 5 branches remain", () => {
+test("at most 5 branches on the deployment target remain outside an interface", () => {
   expect(Object.values(branches).reduce((sum, count) => sum + count, 0)).toBeLessThanOrEqual(5);
 });
 

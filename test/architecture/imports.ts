@@ -48,7 +48,7 @@ function target(from: string, name: string): string {
 export function findCycles(imports: Imports): string[][] {
   const index = new Map<string, number>();
   const stack: string[] = [];
-  const circles: string[][] = [];
+  const cycles: string[][] = [];
   const visit = (file: string): number => {
     const own = index.size;
     index.set(file, own);
@@ -60,11 +60,11 @@ export function findCycles(imports: Imports): string[][] {
       else if (stack.includes(next)) lowest = Math.min(lowest, index.get(next) ?? lowest);
     }
     if (lowest === own) {
-      const circle = stack.splice(stack.indexOf(file));
-      if (circle.length > 1) circles.push(circle.sort());
+      const cycle = stack.splice(stack.indexOf(file));
+      if (cycle.length > 1) cycles.push(cycle.sort());
     }
     return lowest;
   };
   for (const file of imports.keys()) if (!index.has(file)) visit(file);
-  return circles;
+  return cycles;
 }

@@ -44,7 +44,7 @@ describe("the layers", () => {
   test.each([
     { module: "node:net", pure: ["BlockList", "isIP", "isIPv4", "isIPv6"] },
     { module: "node:zlib", pure: ["crc32"] },
-  ])("planning imports only $pure from $module", ({ module, pure }) => {
+  ])("planning code imports only the pure functions $pure from $module", ({ module, pure }) => {
     const takers = arrows.filter(({ from, to }) => planned(from) && to === module).map(({ from }) => from);
     const names = takers.flatMap((file) => namesFrom(root, file, module).map((name) => `${file}: ${name}`));
     expect(names.filter((name) => !pure.includes(name.split(": ")[1] ?? ""))).toEqual([]);
@@ -67,11 +67,11 @@ describe("the layers", () => {
     expect(crossing(under("steps"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 
-  test("the product does not import tooling", () => {
+  test("production code does not import development tooling", () => {
     expect(crossing(product, under("dev", "test"))).toEqual([]);
   });
 
-  test("nothing imports the program", () => {
+  test("no file imports the entry point of the Pulumi program", () => {
     expect(
       crossing(
         () => true,
@@ -105,7 +105,7 @@ describe("network types", () => {
   });
 });
 
-test("a cycle of three files is found, without the files that only import it", () => {
+test("findCycles reports a cycle of three files and omits files that only import one of them", () => {
   const three = new Map([
     ["a.ts", ["b.ts"]],
     ["b.ts", ["c.ts"]],

@@ -38,7 +38,7 @@ function comparesConsensusType(node: ts.Node): boolean {
 }
 
 test("code branches on the traits of a consensus type, not on its name", () => {
-  // A migration converts one named type to another, and `init` writes the stack file of a named type.
+  // Exempt: migrations and `init`, which must refer to specific consensus types.
   const exempt = /^src\/(topology\/fabric\/(ordering|migration|starter)|cli\/fabric\/migration)\//;
   expect(violations(exempt, comparesConsensusType)).toEqual([]);
 });
@@ -72,6 +72,6 @@ test.each([
   { code: "const help = `Stop Kafka`", found: 1 },
   { code: "const id = /wefe-id/", found: 1 },
   { code: 'const schema = "draft"; // Unlike Raft.', found: 0 },
-])("finds $found network types in $code", ({ code, found }) => {
+])("the check finds $found mentions of a network type in $code", ({ code, found }) => {
   expect(matchesIn(code, namesNetworkType)).toHaveLength(found);
 });

@@ -22,7 +22,7 @@ describe("a canary is recognised", () => {
     { as: "base64url", text: Buffer.from(`?>?${value}`).toString("base64url") },
   ])("as $as", ({ text }) => expect(reveals(text)).toBe(true));
 
-  test("without matching a different canary", () => {
+  test("but a different canary does not match", () => {
     const other = newCanaryValue("registry");
     expect(other).toMatch(/^canary-registry-[0-9a-f]{32}$/);
     expect(reveals(other)).toBe(false);
@@ -41,7 +41,7 @@ describe("the secret line of a private key", () => {
     );
   });
 
-  test("cannot be derived from the public key in OpenSSH format", () => {
+  test("cannot be derived from the public key if the private key is in OpenSSH format", () => {
     const folder = mkdtempSync(join(tmpdir(), "key-"));
     try {
       execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "test", "-f", join(folder, "key")]);

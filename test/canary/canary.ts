@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 
 /** A secret and all strings that would reveal it. */
 export interface Canary {
-  /** Id of one of the `secretInputs`. */
+  /** ID of an entry in `secretInputs`. */
   readonly input: string;
   /** The secret's name, e.g. `orderer0.example.com-tls-key`. */
   readonly name: string;
@@ -10,7 +10,7 @@ export interface Canary {
   readonly words: readonly string[];
 }
 
-/** Shorter strings would match by accident. */
+/** Minimum length of a search string. Shorter strings would match by accident. */
 const shortest = 16;
 
 /** Generates a recognisable random value: `canary-<name>-<32 hex digits>`. */
@@ -37,8 +37,8 @@ function encodedForms(value: string): string[] {
 }
 
 /**
- * Returns a line of a PEM private key that contains secret material: the first for an EC key, the fourth in OpenSSH
- * format, whose first three hold the public key.
+ * Returns a line of a PEM private key that contains secret material. For an EC key, this is the first line. In OpenSSH
+ * format it is the fourth, because the first three lines hold the public key.
  */
 export function secretLine(pem: string): string {
   const lines = pem.split("\n").filter((line) => line !== "" && !line.startsWith("-----"));

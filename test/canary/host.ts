@@ -4,13 +4,13 @@ import { searchStep } from "./search.js";
 export const containerFilesLocation = "container files";
 
 /**
- * Returns the search steps for a server, run as root: logs, stored files and leftovers. The process list is sampled
- * separately, from outside the server.
+ * Returns the shell lines that search a server's logs, stored files and temporary files as root. The process list is
+ * sampled separately, from outside the server.
  * @param root prefix for every path: "" on a server, a temporary directory in tests
  */
 export function hostSteps(server: string, root = ""): string[] {
   const below = (...paths: string[]) => paths.map((path) => `${root}${path}`);
-  // The directories in which the stack's containers hold files. The rest of their layers is image content.
+  // The stack's containers write files only to these directories. All other paths contain only files from the image.
   const folders = ["conf", "etc", "root", "run", "srv", "tmp", "var"];
   const layers = folders.map((folder) => `"$layers"/*/diff/${folder}`).join(" ");
   const [volumes = "", overlays = ""] = below("/var/lib/docker/volumes", "/var/lib/docker/overlay2");

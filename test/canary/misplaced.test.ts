@@ -80,7 +80,7 @@ function isServerShorthand(path: Path): boolean {
   return field !== undefined && z.safeParse(field, "s1").success;
 }
 
-/** Ways to misplace a password. `below` is the child key that then holds it as a plain string. */
+/** Ways to misplace a password. `below` is the child key whose value is then the password. */
 const forms: readonly { readonly write: (old: unknown) => unknown; readonly below?: string | number }[] = [
   { write: () => password },
   { write: () => ({ reader: password }), below: "reader" },

@@ -60,7 +60,7 @@ test.each([
   { title: "a list instead of the map", credentials: [login, value] },
   { title: "a misspelt key", credentials: { ...login, pasword: value } },
   { title: "a map instead of the password", credentials: { ...login, password: { value } } },
-])("a finding shows no password: $title", async ({ credentials }) => {
+])("findings do not show the password if the credentials contain $title", async ({ credentials }) => {
   plant(credentials);
   for (const form of ["text", "json"] as const) {
     const { status, output } = await validateFile(file, form);

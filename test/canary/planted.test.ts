@@ -34,7 +34,7 @@ describe.each([
   const check = (stack: Readonly<Record<string, unknown>>) =>
     checkStack(loadStack(stack, { stack: "test", directory: project }));
 
-  test("in findings or errors, whatever else is invalid", () => {
+  test("in findings or errors, regardless of which other setting is invalid", () => {
     expect(Object.keys(values)).toContain("images.credentials.password");
     const wrong = [
       raw,

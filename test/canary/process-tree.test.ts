@@ -20,6 +20,6 @@ test.each([
   { pid: 99, host: undefined },
   // A parent's PID may be reused between two reads.
   { pid: 30, host: undefined },
-])("process $pid is on $host", ({ pid, host }) => {
+])("hostOfProcess returns $host for PID $pid", ({ pid, host }) => {
   expect(hostOfProcess(pid, parents, new Map([[10, "k1"]]))).toBe(host);
 });

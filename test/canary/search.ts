@@ -14,7 +14,7 @@ export interface SearchResult {
   readonly marked: boolean;
 }
 
-/** Control marker that is searched for with every location, like a secret. */
+/** A control string that is included in the search of every location, to prove that the search works. */
 const marker = "canary-marker-of-the-search-itself";
 
 /**

@@ -36,4 +36,6 @@ test.each([
   },
   { type: "random:index/randomPassword:RandomPassword", name: "another-password", id: undefined },
   { type: "random:index/randomId:RandomId", name: "fabric-id", id: undefined },
-])("$type $name generates $id", ({ type, name, id }) => expect(secretGeneratedBy(type, name)).toBe(id));
+])("secretGeneratedBy returns $id for the $type resource $name", ({ type, name, id }) =>
+  expect(secretGeneratedBy(type, name)).toBe(id),
+);

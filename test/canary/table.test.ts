@@ -67,7 +67,7 @@ test.each([
     says: ["container logs on k1: nothing was searched"],
   },
   {
-    title: "a search that does not work",
+    title: "a search that misses its control marker",
     one: searchResult("state", "here", { marked: false }),
     says: ["state on here: the search did not find its own marker"],
   },

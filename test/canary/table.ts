@@ -55,11 +55,11 @@ export function tableText(all: readonly SearchResult[], expected: Expected): str
   const rows = places.map((place) => {
     const here = all.filter((one) => one.place === place);
     const machines = here.length;
-    const home = sum(here.map((one) => one.found.length - leaks(one, expected).length));
+    const expectedKeys = sum(here.map((one) => one.found.length - leaks(one, expected).length));
     return [
       place,
       `${machines} ${machines === 1 ? "machine" : "machines"}, ${sum(here.map(({ files }) => files))} files, ${sizeText(sum(here.map(({ bytes }) => bytes)))}`,
-      `${sum(here.map((one) => leaks(one, expected).length))}${home > 0 ? ` (expected service keys: ${home})` : ""}`,
+      `${sum(here.map((one) => leaks(one, expected).length))}${expectedKeys > 0 ? ` (expected service keys: ${expectedKeys})` : ""}`,
     ];
   });
   return `${table([["LOCATION", "SEARCHED", "FOUND"], ...rows]).join("\n")}\n`;

@@ -69,7 +69,7 @@ beforeAll(async () => {
 });
 
 describe("a wrong host key and a host that is down", () => {
-  test("are reported together, before any server is changed", async () => {
+  test("are both reported in the same error, before any server is changed", async () => {
     const before = await countLogins();
     await injectFault(lab, "stop", ["k4"], {});
     await injectFault(lab, "host-key", ["p3"], {});
@@ -135,7 +135,7 @@ describe("without changes", () => {
 });
 
 describe("changing the stack file:", () => {
-  test("a peer's new log level replaces only its container, keeps its ledger, and logs in only to its server and the revision servers", async () => {
+  test("a peer's new log level replaces only that peer's container and keeps its ledger; the update logs in only to the peer's server and the servers that store the revision", async () => {
     const before = await containers(stack.name);
     const loggedIn = await countLogins();
     await stack.configure((config) => {
@@ -143,7 +143,7 @@ describe("changing the stack file:", () => {
       if (org) org.peers = { peer0: { server: "p1", logLevel: "debug" } };
     });
     const { summary } = await stack.up();
-    // The container and its quorum check.
+    // The update replaces the container and reruns its quorum check.
     expect(summary.replaced).toBe(2);
     expect(changedContainers(before, await containers(stack.name))).toEqual(["peer0.org1.example.com"]);
     // One connection for the providers, and one for the program's quorum check or stale state check.
@@ -151,7 +151,7 @@ describe("changing the stack file:", () => {
     expect(values(await verify())).toEqual(three(9, 21));
   });
 
-  test("a new Kafka property replaces the brokers one at a time, each in sync before the next", async () => {
+  test("a new Kafka property replaces the brokers one at a time, and each is in sync before the next one stops", async () => {
     const before = await containers(stack.name);
     await stack.configure((config) => {
       config["consortium:fabric"].ordering.kafkaProperties = { "num.io.threads": 4 };
@@ -210,7 +210,7 @@ describe("faults", () => {
     expect(values(await verify("write"))).toEqual(Array(4).fill({ A: "7", B: "23" }));
   });
 
-  test("up recreates removed containers with their data, without another join or install", async () => {
+  test("up recreates removed containers with their data, without rejoining channels or reinstalling chaincode", async () => {
     await onHosts(`docker rm -fv $(docker ps -aq --filter label=consortium.stack=${stack.name}) >/dev/null`);
     const { text } = await stack.up("--refresh");
     expect(text).not.toMatch(/mychannel-(join|channel|mycc-install)\S* (creating|updating)/);
@@ -220,7 +220,7 @@ describe("faults", () => {
 });
 
 describe("secrets", () => {
-  test("appear in no output, plan, log, process list, state or audit file, and only on their own servers", async () => {
+  test("do not appear in any output, plan, log, process list, state or audit file, and each key is stored only on its service's server", async () => {
     const { table, complaints } = await searchForSecrets({ stack, registryLogin, processes });
     console.log(table);
     expect(complaints).toEqual([]);

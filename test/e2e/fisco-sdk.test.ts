@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FiscoSdk } from "./support/fisco-sdk.js";
 import { LoopbackChain } from "./support/loopback-chain.js";
 
-/** SDK versions and their users. */
+/** SDK versions, each with the reason why it is tested. */
 const versions = [
   ["2.7.2", "WeFe's blockchain-data-sync"],
   ["2.8.0", "WeFe's union-service and manager"],
@@ -75,7 +75,7 @@ describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
     },
   );
 
-  // With RSA the versions use different TLS implementations: OpenSSL and Java's. With secp256k1 all use OpenSSL.
+  // With RSA, some SDK versions use OpenSSL and others use Java's TLS. With secp256k1, all use OpenSSL.
   const refused = kind === "rsa" ? (["2.8.0", "2.10.1"] as const) : (["2.8.0"] as const);
 
   test.concurrent.each(refused)("the nodes reject SDK %s from another agency", async (version) => {
@@ -90,7 +90,7 @@ describe.each(["rsa", "ec"] as const)("with sdkCertificate: %s", (kind) => {
     expect([code, stderr]).toEqual([1, expect.stringContaining("CertPathValidatorException")]);
   });
 
-  test("both of the agency's nodes rejected exactly the SDKs from another agency", () => {
+  test("both nodes of the agency rejected the SDKs from another agency, and no other SDK", () => {
     const lines = chain.channelLog().filter((line) => rejectionLog[kind].test(line));
     expect(lines).toHaveLength(2 * refused.length);
   });

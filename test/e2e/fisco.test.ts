@@ -37,7 +37,7 @@ async function status(): Promise<{ readonly code: number; readonly report: Chain
 beforeAll(async () => {
   const logProgress = (line: string) => console.log(line);
   await ensureImages("fisco", logProgress);
-  // A node requires 20 GiB, and one rejected change puts two nodes on one host.
+  // Each node requires 20 GiB, and one test of a rejected change puts two nodes on one host.
   const promise = parseCapacityOption("disk=60GiB");
   await labUp(currentLab(), { names: [...hosts], disk: undefined, promise, logProgress });
   stack = await LabStack.create("fisco4", "Pulumi.fisco4.yaml");
@@ -103,7 +103,7 @@ describe("with four sealers", () => {
     );
   });
 
-  test("the chain recovers when both restart with their data", async () => {
+  test("the chain recovers when both killed sealers restart with their data", async () => {
     await onHost("f3", "docker start fisco4-node2");
     await onHost("f4", "docker start fisco4-node3");
     await expect.poll(async () => (await status()).report.chain?.state, { timeout: 120_000 }).toBe("healthy");
@@ -173,7 +173,7 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
   test("when pulumi up runs and no node has a container", async () => {
     await Promise.all(hosts.map((host, node) => onHost(host, `docker rm -fv fisco4-node${node}`)));
     await restore(restored, "old");
-    // Without its p2p port the newest node can be read, but not copied from.
+    // While its P2P port is blocked, the newest node can be queried, but other nodes cannot sync from it.
     const rule = "INPUT -p tcp -m multiport --ports 30300:30303 -j DROP";
     await onHost("f4", `iptables -I ${rule}`);
     const up = stack.up("--refresh", "--suppress-outputs");
@@ -201,7 +201,7 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
     await expectNothingLost();
   });
 
-  test("a copy of the newest node's volume replaces outdated data", async () => {
+  test("if their stale data is replaced with a copy of the newest node's volume", async () => {
     await stop();
     await archive(3, "copy");
     const copy = await onHost("f4", "gzip -c /tmp/copy.tar | base64 -w0");
@@ -210,7 +210,7 @@ describe("three nodes restored from an old backup do not fork the chain", () => 
     await expectNothingLost();
   });
 
-  test("with a damaged node, the other nodes start with the commands that the error recommends", async () => {
+  test("if one node is damaged and the others are started with the commands that the error recommends", async () => {
     await stop();
     await inVolume(3, "echo damaged >group1/blocks");
     const commands = [...(await refusal("start")).matchAll(/on (f\d): (docker start [\w-]+)/g)];
@@ -234,7 +234,7 @@ describe("changing the stack file:", () => {
     expect((await status()).report.chain?.state).toBe("healthy");
   });
 
-  test("a new log level for all nodes replaces them one at a time", async () => {
+  test("a new log level for all nodes replaces the nodes one at a time", async () => {
     const before = await containers(stack.name, hosts);
     const begun = new Date();
     await stack.configure((config) => {

@@ -49,7 +49,7 @@ test.each([
   { role: "kafka", owner: 0, data: "/var/lib/kafka/data", key: "/etc/kafka/tls/broker.pem" },
   { role: "zookeeper", owner: 1000, data: "/datalog", key: "/conf/tls/server.pem" },
 ])(
-  "$role runs unprivileged as PID 1, reads its key and writes data owned by uid $owner",
+  "$role runs unprivileged as PID 1, can read its key, and can write to data files that belonged to UID $owner",
   async ({ role, owner, data, key }) => {
     const script = `echo $$ $(id -u); grep CapEff /proc/1/status; cat ${key} >>${data}/old; cat ${data}/old`;
     expect(await start(`${role}1`, `fabric-${role}`, owner, script)).toMatchObject({
@@ -59,7 +59,7 @@ test.each([
   },
 );
 
-test("an image without the jars is refused", async () => {
+test("the entrypoint fails if the image lacks the required JAR files", async () => {
   expect(await start("kafka1", "fabric-zookeeper", 0, "true")).toMatchObject({
     code: 1,
     stderr: expect.stringContaining("unsupported image: no jars in /opt/kafka/libs"),

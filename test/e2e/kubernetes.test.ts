@@ -44,7 +44,7 @@ async function refusal(...args: string[]): Promise<string> {
   return stdout + stderr;
 }
 
-// Always runs in CI. Elsewhere it is skipped without micromamba, which downloads Kubernetes.
+// Always runs in CI. Elsewhere it is skipped unless micromamba, which downloads Kubernetes, is installed.
 describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => {
   let before: string[];
   let front: string;
@@ -109,7 +109,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       { outside: { type: "TLSRoute", host: "a.example", gateway: { name: "front", namespace: "default" } } },
       "gateway: the cluster has no TLSRoute",
     ],
-  ])("%j produces one finding", async (changes, output) => {
+  ])("check reports exactly one finding for the cluster settings %j", async (changes, output) => {
     await configure(changes);
     const { servers } = JSON.parse((await stack.tryConsortium("check")).stdout) as {
       servers: PreflightReport[];
@@ -180,7 +180,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await podIds()).toBe(pods);
   });
 
-  test("status and drift report lost records, which are restored as docs/networks/kubernetes.md describes", async () => {
+  test("status and drift report lost records, and the procedure in docs/networks/kubernetes.md restores them", async () => {
     const network = await k("get configmap/consortium-records --output=jsonpath={.data.network}");
     await k("delete configmap/consortium-records");
     for (const command of ["status", "drift"])
@@ -206,7 +206,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     await configure();
   });
 
-  test("a client with only the bundle commits through a load balancer", async () => {
+  test("a client that has only the SDK bundle commits a transaction through a load balancer", async () => {
     expect(await callWithBundle(stack)).toMatch(/\.2\d\d:7051$/);
   });
 
@@ -221,7 +221,7 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect((await stack.consortium<StatusReport>("status")).alarms).not.toHaveProperty("outside-address");
   });
 
-  test("a client commits through a NodePort; with the same host, no pod is replaced", async () => {
+  test("a client commits through a NodePort, and switching to it replaces no pod if the host name is unchanged", async () => {
     const pods = await podIds();
     await configure({ outside: { type: "NodePort", host: front } });
     await stack.up();

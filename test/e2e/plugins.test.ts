@@ -213,7 +213,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     expect(docker("inspect", "-f", "{{.Id}} {{.HostConfig.Memory}}", first)).toBe(`${before} 50331648`);
   });
 
-  test("an environment change deletes the container before replacing it, and keeps the volume", async () => {
+  test("changing an environment variable deletes the container before creating its replacement, and keeps the volume", async () => {
     docker("exec", first, "sh", "-c", "echo kept > /data/mine");
     set({ memory: 48, colour: "blue" });
     const outcome = await up();
@@ -243,7 +243,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     expect(docker("inspect", "-f", "{{.Id}} {{.State.Running}}", second)).toBe(`${before} true`);
   });
 
-  test("an unhealthy container fails the update, is named in the error, stays in the state, and recovers", async () => {
+  test("an unhealthy container fails the update, is named in the error and stays in the state, and a later update recovers", async () => {
     set({ healthyFile: "/nowhere", waitTimeout: 3 });
     const failed = await up();
     expect(failed.code).not.toBe(0);
@@ -254,7 +254,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     expect(state()).not.toContain('"initErrors"');
   });
 
-  test("an interrupt during a health wait stops the update within 5 s, and the next update succeeds", async () => {
+  test("an interrupt while waiting for a container to become healthy stops the update within 5 s, and the next update succeeds", async () => {
     set({ healthyFile: "/nowhere" });
     const { child, outcome, text } = start(["up", "--yes", "--skip-preview", "--stack", "test"]);
     const deadline = Date.now() + 60_000;
@@ -339,7 +339,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     close();
   });
 
-  test("no plugin process is left", async () => {
+  test("no plugin process is left running", async () => {
     await sleep(1500);
     expect(
       execFileSync("sh", ["-c", `ps -eo args | grep -c '[b]uilt/providers.mjs' || true`], {

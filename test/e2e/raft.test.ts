@@ -51,7 +51,7 @@ beforeAll(async () => {
     logProgress: (line) => console.log(line),
   });
   stack = await LabStack.create("raft", "Pulumi.dev.yaml");
-  // Daemon defaults must not cause a diff in any update below.
+  // The Docker daemon's default settings must not cause a diff in any update below.
   return setDaemonDefaults("s2");
 });
 
@@ -81,7 +81,7 @@ describe("the first up", () => {
 });
 
 describe("the leader's container is removed", () => {
-  test("the remaining orderers elect a new leader, and status reports the missing one", async () => {
+  test("the remaining orderers elect a new leader, and status reports the missing orderer", async () => {
     const removed = (await containers(stack.name, hosts))[leader];
     if (!removed) throw new Error(`no container of ${leader}`);
     await onHost(removed.host, `docker rm -fv ${removed.id} >/dev/null`);
@@ -128,7 +128,7 @@ describe("the leader's disk is lost", () => {
   });
 });
 
-test("a client with only the SDK bundle commits", async () => {
+test("a client that has only the SDK bundle commits a transaction", async () => {
   expect(await callWithBundle(stack)).toMatch(/^grpcs:\/\/[\d.]+:7051$/);
 });
 

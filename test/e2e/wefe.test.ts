@@ -1,6 +1,6 @@
 /**
- * `Pulumi.wefe-demo.yaml` on two lab hosts: a union with its chain, and a member, from the lab's fixture of the
- * vendor's package. Closed-source services are replaced by stubs that exit if a required file, name or service is
+ * Deploys `Pulumi.wefe-demo.yaml` (a union with its chain, and one member) to two lab hosts, using the lab's fixture of
+ * the vendor's package. Closed-source services are replaced by stubs that exit if a required file, name or service is
  * wrong. The tests depend on each other and run in order.
  */
 import { writeFile } from "node:fs/promises";
@@ -68,7 +68,7 @@ beforeAll(async () => {
   inventory = await labUp(currentLab(), {
     names: [...hosts],
     disk: undefined,
-    // WeFe's requirements for a member with its optional services. No test machine really has this capacity.
+    // The hosts declare the capacity that WeFe requires for a member with optional services. Test machines have less.
     promise: parseCapacityOption("cpus=9,memory=36GiB,disk=300GiB"),
     logProgress,
   });
@@ -129,7 +129,7 @@ describe("data", () => {
       `docker rm -fv $(docker ps -aq --filter label=consortium.stack=${stack.name}) > /dev/null`,
       hosts,
     );
-    // The start check also runs for a two-node chain.
+    // The check that precedes a node's start also runs on a chain with only two nodes.
     const created = `docker events --filter event=create --format '{{.Actor.Attributes.name}}'`;
     await onHost("u1", `${created} >/tmp/created 2>&1 </dev/null & echo $! >/tmp/events.pid`);
     await stack.up("--refresh");

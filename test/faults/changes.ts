@@ -9,7 +9,7 @@ export interface Change extends Omit<Episode, "run"> {
   readonly edit: Edit;
   /** A condition on the channel configuration that must hold on every orderer afterwards. */
   readonly shows?: (config: ChannelConfig) => boolean;
-  /** Default: mychannel. */
+  /** The channel that `shows` is checked on. Default: mychannel. */
   readonly channel?: string;
 }
 
@@ -59,7 +59,7 @@ export const organizationRemoved: Change = {
   shows: ({ organizations }) => organizations.every(({ mspId }) => mspId !== "Org7MSP"),
 };
 
-/** @param consenters the expected count afterwards */
+/** Adds a consenter. @param consenters the expected number of consenters afterwards */
 export const consenterAdded = (consenters: number): Change => ({
   title: "a consenter is added",
   edit(config) {
@@ -68,7 +68,7 @@ export const consenterAdded = (consenters: number): Change => ({
   shows: ({ ordering }) => ordering.consenters.length === consenters,
 });
 
-/** Removes an initial consenter, which may be the leader. @param consenters the expected count afterwards */
+/** Removes an initial consenter, which may be the leader. @param consenters the expected number afterwards */
 export const consenterRemoved = (consenters: number): Change => ({
   title: "a consenter is removed",
   interrupts: true,
@@ -78,7 +78,7 @@ export const consenterRemoved = (consenters: number): Change => ({
   shows: ({ ordering }) => ordering.consenters.length === consenters,
 });
 
-/** The final audit also reads every transaction from the new peer. */
+/** Adds a peer to Org1. The ledger audit after the scenario also reads every transaction from this peer. */
 export const peerAdded: Change = {
   title: "a peer is added and validates the chain from block 0",
   edit(config) {
@@ -106,7 +106,7 @@ export const batchChanged: Change = {
   shows: ({ ordering }) => ordering.batch.maxMessageCount === 20,
 };
 
-/** Tightens the policy, which is the harder case: one organisation's endorsement is no longer enough. */
+/** Upgrades the chaincode with a stricter endorsement policy, which is more likely to make calls fail. */
 export const chaincodeUpgraded: Change = {
   title: "the chaincode is upgraded, and both organisations must endorse",
   edit: (config) => redefineChaincode(config, { policy: "AND('Org1MSP.peer','Org5MSP.peer')" }),

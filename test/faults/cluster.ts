@@ -42,7 +42,8 @@ export async function recreateCluster(
       `--selector=consortium.stack!=${stack}`,
       "--output=name",
     ]);
-    if (stdout !== "") throw new Error("another stack has data on the lab's cluster: destroy it first");
+    if (stdout !== "")
+      throw new Error("another stack has data on the lab's cluster; destroy that stack first");
   }
   await down(logProgress);
   await up(nodes, logProgress);

@@ -14,14 +14,14 @@ export const mychannelOf = (config: Configuration) =>
 /** Returns the chaincode that every test environment has. */
 const myccOf = (config: Configuration) => entry(mychannelOf(config).chaincodes, "mycc");
 
-/** Advances `mycc` to its next definition. */
+/** Increments the sequence and version of `mycc` and applies `changes` to its definition. */
 export function redefineChaincode(config: Configuration, changes: Partial<ReturnType<typeof myccOf>>): void {
   const chaincode = myccOf(config);
   const sequence = (chaincode.sequence ?? 1) + 1;
   Object.assign(chaincode, { sequence, version: `${sequence}.0` }, changes);
 }
 
-/** Loads the images from another directory. */
+/** Makes the stack load its image archives from another directory. */
 export function useArchives(config: Configuration, archives: string): void {
   config["consortium:images"] = { ...config["consortium:images"], archives };
 }

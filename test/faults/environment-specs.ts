@@ -17,7 +17,7 @@ export interface EnvironmentSpec {
   readonly nodes?: number;
   /** Hosts with a dedicated disk, for the disk-full fault. Default: none. */
   readonly ownDisk?: readonly string[];
-  /** Returns a missing prerequisite and its remedy, if any. */
+  /** Returns instructions for installing a missing prerequisite, or undefined if nothing is missing. */
   missingPrerequisite?(): string | undefined;
   /** Builds the prerequisites. @returns the edit to apply to the stack file. Default: no edit */
   prepare?(logProgress: (line: string) => void): Promise<Edit>;
@@ -47,7 +47,7 @@ const retainDataWithTls: Edit = (config) => {
   config["consortium:fabric"].ordering.tls = true;
 };
 
-/** One peer for each organisation; the second host runs only Org5's. */
+/** Reduces the network to one peer per organisation. Org5's peer runs on s2, and everything else on s1. */
 const minimal: Edit = (config) => {
   delete config["consortium:images"]?.registry;
   config["consortium:fabric"].ordering.orderers = { orderer0: "s1", orderer1: "s1", orderer2: "s1" };

@@ -10,7 +10,7 @@ export interface Episode {
   readonly title: string;
   /** Allows calls to fail, e.g. because a leader stops. By default, each failed call is a problem. */
   readonly interrupts?: true;
-  /** An exception aborts the scenario. */
+  /** Runs the episode. An exception aborts the scenario. */
   run(stage: ScenarioContext, load: Load): Promise<void>;
 }
 
@@ -37,7 +37,7 @@ export async function runEpisodes(
       await episode.run(stage, load);
       await load.waitForCommits(4, 180);
       done.push({ ...episode, begun, ended: Date.now() });
-      // The last calls are still waiting for their block, and the next episode may stop the leader.
+      // Let the pending calls commit first, because the next episode may stop the leader.
       await load.waitForCommits(8, 180);
     }
   });
@@ -46,7 +46,7 @@ export async function runEpisodes(
     const failed = part.transactions.filter(({ outcome }) => outcome !== "committed");
     findings.expect(
       interrupts ?? failed.length === 0,
-      `${title}: ${failed.length} calls failed, first ${failed[0]?.reason}`,
+      `${title}: ${failed.length} calls failed; the first error was: ${failed[0]?.reason}`,
     );
     const sentAgain = part.transactions.filter(({ overtaken }) => overtaken).length;
     const figures = [

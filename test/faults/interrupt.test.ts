@@ -13,6 +13,6 @@ test.each([
   { line: " +  docker:index:Container kafka1 created (3s) ", resource: undefined },
   { line: " +  tls:index:PrivateKey Org1-ca-key creating (0s) ", resource: undefined },
   { line: " +- docker:index:Container kafka1 replacing (0s) ", resource: undefined },
-])("only the start of a server resource's creation is detected: $line", ({ line, resource }) => {
+])("creatingResource returns $resource for the progress line $line", ({ line, resource }) => {
   expect(creatingResource(line)).toBe(resource);
 });

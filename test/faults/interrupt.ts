@@ -5,7 +5,7 @@ import type { LabStack } from "../e2e/support/stack.js";
 
 /** The trigger and signal for interrupting a command. */
 export interface InterruptOptions {
-  /** Called for each output line until it returns true. */
+  /** Called for each output line. The first line for which it returns true triggers the interruption. */
   readonly when: (line: string) => boolean;
   /** Milliseconds between that line and the signal. */
   readonly delayMs: number;
@@ -16,10 +16,10 @@ export interface InterruptOptions {
   readonly how: "kill" | "ctrl-c";
 }
 
-/** The result of a command that was interrupted or exited earlier. */
+/** The result of a command that was interrupted, or that exited before it could be interrupted. */
 export interface InterruptedRun {
   readonly text: string;
-  /** The line that triggered the interruption. Undefined if the command exited earlier. */
+  /** The line that triggered the interruption. Undefined if the command exited before the signal. */
   readonly at?: string;
   /** Exit status. Null after a kill. */
   readonly code: number | null;
@@ -31,7 +31,7 @@ export interface InterruptedRun {
 /** Runs `pulumi up` and interrupts it. */
 export function interruptUp(
   stack: LabStack,
-  cut: InterruptOptions,
+  interruption: InterruptOptions,
   ...args: string[]
 ): Promise<InterruptedRun> {
   const up = [
@@ -44,38 +44,41 @@ export function interruptUp(
     stack.name,
     ...args,
   ];
-  return interruptProcess(stack.spawnPulumi(...up), cut, stack.log);
+  return interruptProcess(stack.spawnPulumi(...up), interruption, stack.log);
 }
 
 /** Runs `./consortium ARGS` and interrupts it. */
 export function interruptCommand(
   stack: LabStack,
-  cut: InterruptOptions,
+  interruption: InterruptOptions,
   ...args: string[]
 ): Promise<InterruptedRun> {
-  return interruptProcess(stack.spawnConsortium(...args), cut, stack.log);
+  return interruptProcess(stack.spawnConsortium(...args), interruption, stack.log);
 }
 
 async function interruptProcess(
   child: ReturnType<LabStack["spawnPulumi"]>,
-  cut: InterruptOptions,
+  interruption: InterruptOptions,
   log: string,
 ): Promise<InterruptedRun> {
   const begun = Date.now();
   const lines: string[] = [];
   let at: string | undefined;
-  let cutAt: number | undefined;
-  const strike = async (line: string) => {
+  let signalledAt: number | undefined;
+  const sendSignal = async (line: string) => {
     at = line.trim();
-    await pause(cut.delayMs);
+    await pause(interruption.delayMs);
     if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    cutAt = Date.now();
-    process.kill(cut.how === "kill" ? child.pid : -child.pid, cut.how === "kill" ? "SIGKILL" : "SIGINT");
+    signalledAt = Date.now();
+    process.kill(
+      interruption.how === "kill" ? child.pid : -child.pid,
+      interruption.how === "kill" ? "SIGKILL" : "SIGINT",
+    );
   };
   const read = (line: string) => {
     lines.push(line);
-    // Diagnostics repeat the progress lines after the update. A signal then would only leave the stack locked.
-    if (at === undefined && !lines.includes("Diagnostics:") && cut.when(line)) void strike(line);
+    // Ignore the diagnostics, which repeat progress lines after the update. A signal then would only leave a lock.
+    if (at === undefined && !lines.includes("Diagnostics:") && interruption.when(line)) void sendSignal(line);
   };
   createInterface({ input: child.stdout }).on("line", read);
   createInterface({ input: child.stderr }).on("line", read);
@@ -89,12 +92,14 @@ async function interruptProcess(
   child.stdout.destroy();
   child.stderr.destroy();
   const text = lines.join("\n");
-  await appendFile(log, `$ ${child.spawnargs.join(" ")} (interrupted by ${cut.how})\n${text}\n`);
+  await appendFile(log, `$ ${child.spawnargs.join(" ")} (interrupted by ${interruption.how})\n${text}\n`);
   return {
     text,
     code: child.exitCode,
     seconds: (ended - begun) / 1000,
-    ...(cutAt === undefined || at === undefined ? {} : { at, secondsToEnd: (ended - cutAt) / 1000 }),
+    ...(signalledAt === undefined || at === undefined
+      ? {}
+      : { at, secondsToEnd: (ended - signalledAt) / 1000 }),
   };
 }
 

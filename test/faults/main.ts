@@ -29,7 +29,8 @@ Examples:
   npm run faults -- --only random-raft --seed 3 --steps 40
   npm run faults -- --few 2 --seed 7 --no-record
 
-Exit status: 0 all survived, 1 a scenario failed, 2 usage error or a named scenario cannot run here.`;
+Exit status: 0 if all scenarios passed, 1 if a scenario failed, 2 for a usage error or if a scenario given with --only
+cannot run on this machine.`;
 
 interface Options {
   readonly list?: true;
@@ -52,7 +53,7 @@ const program = new Command("faults")
   .option("--only <name...>", "run only these scenarios", [])
   .option(
     "--few <count>",
-    "run a random sample of the scenarios for a running four-host Kafka network, or of those given with --only",
+    "run this many scenarios, chosen at random from those given with --only or, by default, from those that start with a running four-host Kafka network",
     parseInteger,
   )
   .option(
@@ -84,9 +85,9 @@ async function main(options: Options): Promise<void> {
   const results: ScenarioResult[] = [];
   for (const name of new Set(chosen.map(({ testEnv }) => testEnv))) {
     const here = chosen.filter(({ testEnv }) => testEnv === name);
-    const lacks = environmentSpecs[name].missingPrerequisite?.();
-    if (lacks !== undefined) {
-      logProgress(`not run: ${here.map((scenario) => scenario.name).join(", ")}; ${lacks}`);
+    const missing = environmentSpecs[name].missingPrerequisite?.();
+    if (missing !== undefined) {
+      logProgress(`not run: ${here.map((scenario) => scenario.name).join(", ")}; ${missing}`);
       if (options.only.length > 0) process.exitCode = 2;
       continue;
     }
@@ -103,7 +104,7 @@ async function main(options: Options): Promise<void> {
   const lost = results.filter(({ problems }) => problems.length > 0);
   for (const { name, problems, seconds } of results)
     logProgress(`${problems.length === 0 ? "survived" : "FAILED  "} ${name} (${seconds} s)`);
-  logProgress(`${results.length - lost.length} survived, ${lost.length} not`);
+  logProgress(`${results.length - lost.length} scenarios survived, ${lost.length} failed`);
   if (lost.length > 0) process.exitCode = 1;
 }
 
@@ -116,7 +117,7 @@ async function runScenario(
   const findings = new Findings((line) => logProgress(`   ${line}`));
   try {
     if (scenario.starts === "network") await testEnv.ensureNetwork();
-    // Each scenario gets its own generator, so it behaves the same when run alone.
+    // Each scenario gets its own random number generator, so that it behaves the same when run alone.
     await scenario.run({ testEnv, findings, seed, steps, chance: seededRandom(seed) });
   } catch (error) {
     findings.problem(messageOf(error));

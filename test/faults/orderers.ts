@@ -80,7 +80,7 @@ export function findOrdererLeader(testEnv: TestEnvironment): Promise<string> {
   });
 }
 
-/** Updates `mychannel` outside the stack, signed by all admins. */
+/** Submits a configuration update for `mychannel` without Pulumi. All admins sign the update. */
 export async function updateChannelManually(testEnv: TestEnvironment, edit: Edit): Promise<void> {
   await queryEachOrderer(testEnv, async (client, admins) => {
     if (!client.orderer.name.startsWith("orderer0")) return;

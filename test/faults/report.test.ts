@@ -48,7 +48,7 @@ test("the report shows survival, commits, losses, gap and re-run changes, and li
   expect(report).toContain("3 unknown to their client (2 of them in all ledgers, 1 in none)");
 });
 
-test("a later result replaces the earlier one and other results are retained", () => {
+test("a later result replaces the earlier result of the same scenario, and other results are retained", () => {
   const earlier = [result("sshd"), result("cut", { seconds: 1 })];
   const merged = merge(scenarios, earlier, [result("cut", { seconds: 2 })]);
   expect(merged.map(({ name, seconds }) => [name, seconds])).toEqual([
@@ -57,7 +57,7 @@ test("a later result replaces the earlier one and other results are retained", (
   ]);
 });
 
-test("lost transactions are a problem", () => {
+test("lost transactions are recorded as a problem", () => {
   const findings = new Findings(() => {});
   findings.load({ ...load, lost: 3 });
   expect(findings.result("cut", 7).problems).toEqual(["3 committed transactions are lost"]);

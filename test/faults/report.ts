@@ -35,8 +35,8 @@ export function renderReport(
     "",
     "Committed: the commit status was VALID. Lost: a committed transaction is missing from a peer's ledger at the end.",
     "Failed: the application got an error or a timeout, and would have to check the ledger and resend.",
-    "Gap: the longest interval without a commit for either of the two applications. Without a fault it is about 2.5 s:",
-    "a block every 2 s plus the round trip. `-`: no load.",
+    "Gap: the longest interval without a commit for either of the two applications. Without a fault it is about 2.5 s",
+    "(the 2 s block interval plus the round trip). `-` means that the scenario ran without load.",
     "Messages are quoted as they were printed at the time of the run.",
     "",
     ...renderTable(

@@ -3,7 +3,7 @@ export interface LoadResult {
   readonly committed: number;
   /** Committed transactions that are missing from a peer's ledger. */
   readonly lost: number;
-  /** Transactions whose commit status the client never received, split into those in all ledgers and those in none. */
+  /** Transactions whose commit status the client never received. Present: in every ledger. Absent: in no ledger. */
   readonly unknownPresent: number;
   readonly unknownAbsent: number;
   /** Transactions that were not endorsed and therefore not submitted. */
@@ -49,7 +49,7 @@ export class Findings {
   /** Prints a line without recording it. */
   readonly logProgress: (line: string) => void;
 
-  /** @param say prints each finding as it is recorded */
+  /** @param logProgress prints each finding as it is recorded */
   constructor(logProgress: (line: string) => void) {
     this.logProgress = logProgress;
   }

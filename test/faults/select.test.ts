@@ -34,13 +34,13 @@ test.each([
   { chance: last, few: 2, chosen: ["two", "three"] },
   { chance: first, few: 9, chosen: ["one", "two", "three"] },
 ])(
-  "a sample of $few is drawn from the scenarios for a running four-host network",
+  "--few $few draws only from the scenarios that start with a running four-host network",
   ({ chance, few, chosen }) => {
     expect(names(selectScenarios(scenarios, { only: [], few }, chance))).toEqual(chosen);
   },
 );
 
-test("any named scenario can be sampled", () => {
+test("--few can draw any scenario that is named with --only", () => {
   expect(names(selectScenarios(scenarios, { only: ["big", "first"], few: 1 }, first))).toEqual(["first"]);
 });
 

@@ -12,7 +12,7 @@ export interface ScenarioSelection {
 type Selectable = Pick<Scenario, "name" | "starts" | "testEnv">;
 
 /**
- * Selects scenarios in declaration order: those that start empty leave a network for the later ones.
+ * Selects scenarios in declaration order, because later scenarios reuse the network that earlier ones deploy.
  * @throws Error for an unknown scenario, with the valid names
  */
 export function selectScenarios<T extends Selectable>(
@@ -25,7 +25,7 @@ export function selectScenarios<T extends Selectable>(
   if (unknown !== undefined) throw new Error(`unknown scenario ${unknown}: choose from ${names.join(", ")}`);
   const named = scenarios.filter(({ name }) => desired.only.length === 0 || desired.only.includes(name));
   if (desired.few === undefined) return named;
-  // Use one test environment: creating another takes longer than a scenario.
+  // Sample from one test environment, because creating a second one takes longer than running a scenario.
   const left = named.filter(
     ({ starts, testEnv }) => desired.only.length > 0 || (starts === "network" && testEnv === "kafka"),
   );

@@ -41,17 +41,17 @@ export class TestEnvironment {
   readonly stack: LabStack;
   readonly hosts: readonly string[];
   /** Deployment state of the hosts. `unsure`: a scenario failed unexpectedly. */
-  #stands: "nothing" | "network" | "unsure" = "nothing";
+  #deploymentState: "nothing" | "network" | "unsure" = "nothing";
   /** Base overrides that this environment applies to the committed stack file. */
   readonly #own: Edit | undefined;
   /** Permanent edits made by a scenario. */
   #changes: Edit[] = [];
 
-  private constructor(lab: Lab, stack: LabStack, shape: EnvironmentSpec, own: Edit | undefined) {
+  private constructor(lab: Lab, stack: LabStack, spec: EnvironmentSpec, own: Edit | undefined) {
     this.#own = own;
     this.lab = lab;
     this.stack = stack;
-    this.hosts = shape.hosts;
+    this.hosts = spec.hosts;
   }
 
   /**
@@ -59,19 +59,19 @@ export class TestEnvironment {
    * @throws Error if another stack runs on these hosts
    */
   static async create(name: EnvironmentName, logProgress: (line: string) => void): Promise<TestEnvironment> {
-    const shape = environmentSpecs[name];
+    const spec = environmentSpecs[name];
     const lab = currentLab();
-    await (shape.nodes === undefined
-      ? recreateHosts(lab, shape, logProgress)
-      : recreateCluster(shape.nodes, shape.stack, logProgress));
-    const own = await shape.prepare?.(logProgress);
+    await (spec.nodes === undefined
+      ? recreateHosts(lab, spec, logProgress)
+      : recreateCluster(spec.nodes, spec.stack, logProgress));
+    const own = await spec.prepare?.(logProgress);
     Object.assign(process.env, await labEnvironment());
     await mkdir(artifactDirectory, { recursive: true });
-    const old = await LabStack.create(shape.stack, shape.file);
+    const old = await LabStack.create(spec.stack, spec.file);
     // An interrupted fault run may have left its lock.
-    await old.pulumi("cancel", "--yes", "--stack", shape.stack);
-    await old.pulumi("stack", "rm", "--force", "--yes", shape.stack);
-    const testEnv = new TestEnvironment(lab, await LabStack.create(shape.stack, shape.file), shape, own);
+    await old.pulumi("cancel", "--yes", "--stack", spec.stack);
+    await old.pulumi("stack", "rm", "--force", "--yes", spec.stack);
+    const testEnv = new TestEnvironment(lab, await LabStack.create(spec.stack, spec.file), spec, own);
     await testEnv.configure();
     return testEnv;
   }
@@ -174,8 +174,8 @@ export class TestEnvironment {
   /** Ensures that nothing is deployed. @throws Error if destroy leaves resources behind */
   async reset(): Promise<void> {
     await this.#heal();
-    if (this.#stands === "unsure") await this.stack.consortium("repair", "--yes");
-    if (this.#stands !== "nothing") await this.destroy();
+    if (this.#deploymentState === "unsure") await this.stack.consortium("repair", "--yes");
+    if (this.#deploymentState !== "nothing") await this.destroy();
     this.#changes = [];
     await this.configure();
   }
@@ -201,7 +201,7 @@ export class TestEnvironment {
           ...this.stack.stackOptions,
         ),
       );
-    this.#stands = "nothing";
+    this.#deploymentState = "nothing";
     if (this.#onCluster) return waitUntilClusterEmpty();
     const left = await onHosts(
       "docker ps -aq; docker volume ls -q; docker network ls -q --filter type=custom; docker images -q",
@@ -218,23 +218,23 @@ export class TestEnvironment {
   async ensureNetwork(): Promise<void> {
     if (this.#changes.length > 0) await this.reset();
     await this.#heal();
-    if (this.#stands === "unsure") {
+    if (this.#deploymentState === "unsure") {
       await this.configure();
       await this.stack.consortium("repair", "--yes");
     }
-    if (this.#stands !== "network") await this.up();
+    if (this.#deploymentState !== "network") await this.up();
     await this.waitUntilHealthy();
   }
 
   /** Marks the deployment state of the hosts as unknown. */
   markStateUnknown(): void {
-    this.#stands = "unsure";
+    this.#deploymentState = "unsure";
   }
 
   /** Runs `pulumi up`. @throws Error with the last output lines if it fails */
   async up(...args: string[]): Promise<{ readonly text: string }> {
     const done = await this.stack.up("--suppress-outputs", ...args);
-    this.#stands = "network";
+    this.#deploymentState = "network";
     return done;
   }
 
@@ -260,7 +260,7 @@ export class TestEnvironment {
     return `${summaryText(text)}; ${created.length === 0 ? "no container recreated" : `recreated: ${created.join(", ")}`}`;
   }
 
-  /** Applies an irreversible configuration change. The network is redeployed for the next scenario. */
+  /** Applies a configuration change that cannot be reverted. The next scenario therefore redeploys the network. */
   configurePermanently(edit: Edit): Promise<void> {
     this.#changes.push(edit);
     return this.configure();
@@ -278,26 +278,26 @@ export class TestEnvironment {
 
 async function recreateHosts(
   lab: Lab,
-  shape: EnvironmentSpec,
+  spec: EnvironmentSpec,
   logProgress: (line: string) => void,
 ): Promise<void> {
-  const { ownDisk = [] } = shape;
+  const { ownDisk = [] } = spec;
   Object.assign(process.env, await labEnvironment());
-  const present = (await presentHosts(lab)).filter(({ name }) => shape.hosts.includes(name));
+  const present = (await presentHosts(lab)).filter(({ name }) => spec.hosts.includes(name));
   const running = present.filter((host) => host.running).map(({ name }) => name);
   const found = await onHosts("docker ps -a --format '{{.Label \"consortium.stack\"}}'", running);
   const others = Object.values(found).flatMap((text) =>
-    text.split("\n").filter((stack) => stack !== "" && stack !== shape.stack),
+    text.split("\n").filter((stack) => stack !== "" && stack !== spec.stack),
   );
   if (others.length > 0)
-    throw new Error(`stack ${others[0]} runs on lab hosts ${running.join(", ")}: destroy it first`);
+    throw new Error(`stack ${others[0]} runs on lab hosts ${running.join(", ")}; destroy that stack first`);
   if (present.length > 0)
     await downHosts(
       lab,
       present.map(({ name }) => name),
       logProgress,
     );
-  const shared = shape.hosts.filter((name) => !ownDisk.includes(name));
+  const shared = spec.hosts.filter((name) => !ownDisk.includes(name));
   await labUp(lab, { names: shared, disk: undefined, promise: undefined, logProgress });
   if (ownDisk.length > 0)
     await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, logProgress });

@@ -13,8 +13,8 @@ const commitSeconds = 180;
 const catchUpSeconds = 180;
 
 /**
- * Runs `work` while applications use the network. They must commit before and after it, and every peer's ledger is then
- * compared with their records. An exception from `work` is recorded as a problem; the comparison still runs.
+ * Runs `work` while applications use the network. The applications must commit transactions before and after `work`.
+ * Every peer's ledger is then compared with their records, even if `work` throws, which is recorded as a problem.
  * @param name the scenario name, used as the record's file name
  * @returns the applications' records
  */
@@ -35,9 +35,9 @@ export async function underLoad(
     const record = await load.stop();
     await writeFile(join(artifactDirectory, `${name}.csv`), csvOf(record));
     const audit = await load.audit(record, await testEnv.operations(), catchUpSeconds);
-    for (const account of audit.differing) findings.problem(`the peers differ on ${account}`);
+    for (const account of audit.differing) findings.problem(`the peers disagree on account ${account}`);
     for (const account of audit.unexplained)
-      findings.problem(`${account} is in a ledger although its client received a rejection`);
+      findings.problem(`account ${account} is in a ledger although its transaction was rejected`);
     const { committed, refused, invalid } = countOutcomes(record.transactions);
     findings.load({
       committed,

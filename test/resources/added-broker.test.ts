@@ -4,7 +4,7 @@ import { fabricPlanOf } from "../../src/topology/testing/stack.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
-test("a broker added after bootstrap gets partitions once the orderers can resolve its name", async () => {
+test("a broker added after bootstrap is assigned partitions only after the orderers can resolve its name", async () => {
   const stack = referencedStack();
   const today = genesisSettingsOf(fabricPlanOf(stack, "test"));
   const { kafka4: _later, ...kafka } = today.kafka;

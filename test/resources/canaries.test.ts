@@ -12,8 +12,8 @@ import { maskSecrets, type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 /*
- * Plants every secret input, including those the lab lacks (CouchDB), in the real program under mocks and searches all
- * non-secret values for it. The mocks generate keys and passwords as `KEY of` and `PASSWORD of`.
+ * Runs the real program under mocks with a canary in every secret input, including the CouchDB password that the lab
+ * cannot test, and searches all non-secret values for the canaries. Mock secrets start with `KEY of` or `PASSWORD of`.
  */
 
 const word = /canary-[a-z-]+|(KEY|PASSWORD) of [^"\\]*/g;
@@ -61,7 +61,7 @@ describe("the list of secret inputs", () => {
   });
 });
 
-describe("every secret reaches its resource marked as secret:", () => {
+describe("a secret is marked as secret when it is passed to a resource:", () => {
   test.each([
     {
       kind: "the user's registry login in each server's Docker provider",
@@ -106,14 +106,14 @@ describe("no secret appears", () => {
       expect([type, name, found(maskSecrets(inputs))]).toEqual([type, name, []]);
   });
 
-  test("in a container's environment, arguments, labels or health check, even marked as secret: docker inspect shows them", () => {
+  test("in a container's environment, arguments, labels or health check, even if marked as secret, because docker inspect shows them", () => {
     for (const { name, inputs } of all.filter(({ type }) => type.endsWith(":Container"))) {
       const { uploads: _files, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }
   });
 
-  test("in a step's spec, environment or command line, even marked as secret: process lists show them", () => {
+  test("in a step's spec, environment or command line, even if marked as secret, because process lists show them", () => {
     for (const { name, inputs } of all.filter(({ type }) => type.startsWith("command:"))) {
       const { stdin: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);

@@ -3,7 +3,7 @@ import { ChainKeys } from "../../components/fisco/fisco-chain.js";
 import { fourNodes, planOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
 import { underMocks } from "./program.js";
 
-test("with data: keep a chain's identities are protected, but its SDK channel keys can be regenerated", async () => {
+test("with `data: keep`, a chain's identities are protected, but its SDK channel keys can be regenerated", async () => {
   const { fisco } = planOf(settingsOf(fourNodes));
   const all = await underMocks("test", async () => {
     new ChainKeys("fisco-keys", { plan: fisco, protect: true });

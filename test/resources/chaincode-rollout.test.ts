@@ -2,7 +2,7 @@ import { beforeAll, expect, test, vi } from "vitest";
 import { type Registration, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
-// Org1's peer is on p1, Org5's are on p2 and p3. Only the Docker network on p2 has another subnet.
+// Org1's peer is on p1, and Org5's peers are on p2 and p3. Only the Docker network on p2 has a different subnet.
 vi.mock("../../components/previous-state.js", async (original) => ({
   ...(await original<object>()),
   readPreviousState: async () =>
@@ -28,7 +28,10 @@ beforeAll(async () => {
 test.each([
   ["mycc-mychannel-foo27.org5.example.com-ready", "test-mycc-mychannel-bar.org5.example.com"],
   ["mycc-mychannel-peer0.org1.example.com-ready", "test-chaincode-on-p2"],
-])("%s passes before %s changes, without a dependency that a targeted destroy would follow", (gate, next) => {
-  expect(order.filter((name) => name === gate || name === next)).toEqual([gate, next]);
-  expect(all.find(({ name }) => name === next)?.dependsOn).not.toContain(gate);
-});
+])(
+  "gate %s passes before %s changes, but is not a Pulumi dependency, which a targeted destroy would follow",
+  (gate, next) => {
+    expect(order.filter((name) => name === gate || name === next)).toEqual([gate, next]);
+    expect(all.find(({ name }) => name === next)?.dependsOn).not.toContain(gate);
+  },
+);

@@ -76,7 +76,7 @@ test("a Docker network is created on its server, with the stack's labels and the
 
 const container = "docker:index/container:Container";
 
-test("services take the network name from its resource, so they are deleted before it is recreated", () => {
+test("services take the network name from the Docker network resource, so they are deleted before the network is recreated", () => {
   const { inputs, dependsOn } = named(container, "prod-mysql");
   expect(dependsOn).toContain("prod-wefe-on-p1");
   expect(inputs).toMatchObject({

@@ -10,7 +10,7 @@ const localCommand = "command:local:Command";
 
 let all: Registration[] = [];
 beforeAll(async () => {
-  // With a CouchDB, so that a password is among the secrets.
+  // The stack includes a CouchDB, so that its secrets include a password.
   all = await runProgram("test", withCouchdb(referencedStack()));
 }, 120_000);
 
@@ -27,7 +27,7 @@ function named(name: string): Registration {
 }
 
 describe("a container", () => {
-  test("is created on its own server's engine", () => {
+  test("is created through the Docker provider of its own server", () => {
     expect(Object.fromEntries(ofType(container).map(({ name, provider }) => [name, provider]))).toEqual({
       "test-bar.org5.example.com": "p3-docker",
       "test-couchdb-peer0.org1.example.com": "p1-docker",
@@ -49,7 +49,7 @@ describe("a container", () => {
     });
   });
 
-  test("is deleted before its replacement is created, also for fields that Docker cannot update in place", () => {
+  test("is deleted before its replacement is created, and is replaced if Docker cannot update a field in place", () => {
     for (const { name, deleteBeforeReplace, replaceOnChanges } of ofType(container))
       expect([name, deleteBeforeReplace, replaceOnChanges]).toEqual([
         name,
@@ -58,8 +58,8 @@ describe("a container", () => {
       ]);
   });
 
-  // Pulumi first deletes the dependents of a container that it replaces, which for quorum members would be the whole
-  // quorum at once. A peer must stop before its state database.
+  // Before Pulumi replaces a container, it deletes the container's dependents. Dependencies between quorum members
+  // would therefore stop the whole quorum at once. A peer, however, must stop before its state database.
   test("uses no output of another container, except that a peer uses its state database's id", () => {
     const taken = { "test-peer0.org1.example.com": ["test-couchdb-peer0.org1.example.com"] };
     const names = ofType(container).map(({ name }) => name);
@@ -85,7 +85,7 @@ describe("a container", () => {
     ).toEqual(taken);
   });
 
-  test("is replaced together with its peer if it is a state database, and starts before the peer", () => {
+  test("of a state database is replaced together with its peer, and starts before the peer", () => {
     const gates = (name: string) => named(name).dependsOn.filter((other) => /-(ready|in-sync)$/.test(other));
     const database = "couchdb-peer0.org1.example.com";
     expect(gates(`test-${database}`)).toEqual(["peers-Org1-ready"]);
@@ -116,14 +116,14 @@ describe("a container", () => {
 });
 
 describe("data", () => {
-  test("outlives its resource, unprotected with data: delete", () => {
+  test("is retained when its resource is deleted, and is not protected with `data: delete`", () => {
     const volumes = ofType(volume);
     expect(volumes).toHaveLength(17);
     for (const { name, retainOnDelete, protect } of volumes)
       expect([name, retainOnDelete, protect]).toEqual([name, true, false]);
   });
 
-  test("is deleted on destroy: the teardown is deleted last and depends on no server or key", () => {
+  test("is deleted on destroy by the teardown resource, which is deleted last and depends on no server or key", () => {
     const { inputs, dependsOn } = named("fabric-teardown");
     expect(inputs).toMatchObject({ delete: `node -e "import('consortium/step')" teardown` });
     expect(inputs).not.toHaveProperty("create");
@@ -173,7 +173,7 @@ describe("data", () => {
 });
 
 describe("a key or password", () => {
-  test("is an input only as a secret", () => {
+  test("is always marked as secret when it is a resource input", () => {
     const observed = all.map(({ name, inputs }) => [
       name,
       JSON.stringify(maskSecrets(inputs)).match(/(KEY|PASSWORD) of/g),

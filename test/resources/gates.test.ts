@@ -18,7 +18,7 @@ const findResource = (name: string) => {
   return found;
 };
 
-// A quorum waits as a whole: its members depend on its ready gate, which depends on the previous phase.
+// Quorum members depend on the previous phase only indirectly, through the quorum's ready gate.
 test.each(plan.services.map((service) => [service.name, service] as const))(
   "%s has the dependencies and the readiness gate that its plan specifies",
   (_name, service) => {

@@ -17,7 +17,7 @@ test("a system channel that differs from the genesis settings is rejected before
   const other = { ...founded, systemChannel: "other-channel" };
   const old = { "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: other }) } } };
 
-  // A rejected program never exits under mocks: dependents of the rejected value wait forever.
+  // Under mocks, a program that fails never exits, because dependents of the rejected promise wait forever.
   const registered: Registration[] = [];
   void runProgram("test", stack, old, registered);
   await vi.waitUntil(() => rejections().length > 0, { timeout: 60_000, interval: 100 });

@@ -27,7 +27,7 @@ const transition: Transition<FabricGenesisSettings> = {
   to: { systemChannel: "second" },
 };
 
-/** Registers genesis settings with a recorded rename of the system channel, configured with `systemChannel`. */
+/** Registers genesis settings whose state records a system channel rename. `systemChannel` is the configured name. */
 function network(name: string, systemChannel: string) {
   return new GenesisState("consortium:fabric:Founding", name, {
     plan: planWith(systemChannel),
@@ -43,10 +43,10 @@ const stateOf = (name: string) => ({
   [`${name}-transition-1`]: { stdout: JSON.stringify(transition) },
 });
 
-test("a configuration must match the genesis settings after all transitions, not the original ones", async () => {
+test("a configuration is compared with the genesis settings that result from all transitions, not with the original settings", async () => {
   const passed: string[] = [];
   const pass = (one: GenesisState<FabricGenesisSettings>) => one.checked(pulumi.output("passed"));
-  // A rejected program never exits under mocks: dependents of the rejected value wait forever.
+  // Under mocks, a program that fails never exits, because dependents of the rejected promise wait forever.
   void underMocks(
     "prod",
     async () => {
@@ -61,7 +61,7 @@ test("a configuration must match the genesis settings after all transitions, not
   expect(rejections()[0]).toBe(
     `the configuration of prod has 1 error, 0 warnings
 
-error fabric.ordering.systemChannel: fixed by the genesis block [founded]
+error fabric.ordering.systemChannel: this value is fixed by the genesis block [founded]
   found:   first
   allowed: second
   remedy:  restore second

@@ -29,7 +29,7 @@ const archived = [
 export interface Golden {
   /** The human-readable `plans/<stack>/resources.md`. */
   readonly resources: string;
-  /** `test/snapshots/<stack>.yaml`. */
+  /** The hashes of the resource inputs, stored in `test/snapshots/<stack>.yaml`. */
   readonly pins: string;
 }
 

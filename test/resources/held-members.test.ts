@@ -3,7 +3,7 @@ import { heldVariable } from "../../src/steps/gates/member.js";
 import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
-test("ignores image, environment and label changes only for members whose update `replace` defers", async () => {
+test("changes to the image, environment and labels are ignored only for members whose update is deferred by `replace`", async () => {
   process.env[heldVariable] = "orderer1.example.com";
   const all = await runProgram("test", referencedStack());
   const ignored = (name: string) => all.find((one) => one.name === `test-${name}`)?.ignoreChanges;

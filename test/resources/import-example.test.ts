@@ -51,7 +51,7 @@ test("a non-Fabric network and the stack-wide resources are children of the comp
   expect(below.flatMap(({ aliases }) => aliases)).toEqual([]);
 });
 
-test("the registry password reaches the servers marked as secret", () => {
+test("the registry password is marked as secret when it is passed to the servers", () => {
   const { registryAuth } = named("f1-docker").inputs;
   expect(isSecret(registryAuth)).toBe(true);
   expect(JSON.stringify(revealed(registryAuth))).toContain("open sesame");

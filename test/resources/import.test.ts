@@ -88,7 +88,7 @@ test("every resource has the same inputs as when it is deployed from the stack f
   expect(pinsOf(own, [])).toBe(readFileSync(join(project, "test/snapshots/prod.yaml"), "utf8"));
 });
 
-test("the component exposes the stack's outputs and the flows", () => {
+test("the component exposes the stack's outputs and the network flows for firewall rules", () => {
   expect(Object.keys(network.outputs).sort()).toEqual([
     "certificates",
     "connectionProfiles",
@@ -105,6 +105,6 @@ test("the component exposes the stack's outputs and the flows", () => {
 test("a second component in the same program is rejected", () => {
   expect(pulumi.RunError.isInstance(second)).toBe(true);
   expect((second as Error).message).toBe(
-    "Consortium other: this program already has the consortium network, and their resource names would conflict. Move it to a separate program",
+    "Consortium other: this program already has the consortium network, and their resource names would conflict. Move one of them to a separate program",
   );
 });

@@ -22,7 +22,7 @@ beforeAll(async () => {
   });
 });
 
-test("no deletion loses data: PVCs are protected and retained, and the namespace is retained", () => {
+test("deleting resources cannot lose data, because PVCs are protected and retained, and the namespace is retained", () => {
   expect(
     ofKind("PersistentVolumeClaim").map(({ protect, retainOnDelete }) => protect && retainOnDelete),
   ).toEqual(Array(16).fill(true));

@@ -72,14 +72,14 @@ describe("a gate", () => {
     { gate: "kafka-formed", keys: ["KEY of messaging-kafka-operator-key"] },
     { gate: "orderers-formed", keys: [] },
     { gate: "peers-Org1-ready", keys: [] },
-  ])("$gate is given $keys on stdin, as a secret", ({ gate, keys }) => {
+  ])("named $gate receives the keys $keys only on stdin, marked as secret", ({ gate, keys }) => {
     const { stdin, ...rest } = named(gate).inputs;
     expect(keysIn(rest)).toEqual([]);
     expect(keysIn(stdin ?? "")).toEqual(keys);
     if (keys.length > 0) expect(isSecret(stdin)).toBe(true);
   });
 
-  test("has a public spec that marks the port as requiring client certificates", () => {
+  test("has a non-secret spec that marks the port as requiring client certificates", () => {
     const { CONSORTIUM_STEP } = named("kafka-formed").inputs.environment as Record<string, unknown>;
     const { quorum } = JSON.parse(textIn(CONSORTIUM_STEP)) as {
       quorum: { members: { authority?: string }[] };

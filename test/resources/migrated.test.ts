@@ -33,7 +33,7 @@ test("a network migrated from Kafka accepts a Raft stack file and retains the tr
   expect(names).toContain("mychannel-config");
   const firstBlock = registered.find(({ name }) => name === "mychannel-genesis");
   expect(firstBlock?.inputs.create).toMatch(/ first-block$/);
-  // A protected resource would prevent all its dependencies from being destroyed.
+  // A protected resource would prevent all of its dependencies from being destroyed.
   expect(firstBlock).toMatchObject({
     protect: false,
     dependsOn: expect.arrayContaining(["orderers-formed"]),

@@ -16,13 +16,13 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-test("a changed pin fails with the command that updates it, and the file is unchanged", () => {
+test("a changed pin fails the test, prints the command that updates the pins, and leaves the pin file unchanged", () => {
   writeFileSync(file, "kafka1: 0123\n");
   expect(() => expectPins(file, "kafka1: 4567\n")).toThrow("CONSORTIUM_WRITE_PINS=1 npx vitest run");
   expect(readFileSync(file, "utf8")).toBe("kafka1: 0123\n");
 });
 
-test("a stack without a pin file fails with the same command", () => {
+test("a missing pin file fails the test and prints the command that writes the pins", () => {
   expect(() => expectPins(file, "kafka1: 4567\n")).toThrow("CONSORTIUM_WRITE_PINS=1 npx vitest run");
 });
 

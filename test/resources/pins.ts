@@ -8,17 +8,17 @@ import { type Registration, revealed } from "./program.js";
 
 const project = resolve(import.meta.dirname, "../..");
 
-/** The only way to write pins. Unlike snapshots, which vitest's `-u` updates, a pin must change deliberately. */
+/** Pins are written only if this variable is 1. Vitest's `-u` does not update them, so every change is deliberate. */
 const writePinsVariable = "CONSORTIUM_WRITE_PINS";
 
-/** Compares pins with a project file. */
+/** Compares pins (hashes of resource inputs) with a file in the project. */
 export function expectPins(file: string, pins: string): void {
   const path = resolve(project, file);
   if (process.env[writePinsVariable] === "1") {
     writeFileSync(path, pins);
     return;
   }
-  const advice = `${file} differs: running networks would be updated or restarted. If that is intended, run: ${writePinsVariable}=1 npx vitest run --project program test/resources/golden`;
+  const advice = `The resource inputs differ from ${file}, so running networks would be updated or restarted. If that is intended, run: ${writePinsVariable}=1 npx vitest run --project program test/resources/golden`;
   expect(pins, advice).toBe(existsSync(path) ? readFileSync(path, "utf8") : "");
 }
 
@@ -42,7 +42,7 @@ export function pinsOf(registered: readonly Registration[], temporary: readonly 
 function pinOf({ name, inputs }: Registration, temporary: readonly string[]): string {
   const text = temporary.reduce(
     (known, path) => known.replaceAll(path, "TEMPORARY"),
-    // The revision's digest covers the whole plan, including temporary paths. The other pins show what changed.
+    // Omit the revision's digest, which depends on temporary paths. The other pins still show what changed.
     canonical(revealed(inputs)).replace(name === "revision" ? /digest\W+\w+/ : "", ""),
   );
   expect(text, `${name} has a source path as input`).not.toMatch(

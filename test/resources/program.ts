@@ -122,7 +122,7 @@ export type OldState = Readonly<Record<string, Readonly<Record<string, unknown>>
 
 /**
  * Runs the real program with a stack's configuration under mocks and returns what it registered, by type and name.
- * @param registrations filled incrementally, for a program that never exits
+ * @param registrations receives each resource as it is registered, so that a program that never exits can be inspected
  * @param outputs filled with the stack's outputs by name
  */
 export function runProgram(
@@ -153,7 +153,7 @@ export function runProgram(
 /**
  * Runs part of the program under mocks and returns its registrations, sorted by type and name. Call it only once per
  * process: the SDK's runtime cannot be restarted.
- * @param registrations filled incrementally, for a program that never exits
+ * @param registrations receives each resource as it is registered, so that a program that never exits can be inspected
  */
 export async function underMocks(
   stack: string,
@@ -180,7 +180,7 @@ export async function underMocks(
           beforeCreate: request?.getHooks()?.getBeforeCreateList() ?? [],
           dependsOn: (request?.getDependenciesList() ?? []).map(nameOf).sort(),
         });
-        // An image ID does not depend on the resource name, so the alias keeps it stable.
+        // Derive the mock image ID from the alias, because a real image ID does not depend on the resource name.
         const alias = type.endsWith(":RemoteImage") && request?.getAliasesList()[0];
         const state = mockOutputs(
           type,

@@ -3,7 +3,7 @@ import { runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 // Steps re-run when their input changes. A peer that lost its ledger has no channels and no chaincode.
-test("a rebuilt peer rejoins, gets its chaincodes and is smoke-tested; other organisations are unchanged", async () => {
+test("a rebuilt peer rejoins its channels, gets its chaincodes and is smoke-tested; other organisations are unchanged", async () => {
   const refilled = { "bar.org5.example.com": "2026-05-05T00:00:00.000Z" };
   const all = await runProgram("test", referencedStack(), {
     "peers-Org5-formed": { stdout: JSON.stringify({ quorum: "peers-Org5", members: [], refilled }) },

@@ -7,7 +7,7 @@ beforeAll(async () => {
   all = await runProgram("test", { ...referencedStack(), data: "keep" });
 }, 120_000);
 
-test("with data: keep every volume, the CA keys, the network's id and the genesis block are protected", () => {
+test("with `data: keep`, every volume, the CA keys, the network ID and the genesis block are protected", () => {
   const volumes = all.filter(({ type }) => type === "docker:index/volume:Volume");
   expect(volumes).toHaveLength(16);
   for (const { name, protect, retainOnDelete } of volumes)
@@ -27,8 +27,8 @@ test("with data: keep every volume, the CA keys, the network's id and the genesi
   });
 });
 
-// `pulumi destroy --exclude-protected` keeps the dependencies of protected resources, including their components'.
-test("with data: keep no protected resource depends on a container", () => {
+// `pulumi destroy --exclude-protected` keeps the dependencies of protected resources and of their parent components.
+test("with `data: keep`, no protected resource depends on a container", () => {
   const observed = new Set<Registration>();
   const follow = (one: Registration) => {
     if (observed.has(one)) return;

@@ -8,7 +8,7 @@ const { ran, deletionChecks } = vi.hoisted(() => ({
   deletionChecks: new Map<string, (member: GateMember) => Promise<void>>(),
 }));
 
-// The state matches the stack file, and the network has a newer revision.
+// The state is stale: it matches the stack file, but the servers record a newer revision.
 vi.mock("../../components/previous-state.js", async (original) => ({
   ...(await original<object>()),
   readPreviousState: async () => [
@@ -51,10 +51,10 @@ beforeAll(async () => {
   all = await runProgram("test", referencedStack());
 }, 120_000);
 
-test("an update without changes does not check the state", () => expect(ran).toEqual([]));
+test("an update without changes skips the stale state check", () => expect(ran).toEqual([]));
 
 test.each(["revision", "mychannel-config", "mychannel-mycc-approve-Org1", "test-orderer0.example.com"])(
-  "the state is checked first when %s is created or replaced",
+  "the stale state check runs before %s is created or replaced",
   (name) => expect(all.find((one) => one.name === name)?.beforeCreate[0]).toBe("current-state"),
 );
 

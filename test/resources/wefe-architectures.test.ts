@@ -92,7 +92,7 @@ test("both archives are pushed to the registry, each image under its own digest"
   expect(new Set(images.map(({ manifestDigest }) => manifestDigest)).size).toBe(images.length);
 });
 
-test("a container's volumes are checked before it is created, and its gate marks them as having held data", () => {
+test("a container's volumes are checked before the container is created, and its gate records that they contain data", () => {
   const guarded = all
     .filter(({ type, parent }) => type.endsWith(":Container") && parent.includes("wefe:Federation"))
     .map(({ name, provider, inputs, beforeCreate }) => {

@@ -95,7 +95,7 @@ describe("a package password reaches its resource marked as secret", () => {
     expect(found(maskSecrets(inputs))).toEqual([]);
   });
 
-  test("intact, in the format that Docker expects", () => {
+  test("and unaltered, in the format that Docker expects", () => {
     const { inputs } = named("prod-alpha-mysql");
     const text = JSON.stringify(inputs.envs);
     expect(text).toContain(`"MYSQL_ROOT_PASSWORD=${canary("env")}"`);
@@ -134,7 +134,7 @@ describe("no package password appears", () => {
     for (const { inputs, ...rest } of all) expect(found([rest, inputs.labels])).toEqual([]);
   });
 
-  test("in a step's spec or command line, even marked as secret: process lists show them", () => {
+  test("in a step's spec or command line, even if marked as secret, because process lists show them", () => {
     for (const { name, inputs } of all.filter(({ type }) => type.startsWith("command:"))) {
       const { stdin: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
@@ -153,7 +153,7 @@ describe("no package password appears", () => {
   test("in an output", () => expect(found(outputs)).toEqual([]));
 });
 
-test("IAM's root organisation is named once IAM and MySQL are ready", () => {
+test("the name of the IAM root organisation is set once IAM and MySQL are ready", () => {
   const { inputs, dependsOn } = named("alpha-root-organization");
   expect(dependsOn).toEqual(expect.arrayContaining(["alpha-mysql-ready", "alpha-welab-iam-ready"]));
   expect(JSON.parse(String((inputs.environment as Record<string, string>).CONSORTIUM_STEP))).toMatchObject({
@@ -164,7 +164,7 @@ test("IAM's root organisation is named once IAM and MySQL are ready", () => {
   });
 });
 
-test("the contracts' sources are in the console before the step that deploys them", () => {
+test("the contract sources are uploaded to the console before the step that deploys them runs", () => {
   const uploads = JSON.stringify(named("prod-fisco-console").inputs.uploads);
   expect(uploads).toContain('"file":"/console/contracts/solidity/MemberContract.sol"');
   expect(named("wefe-contracts").dependsOn).toContain("fisco-console-ready");

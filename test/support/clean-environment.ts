@@ -1,4 +1,4 @@
-/** Removes the settings of the caller's shell, such as those of `./consortium env`, before each test file. */
+/** Before each test file, unsets variables inherited from the shell, such as those that `./consortium env` sets. */
 import { delimiter } from "node:path";
 
 const settings =

@@ -28,7 +28,7 @@ export async function testCa() {
       key: pemOf(key),
       keyObject: key,
       serial: BigInt(serial).toString(16),
-      /** Its key and certificate as the state holds them. */
+      /** The identity's key and certificate resources, as stored in the Pulumi state. */
       state: [
         stored(`${prefix}-key`, {
           publicKeyPem: createPublicKey(key).export({ type: "spki", format: "pem" }),

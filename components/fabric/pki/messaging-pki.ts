@@ -19,11 +19,11 @@ export interface MessagingPkiArgs {
 
 /** One CA each for ZooKeeper and Kafka, and the certificates they issue. */
 export class MessagingPki extends pulumi.ComponentResource {
-  /** Certificates and keys by the names the plan's files use. Keys are secret. */
+  /** Certificates and keys, indexed by the names by which the plan refers to them. Keys are secret. */
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
   /** Expiry date by certificate name. */
   readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
-  /** The TLS clients that gates and day-2 commands use to query the members. Secret. */
+  /** The client certificates that gates and CLI commands use to query ZooKeeper and Kafka. Secret. */
   readonly clients: Readonly<Record<MessagingCluster, pulumi.Output<TlsClient>>>;
 
   constructor(name: string, args: MessagingPkiArgs, opts?: pulumi.ComponentResourceOptions) {

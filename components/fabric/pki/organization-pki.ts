@@ -15,11 +15,11 @@ export interface NodeIdentity {
   /** Fully qualified name, e.g. `peer0.org1.example.com`. */
   readonly name: string;
   readonly role: "peer" | "orderer";
-  /** Addresses that clients connect to. Included in its TLS certificate. */
+  /** The addresses that clients connect to. They are included in the node's TLS certificate. */
   readonly addresses: readonly string[];
 }
 
-/** The organisation, nodes and users that get identities. */
+/** The organisation, nodes and users for which certificates are issued. */
 export interface OrganizationPkiArgs {
   readonly organization: string;
   readonly mspId: string;
@@ -41,7 +41,7 @@ export interface OrganizationPkiArgs {
 
 /** The identity CA, TLS CA and issued certificates of an organisation whose keys this stack holds. */
 export interface OrganizationPki extends PublicBundle {
-  /** Certificates and keys by the names the plan's files use. Keys are secret. */
+  /** Certificates and keys, indexed by the names by which the plan refers to them. Keys are secret. */
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
   /** User identities by name: `Admin`, `User1`. */
   readonly people: ReadonlyMap<string, KeyPair>;
@@ -49,7 +49,7 @@ export interface OrganizationPki extends PublicBundle {
   readonly identities: readonly pulumi.Output<string>[];
   /** Expiry date by certificate name. */
   readonly expiry: ReadonlyMap<string, pulumi.Output<string>>;
-  /** The TLS client for its orderers' admin port, if they have one. Secret. */
+  /** The client certificate for the admin port of the organisation's orderers, if they have that port. Secret. */
   readonly ordererAdmin?: pulumi.Output<TlsClient>;
 }
 
@@ -144,8 +144,8 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
 }
 
 /**
- * Creates the TLS client for the admin port of an organisation's orderers. It has a dedicated CA, so that the port
- * rejects the organisation's other certificates, such as a peer's.
+ * Issues the client certificate for the admin port of an organisation's orderers. A dedicated CA signs it, so that the
+ * port rejects the organisation's other certificates, such as a peer's.
  */
 function createOrdererAdmin(
   {

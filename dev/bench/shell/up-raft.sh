@@ -7,7 +7,7 @@ recipe=$(cd "$1" && pwd)
 . "$here/servers.sh"
 . "$here/steps.sh"
 
-join_orderer() { # HOST: its admin port is on loopback, so curl goes through the open SSH connection
+join_orderer() { # HOST: the admin port listens on loopback, so curl is tunnelled through the open SSH connection
   local container name
   container=$(basename "$recipe/$1"/orderer/*)
   name=${container#*-} # without the stack's name

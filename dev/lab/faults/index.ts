@@ -34,7 +34,9 @@ export async function injectFault(
 ): Promise<readonly string[]> {
   const fault = faults.find((candidate) => candidate.name === name);
   if (!fault)
-    throw new Error(`no fault ${name}: choose from ${faults.map((known) => known.name).join(", ")}, heal`);
+    throw new Error(
+      `unknown fault ${name}. Use one of: ${faults.map((known) => known.name).join(", ")}, heal`,
+    );
   const chosen = await chooseHosts(lab, hosts);
   await fault.apply(lab, chosen, options);
   return chosen;
@@ -53,6 +55,7 @@ async function chooseHosts(lab: Lab, desired: readonly string[]): Promise<readon
   const present = (await presentHosts(lab)).map((host) => host.name);
   if (present.length === 0) throw new Error("the lab has no hosts. Run: npm run lab -- up --hosts 4");
   const unknown = desired.find((name) => !present.includes(name));
-  if (unknown !== undefined) throw new Error(`no host ${unknown}: the lab has ${present.join(", ")}`);
+  if (unknown !== undefined)
+    throw new Error(`the lab has no host ${unknown}. Existing hosts: ${present.join(", ")}`);
   return desired.length === 0 ? present : desired;
 }

@@ -8,10 +8,10 @@ import type { Fault } from "./fault.js";
  */
 export const kill: Fault = {
   name: "kill",
-  summary: "SIGKILL every process named --process NAME in hosts; restart policies apply",
+  summary: "send SIGKILL to every process with the name in --process; restart policies apply",
   async apply(lab, hosts, { process: name }) {
     if (name === undefined || !/^[A-Za-z0-9._-]{1,15}$/.test(name)) {
-      throw new Error("kill needs --process NAME, a process name of at most 15 characters, e.g. java");
+      throw new Error("the kill fault needs --process NAME, where NAME has at most 15 characters, e.g. java");
     }
     await Promise.all(
       hosts.map(async (host) => {

@@ -4,7 +4,7 @@ import { waitReady } from "../hosts.js";
 import { containerOf } from "../lab.js";
 import type { Fault } from "./fault.js";
 
-/** Runs on all hosts concurrently: a sequential fault would be less severe. */
+/** Runs `work` on all hosts concurrently, because a fault that hits one host at a time would be less severe. */
 const onAllHosts = <T>(hosts: readonly string[], work: (host: string) => Promise<T>) =>
   inParallel(Math.max(1, hosts.length), hosts, work);
 

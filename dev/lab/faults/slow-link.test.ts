@@ -12,10 +12,12 @@ test.each([
     options: { delay: "50ms", rate: "10mbit" },
     command: "tc qdisc replace dev eth0 root netem delay 50ms rate 10mbit",
   },
-])("$options produces: $command", ({ options, command }) => {
+])("the options $options produce the command $command", ({ options, command }) => {
   expect(slowLinkCommand(options)).toBe(command);
 });
 
 test("a value other than a number with a unit is rejected", () => {
-  expect(() => slowLinkCommand({ rate: "1mbit; reboot" })).toThrow("use e.g. 1mbit or 100ms");
+  expect(() => slowLinkCommand({ rate: "1mbit; reboot" })).toThrow(
+    "Use a number with a unit, e.g. 1mbit or 100ms",
+  );
 });

@@ -8,7 +8,9 @@ const tcValuePattern = /^[0-9]+(\.[0-9]+)?[a-z]{1,5}$/;
 export function slowLinkCommand({ rate, delay }: FaultOptions): string {
   for (const setting of [rate, delay]) {
     if (setting !== undefined && !tcValuePattern.test(setting))
-      throw new Error(`${setting}: use e.g. 1mbit or 100ms`);
+      throw new Error(
+        `${setting} is not a valid rate or delay. Use a number with a unit, e.g. 1mbit or 100ms`,
+      );
   }
   if (delay !== undefined) {
     return `tc qdisc replace dev eth0 root netem delay ${delay}${rate === undefined ? "" : ` rate ${rate}`}`;

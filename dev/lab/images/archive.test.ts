@@ -10,7 +10,7 @@ const config = {
 };
 const layer = () => layerTar([{ kind: "file", path: "/bin/tool", mode: 0o755, content: "x" }]);
 
-test("the same content produces the same bytes and the id that engines report", async () => {
+test("the same content always produces the same archive, with the image id that Docker reports", async () => {
   const first = await imageArchive("tool:1.0", "amd64", config, [await layer()]);
   await new Promise((resolve) => setTimeout(resolve, 1100));
   const second = await imageArchive("tool:1.0", "amd64", config, [await layer()]);

@@ -16,8 +16,8 @@ import { registry } from "./registry/image.js";
 import { wefeStub } from "./wefe-stub/image.js";
 
 /**
- * Image groups, built on demand; setup builds only `fabric`. Each network's group includes the registry, which all
- * stacks use.
+ * The groups of images that are built together. `npm run setup` builds only `fabric`; the others are built on demand.
+ * Each network type's group includes the registry, which all stacks use.
  */
 export const imageGroups = {
   /** Images of the Fabric demo. */

@@ -12,7 +12,7 @@ Package: libc6
 Version: 2.36-9
 `;
 
-test("packages, versions and the first of each set of alternatives are parsed", () => {
+test("package names, versions and dependencies are parsed, and the first of several alternatives is used", () => {
   expect(parsePackages(response)).toEqual([
     {
       name: "redis-tools",
@@ -35,7 +35,7 @@ test("the error names an unavailable package", async () => {
   await expect(resolveDependencies(["x"], show)).rejects.toThrow("apt has no package x");
 });
 
-test("a different release series is rejected, and the epoch is ignored", () => {
+test("a package from a different release series is rejected, and the epoch in its version is ignored", () => {
   const versions = new Map([["redis-tools", "5:7.0.15-1"]]);
   expect(() => requireReleaseSeries(versions, "redis-tools", "7.0")).not.toThrow();
   expect(() => requireReleaseSeries(versions, "redis-tools", "7.2")).toThrow("the lab image requires 7.2");

@@ -43,7 +43,7 @@ test.each([
   {
     title: "a binary for another platform",
     harm: () => program("bin/orderer", "not for this machine"),
-    says: "bin/orderer version did not print a version (not for this machine)",
+    says: 'bin/orderer version" did not print a version (not for this machine)',
   },
   {
     title: "a release without chaincode as a service",
@@ -51,9 +51,9 @@ test.each([
       await program("bin/orderer", " Version: 2.2.15");
       await program("bin/peer", " Version: 2.2.15");
     },
-    says: "Fabric 2.2.15 has no chaincode as a service. Use 2.4.1 or later",
+    says: "Fabric 2.2.15 does not support chaincode as a service. Use 2.4.1 or later",
   },
-])("$title: the error explains the problem", async ({ harm, says }) => {
+])("the error for $title explains the problem", async ({ harm, says }) => {
   await harm();
   await expect(readRelease(folder)).rejects.toThrow(says);
 });

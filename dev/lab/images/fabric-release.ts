@@ -39,7 +39,9 @@ export async function readRelease(folder: string): Promise<FabricRelease> {
   if (orderer !== peer)
     throw new Error(`${folder}: orderer is ${orderer}, but peer is ${peer}. Use both from the same release`);
   if (compareVersions(orderer, oldest) < 0)
-    throw new Error(`${folder}: Fabric ${orderer} has no chaincode as a service. Use ${oldest} or later`);
+    throw new Error(
+      `${folder}: Fabric ${orderer} does not support chaincode as a service. Use ${oldest} or later`,
+    );
   return {
     version: orderer,
     origin: "programs from a folder, by --fabric-programs",
@@ -55,7 +57,9 @@ async function readBinaryVersion(folder: string, program: string): Promise<strin
   const version = /^ *Version: v?(\d+\.\d+\.\d+)/m.exec(stdout)?.[1];
   if (code === 0 && version) return version;
   const output = (stderr || stdout).trim().split("\n")[0];
-  throw new Error(`${path} version did not print a version (${output || `exit status ${code}`})`);
+  throw new Error(
+    `the command "${path} version" did not print a version (${output || `exit status ${code}`})`,
+  );
 }
 
 /** Builds the orderer and peer images of a release. @returns their directory, see {@link buildFabricImageSet} */

@@ -26,5 +26,5 @@ export async function jarEntries(
 /** Configures slf4j-simple to log like the published images: to standard output, with timestamps. */
 export const loggingVariable = `JAVA_TOOL_OPTIONS=${["logFile=System.out", "showDateTime=true", "dateTimeFormat='yyyy-MM-dd HH:mm:ss,SSS'", "log.kafka.request.logger=warn"].map((setting) => `-Dorg.slf4j.simpleLogger.${setting}`).join(" ")}`;
 
-/** Failing default command for images whose official start script stacks must not rely on. */
+/** A default command that always fails. It ensures that stacks do not rely on the official image's start script. */
 export const noStartScript = ["sh", "-c", "echo this lab image has no start script >&2; exit 1"];

@@ -23,7 +23,7 @@ async function listing(tar: Buffer): Promise<string[]> {
   return lines;
 }
 
-test("entries are sorted, dated at the epoch, owned by root, and parents are added", async () => {
+test("entries are sorted, have the timestamp 0 and belong to root, and missing parent directories are added", async () => {
   expect(await listing(await layerTar(entries))).toEqual([
     "755 0 0 bin/",
     "777 0 0 bin/tool -> /usr/bin/tool",

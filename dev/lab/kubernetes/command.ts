@@ -101,7 +101,7 @@ async function selectMachines(names: readonly string[]): Promise<Machine[]> {
   const unknown = names.find((name) => !machines.some((machine) => machine.name === name));
   if (unknown !== undefined)
     throw new Error(
-      `no machine ${unknown}: the cluster has ${machines.map(({ name }) => name).join(", ") || "none"}`,
+      `the cluster has no machine ${unknown}. Existing machines: ${machines.map(({ name }) => name).join(", ") || "none"}`,
     );
   return machines.filter(({ name }) => names.includes(name));
 }

@@ -11,7 +11,7 @@ export async function down(logProgress: (line: string) => void): Promise<void> {
   const names = (await listMachines()).map(({ name }) => name);
   for (const name of [...names, switchName]) await cutPower(name);
   await removeCgroups(cluster, names);
-  // The kernel also removes the link, but only some time after the switch exits.
+  // Delete the network interface now. The kernel would also remove it, but only some time after the switch exits.
   await tryRun(["ip", "link", "delete", cluster.name]);
   await rm(clusterFolder, { recursive: true, force: true });
   if (names.length > 0) logProgress("Kubernetes cluster removed");

@@ -7,10 +7,10 @@ export const clusterFolder: string = join(labFolder, "kubernetes");
 /** The administrator's kubeconfig. */
 export const kubeconfigFile: string = join(clusterFolder, "kubeconfig");
 
-/** Prefix of the cluster's network link and cgroups, unique per checkout. */
+/** The name prefix of the cluster's network interface and cgroups. It is unique per checkout. */
 export const cluster: Lab = { name: `k8s-${sha256(clusterFolder).slice(0, 8)}` };
 
-/** Returns a machine's disk directory. Its processes are identified by this path in their command lines. */
+/** Returns a machine's disk directory. The machine's processes are recognised by this path in their command lines. */
 export function diskOf(machine: string): string {
   return join(clusterFolder, machine);
 }

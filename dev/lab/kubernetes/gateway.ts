@@ -14,7 +14,7 @@ const gatewayApi = {
   sum: "h1:RqVRIlkhLhUO8wOHKTLnTJA6o/1un4po4/6M1nRzdd0=",
 };
 
-/** Starts Traefik as the Gateway `default/front` on port 443 of the control plane. It runs until power-off. */
+/** Starts Traefik as the Gateway `default/front` on port 443 of the control plane, until that machine is powered off. */
 export async function startGateway(logProgress: (line: string) => void): Promise<void> {
   const traefik = join(
     await ensureCondaPackages("traefik", ["traefik=3.7.1"], logProgress),

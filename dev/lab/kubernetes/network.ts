@@ -9,7 +9,7 @@ import { cutPower, findMachineProcesses, start } from "./power.js";
 
 const subnetFile = join(clusterFolder, "subnet");
 
-/** Machine name of the switch. */
+/** The machine name of the virtual network switch that connects the cluster's machines. */
 export const switchName = "switch";
 
 /** The running switch that machines connect to. */
@@ -29,12 +29,12 @@ export async function findSwitch(): Promise<Switch | undefined> {
   const [process] = await findMachineProcesses(switchName);
   const subnet = await readSubnet();
   if (process === undefined || subnet === undefined) return undefined;
-  // The process takes this name once its setup is complete.
+  // switch.sh sets its process name to this path when its setup is complete.
   const line = await readFile(`/proc/${process}/cmdline`, "utf8").catch(() => "");
   return line.startsWith(diskOf(switchName)) ? { subnet, process } : undefined;
 }
 
-/** Starts the switch and connects this machine. All cluster machines must be off. */
+/** Starts the switch and connects the local machine to it. All cluster machines must be off. */
 export async function startSwitch(): Promise<Switch> {
   await cutPower(switchName);
   const subnet = await ensureSubnet();

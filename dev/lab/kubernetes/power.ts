@@ -8,7 +8,7 @@ import { diskOf } from "./folder.js";
 
 const scripts = checkoutPath("dev", "lab", "kubernetes", "machine");
 
-/** Finds the root processes of a machine or the switch. Killing them kills everything that runs there. */
+/** Finds the top-level processes of a machine or the switch. Killing them also kills all of its other processes. */
 export async function findMachineProcesses(name: string): Promise<number[]> {
   const disk = diskOf(name);
   const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry));

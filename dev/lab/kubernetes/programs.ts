@@ -20,7 +20,7 @@ const packages = [
 export async function ensurePrograms(logProgress: (line: string) => void): Promise<Programs> {
   for (const name of installed) {
     if ((await tryRun(["sh", "-c", 'command -v "$0"', name])).code !== 0)
-      throw new Error(`no program ${name} on this machine. Run: npm run setup`);
+      throw new Error(`${name} is not installed on this machine. Run: npm run setup`);
   }
   const PROGRAMS = join(await ensureCondaPackages("kubernetes", packages, logProgress), "bin");
   const PACKAGES = await debianFolder(["etcd-server", "containernetworking-plugins"], logProgress);

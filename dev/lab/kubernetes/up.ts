@@ -19,7 +19,8 @@ import { listMachines } from "./status.js";
  * unchanged, and no node is removed.
  */
 export async function up(count: number, logProgress: (line: string) => void): Promise<void> {
-  if (process.getuid?.() !== 0) throw new Error("the cluster's machines need root: use sudo");
+  if (process.getuid?.() !== 0)
+    throw new Error("starting the cluster requires root. Run the command with sudo");
   const programs = await ensurePrograms(logProgress);
   await ensureImages("kubernetes", logProgress);
   const before = await listMachines();
@@ -57,7 +58,7 @@ export async function powerOn(
   const nodes = machines.map(({ name }) => name).filter((name) => name !== controlPlane);
   await inParallel(nodes.length, nodes, async (name) => {
     await importImages(name);
-    // A node that was off keeps its Ready condition until its heartbeat times out.
+    // Query the kubelet directly, because a node that was off stays Ready until its heartbeat times out.
     await waitForEndpoint(`kubelet of ${name}`, name, ["get", `--raw=/api/v1/nodes/${name}/proxy/healthz`]);
     await kubectl(["wait", "--for=condition=Ready", `node/${name}`, "--timeout=120s"]);
   });

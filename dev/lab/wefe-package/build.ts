@@ -24,7 +24,7 @@ export interface WefePackage {
   readonly arch: "amd64" | "arm64";
   /** The image archive. */
   readonly images: string;
-  /** Checksums of both, in `sha256sum` format. */
+  /** The file with the checksums of the deployment tar and the image archive, in `sha256sum` format. */
   readonly checksums: string;
 }
 
@@ -38,15 +38,15 @@ const deploy = cachePath("wefe-package", "wefe-deploy-v3.8.6-fixture.tar");
 const checksums = cachePath("wefe-package", "SHA256SUMS");
 
 /**
- * Builds the deployment tar and its checksum file, which is enough for planning. {@link ensureWefePackage} also builds
- * the images. Returns whether anything was missing.
+ * Builds the deployment tar and its checksum file, which are enough to compute a plan. {@link ensureWefePackage} also
+ * builds the images. Returns true if the checksum file had to be written.
  */
 export async function ensureDeployTar(): Promise<boolean> {
   await mkdir(dirname(deploy), { recursive: true });
   const tar = await deployTar();
   const sha256 = createHash("sha256").update(tar).digest("hex");
-  const there = await sha256OfFile(deploy).catch(() => undefined);
-  if (there !== sha256) await replaceFile(deploy, tar);
+  const existing = await sha256OfFile(deploy).catch(() => undefined);
+  if (existing !== sha256) await replaceFile(deploy, tar);
   const pins = await readFile(checksums, "utf8").catch(() => "");
   const line = checksumLines(dirname(checksums), [{ path: deploy, sha256 }]);
   if (pins.includes(line)) return false;
@@ -79,8 +79,8 @@ export async function ensureWefePackage(onLine: (line: string) => void): Promise
     ],
     ids,
   );
-  const there = await Promise.all([deploy, images].map((file) => stat(file).catch(() => undefined)));
-  if (there.some((file) => !file) || (await readCacheKey("wefe-package")) !== inputs) {
+  const existing = await Promise.all([deploy, images].map((file) => stat(file).catch(() => undefined)));
+  if (existing.some((file) => !file) || (await readCacheKey("wefe-package")) !== inputs) {
     onLine("wefe-package");
     await mkdir(dirname(images), { recursive: true });
     await replaceFile(deploy, await deployTar());

@@ -9,7 +9,7 @@ function source(name: string): string {
   return `// Fixture of the lab, not WeFe's contract.\npragma solidity >=0.4.24 <0.6.11;\n\ncontract ${name} {\n}\n`;
 }
 
-/** Returns the package entries for the contracts, their deployment commands and the data sync service's copies. */
+/** Returns the package's contract files: the sources, their deployment commands and the copies for data sync. */
 export function contractEntries(): Entry[] {
   return [
     {

@@ -33,7 +33,7 @@ async function composeServices() {
   return read.flatMap(({ services }) => Object.entries(services));
 }
 
-test("the archive contains exactly the images of the Compose files and the chain", async () => {
+test("the archive contains exactly the images that the Compose files and the FISCO BCOS chain use", async () => {
   const named = new Set((await composeServices()).map(([, { image }]) => image));
   const chain = [...(packageTags["fisco-bcos"] ?? []), ...(packageTags["fisco-console"] ?? [])];
   expect([...named, ...chain].sort()).toEqual(Object.values(packageTags).flat().sort());
@@ -91,20 +91,20 @@ test("the checksum file lists each file by its relative path", () => {
 });
 
 test("a multi-image archive stores shared layers once and keeps all tags", async () => {
-  const place = await mkdtemp(join(tmpdir(), "wefe-images-"));
+  const directory = await mkdtemp(join(tmpdir(), "wefe-images-"));
   const shared = await layerTar([{ kind: "file", path: "/shared", content: "x" }]);
   const files = await Promise.all(
     ["a", "b"].map(async (name) => {
       const own = await layerTar([{ kind: "file", path: `/${name}`, content: name }]);
       const { tar } = await imageArchive(`${name}:1`, "amd64", { env: [], labels: {} }, [shared, own]);
-      await writeFile(join(place, name), tar);
-      return { file: join(place, name), tags: [`fixture/${name}:1`, `fixture/${name}:2`] };
+      await writeFile(join(directory, name), tar);
+      return { file: join(directory, name), tags: [`fixture/${name}:1`, `fixture/${name}:2`] };
     }),
   );
-  await writeImages(join(place, "all"), files);
-  await writeImages(join(place, "again"), files);
-  const bytes = await readFile(join(place, "all"));
-  expect(bytes.equals(await readFile(join(place, "again")))).toBe(true);
+  await writeImages(join(directory, "all"), files);
+  await writeImages(join(directory, "again"), files);
+  const bytes = await readFile(join(directory, "all"));
+  expect(bytes.equals(await readFile(join(directory, "again")))).toBe(true);
   const names = await namesIn(bytes);
   expect(names.filter((name) => name.endsWith("layer.tar")).length).toBe(3);
   expect(names.filter((name) => name.endsWith(".json")).length).toBe(3);

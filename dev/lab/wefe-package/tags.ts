@@ -3,7 +3,7 @@ import { services } from "../stubs/wefe/services.js";
 /** Image tags in the package, by lab image. */
 export const packageTags: Readonly<Record<string, readonly string[]>> = {
   mariadb: ["wefe-fixture/mariadb:10.11"],
-  // The real MongoDB, despite the tag, which the plans and snapshots contain.
+  // This image is the real MongoDB. Its tag is not renamed, because the plans and snapshots contain it.
   mongo: ["wefe-fixture/mongo-stand-in:5.0.21"],
   redis: ["wefe-fixture/redis:7.0"],
   nginx: ["wefe-fixture/nginx:1.22"],

@@ -72,7 +72,7 @@ describe("local.Command", () => {
     expect(outputs.stdout).toBe("42");
   });
 
-  test("finds the shared connections through the broker", async () => {
+  test("a command receives the broker socket that shares the SSH connections", async () => {
     const { outputs } = await engine.create(local, {
       create: 'test -S "$CONSORTIUM_SSH_BROKER" && stat -c %a "$CONSORTIUM_SSH_BROKER"',
     });
@@ -113,7 +113,7 @@ describe("local.Command", () => {
     });
   });
 
-  test("an update runs `update` with the previous output in its environment, or else `create`", async () => {
+  test("an update runs `update`, or `create` if `update` is unset, with the previous output in its environment", async () => {
     const before = { create: "echo one" };
     const old = (await engine.create(local, before)).outputs;
     const updated = await engine.update(local, "id", before, old, {
@@ -126,7 +126,7 @@ describe("local.Command", () => {
     expect((await engine.update(local, "id", before, old, without)).stdout).toBe("unset");
   });
 
-  test("delete runs `delete`", async () => {
+  test("deleting the resource runs the `delete` command", async () => {
     const file = join(work, "deleted");
     await engine.remove(local, "id", { delete: `touch ${file}` }, {});
     expect(existsSync(file)).toBe(true);
@@ -156,14 +156,17 @@ describe("command diff", () => {
     { change: { logging: "none" }, changes: ["logging"], replaces: [] },
     { change: { delete: "b" }, changes: ["delete"], replaces: [] },
     { change: { triggers: ["2"] }, changes: ["triggers"], replaces: ["triggers"] },
-  ])("$change: changes $changes, replaces $replaces", async ({ change, changes, replaces }) => {
-    const olds = { create: "a", stdin: "a", environment: { A: "a" }, triggers: ["1"] };
-    expect(await engine.diff(local, olds, { ...olds, ...change })).toEqual({
-      changes,
-      replaces,
-      deleteBeforeReplace: false,
-    });
-  });
+  ])(
+    "the input change $change has the diff $changes and the replacement keys $replaces",
+    async ({ change, changes, replaces }) => {
+      const olds = { create: "a", stdin: "a", environment: { A: "a" }, triggers: ["1"] };
+      expect(await engine.diff(local, olds, { ...olds, ...change })).toEqual({
+        changes,
+        replaces,
+        deleteBeforeReplace: false,
+      });
+    },
+  );
 
   test("both outputs are unknown in a preview", async () => {
     const { outputs } = await engine.create(local, { create: "a" }, "preview");
@@ -244,7 +247,7 @@ describe("CopyToRemote", () => {
     expect(readFileSync(remotePath, "utf8")).toBe("from a file");
   });
 
-  test("a directory is copied into the path, or only its content with a trailing slash", async () => {
+  test("a directory is copied into the remote path; with a trailing slash, only its contents are copied", async () => {
     const source = join(work, "tree");
     mkdirSync(join(source, "sub"), { recursive: true });
     writeFileSync(join(source, "sub/x"), "x");
@@ -255,7 +258,7 @@ describe("CopyToRemote", () => {
     expect(readFileSync(join(work, "into/sub/x"), "utf8")).toBe("x");
   });
 
-  test("an update copies only when source or path changed", async () => {
+  test("an update copies again only if the source or the remote path changed", async () => {
     const remotePath = join(work, "again");
     const olds = { connection, source: asset({ text: "1", hash: "h1" }), remotePath };
     await engine.create(copy, olds);

@@ -6,7 +6,7 @@ import { type CommandOutcome, commandKind, type Run } from "./run.js";
 /** Time between TERM and KILL for a cancelled command. */
 const graceMs = 5000;
 
-/** Implements command.local.Command. `environment` is added to every command, e.g. the broker socket. */
+/** Implements command.local.Command. Every command gets the variables from `environment`, such as the broker socket. */
 export function localKind(environment: () => Promise<Readonly<Record<string, string>>>): Kind {
   return {
     required: [],
@@ -23,8 +23,8 @@ export function localKind(environment: () => Promise<Readonly<Record<string, str
       "update",
     ],
     refused: {
-      archivePaths: "read the files in the program and pass their content",
-      assetPaths: "read the files in the program and pass their content",
+      archivePaths: "read the files in the Pulumi program and pass their content instead",
+      assetPaths: "read the files in the Pulumi program and pass their content instead",
     },
     ...commandKind(async (run) => runLocally(run, await environment())),
   };

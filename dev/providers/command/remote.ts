@@ -48,9 +48,9 @@ async function runRemotely(pool: SshPool, run: Run): Promise<CommandOutcome> {
     },
     ...(stdin === undefined ? {} : { stdin }),
   });
-  const ended = { code, ...collected.text() };
-  if (code !== 0) ended.stderr = `${ended.stderr.trimEnd()}\n(on ${server(connection)})`;
-  return ended;
+  const outcome = { code, ...collected.text() };
+  if (code !== 0) outcome.stderr = `${outcome.stderr.trimEnd()}\n(on ${server(connection)})`;
+  return outcome;
 }
 
 /** Fails, like the official provider, if sshd silently dropped variables that its AcceptEnv does not list. */
@@ -67,7 +67,7 @@ async function checkEnvironment(
   if (missing.length > 0)
     throw new Error(
       `${at}: the server does not accept the environment variables ${missing.join(", ")}. ` +
-        `Add them to AcceptEnv in its sshd_config, or pass the values on standard input`,
+        `Add them to AcceptEnv in the server's sshd_config, or pass the values on standard input`,
     );
 }
 

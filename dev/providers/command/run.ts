@@ -15,7 +15,7 @@ export interface Run {
   readonly command: string;
   /** The resource's inputs. */
   readonly inputs: Fields;
-  /** Variables with the previous run's output, in addition to `environment`. */
+  /** Environment variables that hold the previous run's output. They are set in addition to `environment`. */
   readonly previous: Readonly<Record<string, string>>;
   readonly operation: Operation;
   readonly onStdout: (text: string) => void;
@@ -25,7 +25,7 @@ export interface Run {
 /** Runs a command to completion. Throws if it cannot be started. */
 export type Runner = (run: Run) => Promise<CommandOutcome>;
 
-/** Lines of output that an error quotes. */
+/** Number of output lines included in an error. */
 const quotedLines = 20;
 
 /** Returns the behaviour shared by local.Command and remote.Command (pulumi-command 1.2.1). */
@@ -33,7 +33,7 @@ export function commandKind(runner: Runner): Omit<Kind, "required" | "optional">
   return {
     computed: ["stdout", "stderr"],
     computedByUpdate: ["stdout", "stderr"],
-    // A trigger change replaces the resource, as in the SDK. Other changes run `update`, or else `create`.
+    // As in the SDK, a changed trigger replaces the resource. Other changes run `update`, or `create` if it is unset.
     replaces: (key) => key === "triggers",
     create: async (operation, inputs) => ({
       id: `command-${operation.name}`,
@@ -59,7 +59,7 @@ async function execute(
   const logging = inputs.text("logging") ?? "stdoutAndStderr";
   const stdout = new LineLog(/^stdout/.test(logging) ? (line) => operation.log("info", line) : () => {});
   const stderr = new LineLog(/stderr$/i.test(logging) ? (line) => operation.log("info", line) : () => {});
-  const ended = await runner({
+  const outcome = await runner({
     command,
     inputs,
     operation,
@@ -69,8 +69,8 @@ async function execute(
   });
   stdout.end();
   stderr.end();
-  if (ended.code !== 0) throw new Error(formatFailure(command, ended));
-  return { stdout: ended.stdout.replace(/\n$/, ""), stderr: ended.stderr.replace(/\n$/, "") };
+  if (outcome.code !== 0) throw new Error(formatFailure(command, outcome));
+  return { stdout: outcome.stdout.replace(/\n$/, ""), stderr: outcome.stderr.replace(/\n$/, "") };
 }
 
 function previousOutput(before: Props): Record<string, string> {

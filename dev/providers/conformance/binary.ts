@@ -8,7 +8,7 @@ export interface RunningPlugin {
   close(): void;
 }
 
-/** Starts a plugin like the engine and reads its port from the first line. @throws Error with its stderr */
+/** Starts a plugin as the engine does, and reads its port from standard output. @throws Error with its stderr */
 export async function startPlugin(
   program: string,
   environment: Readonly<Record<string, string>>,

@@ -1,4 +1,4 @@
-/** Concurrent logins, by OpenSSH and by the plugins, to an sshd with default limits. */
+/** Tests concurrent logins from OpenSSH and from the plugins to an sshd with default limits. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,7 +31,7 @@ afterAll(async () => {
   rmSync(work, { recursive: true });
 });
 
-// The fallback providers share one connection, so only this test runs OpenSSH through dial.sh on every machine.
+// The fallback providers do not run `ssh`, so without the official plugins no other test runs OpenSSH through dial.sh.
 describe("ssh with the Docker client's options", () => {
   const login = async (target: SshTarget) => {
     const { socket } = await ensureAgent();
@@ -46,12 +46,12 @@ describe("ssh with the Docker client's options", () => {
   });
 
   test("a server with a different host key is rejected, and its connection is closed", async () => {
-    // The lab's login key never matches a host key.
+    // The lab's login key serves as the wrong host key.
     const { code, stderr } = await login({ ...server.target, hostKey: await ensureIdentity() });
     expect(stderr).toContain("Host key verification failed.");
     expect(code).toBe(255);
     await noneOpen();
-    // Shorter than sshd's own timeout for unauthenticated connections (LoginGraceTime, 120 s).
+    // This timeout is shorter than sshd's timeout for unauthenticated connections (LoginGraceTime, 120 s).
   }, 60_000);
 
   const noneOpen = () =>

@@ -12,19 +12,20 @@ export interface Case {
   /** Type token, e.g. `docker:index/container:Container`. */
   readonly type: string;
   readonly inputs: Props;
-  /** Named input overrides, each of which is only planned. `null` removes an input. */
+  /** Named input changes. Each is diffed against the created resource, but not applied. `null` removes an input. */
   readonly changes?: Readonly<Record<string, Props>>;
   /** Named shell commands that change the live resource. Each is followed by a refresh and a plan. */
   readonly meddling?: Readonly<Record<string, string>>;
-  /** Expected results of `observe`. Unlisted keys default to `untroubled`. */
+  /** Expected results of `observe`. Unlisted keys default to `defaultResults`. */
   readonly expected?: ObservedResults;
   /** Results that differ for the fallback provider. */
   readonly fallback?: { readonly seen: ObservedResults; readonly why: string };
 }
 
 /**
- * Observed results. `check` and `create` are `good` or a failure. `again` is the plan of a second run, `refreshed` the
- * plan after a refresh, and other keys the plan after that change. A plan is `same`, `update a, b` or `replace a, b`.
+ * Observed results, by phase. `check` and `create` are `good` or describe a failure. The other keys hold a plan, which
+ * is `same`, `update a, b` or `replace a, b`. `again` is the plan of a second run, and `refreshed` is the plan after a
+ * refresh. Each remaining key names an entry of `changes` or `meddling`, and holds the plan after that change.
  */
 export type ObservedResults = Readonly<Record<string, string>>;
 

@@ -29,7 +29,7 @@ export function commandCases(server: {
   // The official provider reports a changed trigger as an update; the SDK then requests a replacement.
   const fallback = {
     seen: { "another trigger": "replace triggers" },
-    why: "the SDK replaces on any change of triggers, so the engine does the same",
+    why: "the SDK turns any change of triggers into a replacement, so the final result is the same",
   };
   return [
     {
@@ -98,7 +98,7 @@ export function commandCases(server: {
       expected: { create: "failed" },
     },
     {
-      title: "a text copied to a server",
+      title: "a text asset copied to a server",
       type: copy,
       inputs: { connection, source: textAsset("a"), remotePath: `${folder}/copied` },
       changes: {

@@ -66,7 +66,7 @@ async function removeSuiteResources(): Promise<void> {
     for (const name of await listSuiteResources(list)) await docker([...remove.split(" "), name]);
 }
 
-/** The kubernetes package needs a cluster: see test/e2e/kubernetes.test.ts. */
+/** The packages that this suite tests. The kubernetes package needs a cluster; see test/e2e/kubernetes.test.ts. */
 type Compared = Exclude<PackageName, "kubernetes">;
 
 const cases: Readonly<Record<Compared, (engine: EngineClient) => Promise<readonly Case[]>>> = {
@@ -93,7 +93,7 @@ async function commandFixtures() {
   return { connection: { host, port, user, hostKey }, folder: join(work, "copied") };
 }
 
-/** Case titles, which are needed before any resource exists. */
+/** Case titles. They are computed separately, because the tests are registered before the fixtures exist. */
 const titles: Readonly<Record<Compared, readonly string[]>> = {
   docker: dockerCases({ image, imageId: "" }).map(({ title }) => title),
   command: commandCases({ connection: {}, folder: "" }).map(({ title }) => title),
@@ -117,7 +117,7 @@ describe.each(kinds)("%s plugins", (kind) => {
     });
     afterAll(() => plugin.close());
 
-    test.each(titles[name])("%s", async (title) => {
+    test.each(titles[name])("the provider returns the expected results for %s", async (title) => {
       const one = known.find((each) => each.title === title);
       if (!one) throw new Error(`unknown case ${title}`);
       expect(await observe(plugin.engine, one)).toEqual(expectedOf(one, kind));

@@ -8,7 +8,7 @@ export const prefix = "consortium-lab-conformance";
 export interface DockerFixtures {
   /** Name of an image with busybox. */
   readonly image: string;
-  /** Its id. */
+  /** The id of that image. */
   readonly imageId: string;
 }
 
@@ -16,8 +16,8 @@ const name = `${prefix}-container`;
 const container = "docker:index/container:Container";
 
 /** Returns the cases for the docker provider. */
-export function dockerCases(things: DockerFixtures): Case[] {
-  return [...containerCases(things), ...otherCases(things)];
+export function dockerCases(fixtures: DockerFixtures): Case[] {
+  return [...containerCases(fixtures), ...otherCases(fixtures)];
 }
 
 function containerCases({ imageId }: DockerFixtures): Case[] {
@@ -106,12 +106,12 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       },
     },
     ...["1.0", "1.5", "0.5", "0.051"].map((cpus) => ({
-      title: `${cpus} CPUs`,
+      title: `a limit of ${cpus} CPUs`,
       type: container,
       inputs: baseWith({ cpus }),
     })),
     ...["1", "0.05", "0.250"].map((cpus) => ({
-      title: `${cpus} CPUs, which is read back in a different format`,
+      title: `a limit of ${cpus} CPUs, which is read back in a different format`,
       type: container,
       inputs: baseWith({ cpus }),
       expected: { again: "replace cpus", refreshed: "replace cpus" },
@@ -136,7 +136,7 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       expected: { "in another order": "same", "one less": "replace capabilities" },
     },
     {
-      title: "all capabilities",
+      title: "a container that drops all capabilities",
       type: container,
       inputs: baseWith({ capabilities: { adds: [], drops: ["ALL"] } }),
     },
@@ -149,13 +149,13 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       }),
     },
     {
-      title: "capabilities without CAP_",
+      title: "capability names without the CAP_ prefix",
       type: container,
       inputs: baseWith({ capabilities: { adds: ["SYS_NICE"] } }),
       expected: { again: "same", refreshed: "replace capabilities" },
       fallback: {
         seen: { again: "replace capabilities" },
-        why: "the state does not record whether it was refreshed; containers recorded with short names must not restart",
+        why: "the provider cannot detect whether the state was refreshed, so it always compares with the full names; this avoids restarting containers that were recorded with short names",
       },
     },
     {
@@ -241,7 +241,7 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       expected: { "another path": "replace volumes" },
     },
     {
-      title: "no image",
+      title: "a container without an image",
       type: container,
       inputs: baseWith({ image: null }),
       expected: { check: "refused: 1" },
@@ -253,7 +253,7 @@ function containerCases({ imageId }: DockerFixtures): Case[] {
       expected: { create: "failed to initialise" },
       fallback: {
         seen: { create: "failed" },
-        why: "it is removed, with its last log lines in the error, so that the next run recreates it",
+        why: "the container is removed so that the next run recreates it, and the error includes its last log lines",
       },
     },
   ];

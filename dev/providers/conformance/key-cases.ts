@@ -17,14 +17,14 @@ export const randomCases: readonly Case[] = [
     expected: { check: "refused: 1" },
   },
   {
-    title: "an id",
+    title: "a random id",
     type: "random:index/randomId:RandomId",
     inputs: { byteLength: 4 },
     changes: { longer: { byteLength: 8 }, "with a prefix": { prefix: "a" } },
     expected: { longer: "replace byteLength", "with a prefix": "replace prefix" },
   },
   {
-    title: "bytes",
+    title: "random bytes",
     type: "random:index/randomBytes:RandomBytes",
     inputs: { length: 32 },
     changes: { longer: { length: 64 } },

@@ -5,7 +5,7 @@ import type { PluginKind } from "./case.js";
 
 const official = process.env.CONSORTIUM_OFFICIAL_PLUGINS;
 
-/** The plugin kinds to test: fallback providers, and official ones if the environment names their directory. */
+/** The plugin kinds to test. The official providers are included only if CONSORTIUM_OFFICIAL_PLUGINS is set. */
 export const kinds: readonly PluginKind[] = official === undefined ? ["fallback"] : ["fallback", "official"];
 
 /** Returns a directory laid out like `$PULUMI_HOME/plugins`. Builds the fallback providers into `work`. */

@@ -12,7 +12,7 @@ export function containerAsRead(recorded: Props): Props {
     ...(cpus === undefined ? {} : { cpus: decimalCpus(Math.round(Number(cpus) * 1e9)) }),
     ...(isObject(capabilities) ? { capabilities: withFullNames(capabilities) } : {}),
     ...(isObject(healthcheck) ? { healthcheck: withGoDurations(healthcheck) } : {}),
-    // Without a swap limit, Docker sets it to twice the memory limit.
+    // If no swap limit is given, Docker sets the swap limit to twice the memory limit.
     ...(memory !== undefined && memorySwap === undefined ? { memorySwap: 2 * Number(memory) } : {}),
   };
 }

@@ -7,7 +7,7 @@ import { pullImage } from "./image.js";
 import type { RegistryLogins } from "./registry.js";
 import { uploadsTar } from "./uploads.js";
 
-/** Creates a container and returns its id. Pulls a missing named image. @throws Error if the name is in use */
+/** Creates a container and returns its id. Pulls the image if necessary. @throws Error if the name is in use */
 export async function createNamed(
   engine: Engine,
   registry: RegistryLogins,
@@ -41,7 +41,7 @@ async function nameConflictError(engine: Engine, name: string, cause: DockerErro
   return new Error(
     `${engine.server}: a container named ${name} already exists and is not in this stack's state ` +
       `(id ${other.Id.slice(0, 12)}, image ${other.Config.Image}, created ${other.Created.slice(0, 19)}, ${other.State.Status}). ` +
-      `Nothing was changed. If a run was killed, ./consortium repair removes its leftovers; otherwise remove or rename that container`,
+      `Nothing was changed. If an earlier run was killed, run ./consortium repair. Otherwise, remove or rename that container`,
   );
 }
 

@@ -26,7 +26,7 @@ function stopped(desired: Fields, { State }: Inspected): Props {
     : {};
 }
 
-/** Compares only image ids, because a tag may have moved. */
+/** Compares the image only if the input is an image id, because a tag may now point to another image. */
 function image(desired: Fields, { Image }: Inspected): Props {
   const given = desired.text("image");
   return given?.startsWith("sha256:") && Image !== given ? { image: Image } : {};

@@ -51,7 +51,7 @@ describe("mapping docker.Container inputs to the Docker API", () => {
       inputs: { logDriver: "json-file", logOpts: { "max-size": "1m" } },
       host: { LogConfig: { Type: "json-file", Config: { "max-size": "1m" } } },
     },
-  ])("$inputs", ({ inputs, host }) => {
+  ])("the inputs $inputs map to the expected HostConfig", ({ inputs, host }) => {
     expect(spec(inputs).HostConfig).toMatchObject(host);
   });
 
@@ -114,15 +114,15 @@ describe("uploads", () => {
     { upload: { file: "/a", content: "x", permissions: "0600", owner: "1000" }, says: undefined },
     {
       upload: { file: "/a", content: "" },
-      says: "/a: the content is empty, which Docker's provider cannot upload",
+      says: "/a: the content is empty, and the Docker provider cannot upload an empty file",
     },
     {
       upload: { file: "/a" },
-      says: "/a: exactly one of content, contentBase64, source must be set, not 0",
+      says: "/a: exactly one of content, contentBase64, source must be set, but 0 are set",
     },
     {
       upload: { file: "/a", content: "x", source: "y" },
-      says: "/a: exactly one of content, contentBase64, source must be set, not 2",
+      says: "/a: exactly one of content, contentBase64, source must be set, but 2 are set",
     },
     {
       upload: { file: "/a", content: "x", permissions: "rw" },
@@ -132,7 +132,7 @@ describe("uploads", () => {
       upload: { file: "/a", content: "x", owner: "root" },
       says: '/a: owner "root" is a name; use the numeric id inside the container',
     },
-  ])("$upload: $says", ({ upload, says }) => {
+  ])("validating the upload $upload gives the expected result", ({ upload, says }) => {
     expect(checkUploads([new Fields(upload)]).map(({ reason }) => reason)).toEqual(
       says === undefined ? [] : [says],
     );
@@ -175,7 +175,7 @@ describe("images and registries", () => {
       version: "sha256:ab",
     },
     { name: "localhost/a", repository: "localhost/a", registry: "localhost", version: "latest" },
-  ])("$name", ({ name, ...parts }) => {
+  ])("the image name $name is split into repository, registry and version", ({ name, ...parts }) => {
     expect(parseImageName(name)).toEqual(parts);
   });
 

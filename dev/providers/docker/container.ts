@@ -201,7 +201,7 @@ function outputsOf(observed: Inspected | undefined): Props {
   if (observed === undefined) return {};
   const { LogConfig, Ulimits } = observed.HostConfig;
   return {
-    // With the daemon's defaults merged in, as the official provider records them.
+    // These outputs include the daemon's defaults, as they do in the official provider.
     logOpts: LogConfig.Config ?? {},
     ulimits: (Ulimits ?? []).map(({ Name, Soft, Hard }) => ({ name: Name, soft: Soft, hard: Hard })),
     bridge: "",

@@ -115,7 +115,7 @@ describe("RemoteImage", () => {
     const failed = create(image, { name });
     await expect(failed).rejects.toThrow(`docker.sock: pull image ${name}: manifest unknown. Check that`);
     await expect(failed).rejects.toThrow(
-      "can reach 10.0.0.1:5000, that the image exists and that registryAuth has its credentials",
+      "can reach 10.0.0.1:5000, that the image exists and that registryAuth has the registry's credentials",
     );
   });
 
@@ -224,7 +224,7 @@ describe("Container", () => {
     },
     { type: "docker:index/network:Network", wanted: { options: { icc: "false" } }, replaces: ["options"] },
   ])(
-    "daemon defaults that Docker merged into a given input force a replacement: $replaces",
+    "daemon defaults that Docker merges into an explicit input force a replacement for the keys $replaces",
     async ({ type, wanted, replaces }) => {
       responses["GET /containers/c1/json"] = json(200, living);
       responses["GET /networks/c1"] = json(200, {
@@ -256,26 +256,26 @@ describe("Container", () => {
       seen: { State: { ...living.State, Status: "restarting", Running: false } },
       found: {},
     },
-    { title: "on another image", seen: { Image: "sha256:bbb" }, found: { image: "sha256:bbb" } },
+    { title: "running a different image", seen: { Image: "sha256:bbb" }, found: { image: "sha256:bbb" } },
     {
-      title: "on another restart policy",
+      title: "using a different restart policy",
       seen: { HostConfig: { ...living.HostConfig, RestartPolicy: { Name: "" } } },
       found: { restart: "no" },
     },
     {
-      title: "on other limits",
+      title: "using different resource limits",
       seen: {
         HostConfig: { ...living.HostConfig, Memory: 1073741824, MemorySwap: 2147483648, NanoCpus: 500000000 },
       },
       found: { memory: 1024, memorySwap: 2048, cpus: "0.5" },
     },
     {
-      title: "on a kernel without swap accounting",
+      title: "running on a kernel without swap accounting",
       seen: { HostConfig: { ...living.HostConfig, MemorySwap: -1 } },
       found: {},
     },
     {
-      title: "using another environment (reported in input order)",
+      title: "using different environment variables",
       seen: { Config: { ...living.Config, Env: ["A=7", "B=2"] } },
       found: { envs: ["B=2", "A=7"] },
     },
@@ -284,9 +284,12 @@ describe("Container", () => {
       seen: { Config: { ...living.Config, Labels: { "consortium.role": "kafka" } } },
       found: { labels: [{ label: "consortium.role", value: "kafka" }] },
     },
-  ])("a refresh reads a container that is $title", async ({ seen, found }) => {
-    expect(await readInputs({ ...living, ...seen })).toEqual(found);
-  });
+  ])(
+    "a refresh returns the drifted inputs, if any, of a container that is $title",
+    async ({ seen, found }) => {
+      expect(await readInputs({ ...living, ...seen })).toEqual(found);
+    },
+  );
 
   test("unset inputs are not compared", async () => {
     expect(
@@ -308,7 +311,7 @@ describe("a refresh reads missing resources as deleted", () => {
     { token: image, inputs: { name } },
     { token: "docker:index/volume:Volume", inputs: { name: "data" } },
     { token: "docker:index/network:Network", inputs: { name: "net" } },
-  ])("$token", async ({ token, inputs }) => {
+  ])("a missing $token is read as deleted", async ({ token, inputs }) => {
     expect(await kind(token).read?.(operation, { id: "x", inputs, outputs: {} })).toBeUndefined();
   });
 
@@ -353,26 +356,26 @@ test.each([
     config: { host: "unix:///x", certPath: "/c" },
     says: /certPath is not supported by the fallback provider/,
   },
-])("invalid provider inputs are rejected before any operation: $config", ({ config, says }) => {
+])("the invalid provider inputs $config are rejected before any operation", ({ config, says }) => {
   expect(provider.checkConfig?.(new Fields(config)).map(({ reason }) => reason)[0]).toMatch(says);
 });
 
 test.each([
-  { what: "an option that only tunes ssh", sshOpts: ["ServerAliveInterval=5"], differs: [] },
+  { what: "adding an ssh tuning option", sshOpts: ["ServerAliveInterval=5"], differs: [] },
   { what: "dialling through dial.sh", sshOpts: ["ProxyCommand=bash a/dial.sh tcp %h %p"], differs: [] },
   {
     what: "dialling through the package export",
     sshOpts: [`ProxyCommand=bash -c '. "$(resolve "$0")"' consortium/dial tcp %h %p`],
     differs: [],
   },
-  { what: "another user", sshOpts: ["User=ops"], differs: ["sshOpts"] },
+  { what: "changing the user", sshOpts: ["User=ops"], differs: ["sshOpts"] },
   {
-    what: "a jump host",
+    what: "adding a jump host",
     sshOpts: [`ProxyCommand=ssh -W %h:%p -o 'KnownHostsCommand=/bin/echo %%H ${hostKey}' hop@j`],
     differs: ["sshOpts"],
   },
-  { what: "removing the pin", sshOpts: ["KnownHostsCommand=/bin/true"], differs: ["sshOpts"] },
-])("$what causes the provider diff $differs", async ({ sshOpts, differs }) => {
+  { what: "removing the pinned host key", sshOpts: ["KnownHostsCommand=/bin/true"], differs: ["sshOpts"] },
+])("after $what, the provider diff lists the keys $differs", async ({ sshOpts, differs }) => {
   const engine = await serveAndConnect(dockerPackage("5.2.0", new SshPool()));
   const config = (words: readonly string[]) => ({
     host: "ssh://h",
@@ -403,7 +406,7 @@ describe("Ctrl-C during a create request", () => {
     expect(await created).toMatchObject({ id: "made" });
   });
 
-  test("a container is removed", async () => {
+  test("a container that was already created is removed", async () => {
     const created = kind(container).create(
       cancelledDuring("POST /containers/create?name=one"),
       new Fields({ name: "one", image: "sha256:abc" }),

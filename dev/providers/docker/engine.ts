@@ -3,7 +3,7 @@ import { limits } from "../../../src/runtime/limits.js";
 import { Lines } from "../../../src/runtime/lines.js";
 import type { Exchange, Transport } from "./transport.js";
 
-/** The newest supported Docker API version. Older daemons use their own version. */
+/** The newest supported Docker API version. For an older daemon, the daemon's API version is used. */
 const newestApi = "1.47";
 
 /** An error response from the Docker daemon. */
@@ -23,7 +23,7 @@ export class DockerError extends Error {
 export interface Call extends Omit<Exchange, "body"> {
   /** Description for error messages, e.g. `create container orderer0`. */
   readonly what: string;
-  /** JSON, or bytes (a tar). */
+  /** An object to send as JSON, or a tar archive. */
   readonly body?: object | Buffer;
   /** Non-2xx statuses that are not errors. */
   readonly allowed?: readonly number[];
@@ -73,7 +73,7 @@ export class Engine {
     take(lines.rest());
   }
 
-  /** Sends a call and returns the successful response unread. @throws DockerError */
+  /** Sends a call and returns the successful response without reading its body. @throws DockerError */
   async raw(call: Call): Promise<IncomingMessage> {
     this.#version ??= this.#negotiate();
     const version = await this.#version.catch((error: unknown) => {
@@ -90,8 +90,8 @@ export class Engine {
   async #negotiate(): Promise<string> {
     const response = await this.#transport.send({ method: "GET", path: "/_ping" });
     await read(response);
-    const theirs = String(response.headers["api-version"] ?? "1.41");
-    return minor(theirs) < minor(newestApi) ? theirs : newestApi;
+    const daemonVersion = String(response.headers["api-version"] ?? "1.41");
+    return minor(daemonVersion) < minor(newestApi) ? daemonVersion : newestApi;
   }
 }
 

@@ -99,14 +99,12 @@ export async function waitHealthy(
     });
     if (operation.signal.aborted) continue;
     if (observed === undefined)
-      throw new Error(`${engine.server}: the container was removed during the health wait`);
+      throw new Error(`${engine.server}: the container was removed while waiting for it to become healthy`);
     const name = observed.Name.replace(/^\//, "");
     const health = observed.State.Health;
     if (health?.Status === "healthy") return;
     if (health === undefined)
-      throw new Error(
-        `${engine.server}: container ${name}: wait needs a healthcheck, and the container has none`,
-      );
+      throw new Error(`${engine.server}: container ${name} sets wait: true but has no healthcheck`);
     const exited = !observed.State.Running && observed.State.Status === "exited";
     if (exited || Date.now() > deadline)
       throw new Error(
@@ -114,7 +112,7 @@ export async function waitHealthy(
           ` (${health.Status}${observed.RestartCount > 0 ? `, restarted ${observed.RestartCount} times` : ""}).` +
           lastCheck(health.Log ?? []) +
           (await lastLines(engine, id)) +
-          `\nThe next run waits for it again.`,
+          `\nThe next run waits again for the container to become healthy.`,
       );
     await sleep(pollMs, undefined, { signal: operation.signal }).catch(() => {});
   }
@@ -122,7 +120,9 @@ export async function waitHealthy(
 
 function lastCheck(log: readonly { readonly ExitCode: number; readonly Output: string }[]): string {
   const last = log.at(-1);
-  return last === undefined ? "" : ` Last check: exit ${last.ExitCode} ${last.Output.trim().slice(-500)}`;
+  return last === undefined
+    ? ""
+    : ` The last health check exited with ${last.ExitCode}: ${last.Output.trim().slice(-500)}`;
 }
 
 /** Formats a container's last log lines for an error message. Returns an empty string if there are none. */

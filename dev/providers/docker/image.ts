@@ -93,7 +93,7 @@ export async function pullImage(
 ): Promise<void> {
   const image = parseImageName(name);
   const what = `pull image ${name}`;
-  const remedy = `Check that ${engine.server} can reach ${image.registry}, that the image exists and that registryAuth has its credentials; or load the image (docker load)`;
+  const remedy = `Check that ${engine.server} can reach ${image.registry}, that the image exists and that registryAuth has the registry's credentials. Alternatively, load the image with docker load`;
   try {
     await engine.lines(
       {

@@ -58,9 +58,9 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
   if (other !== undefined)
     throw new Error(
       `${engine.server}: a network named ${name} already exists and is not in this stack's state (id ${other.Id.slice(0, 12)}). ` +
-        `If a run was killed, ./consortium repair removes its leftovers; otherwise remove or rename that network`,
+        `If an earlier run was killed, run ./consortium repair. Otherwise, remove or rename that network`,
     );
-  // Do not cancel from here on: Docker would still create the network, and the state would not record it.
+  // Do not cancel the requests below, because Docker would still create the network and the state would not record it.
   const { body } = await engine.json<{ Id: string }>({
     what: `create network ${name}`,
     method: "POST",

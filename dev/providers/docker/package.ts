@@ -87,7 +87,7 @@ function effective(config: Props): Props {
     const { target, options } = parseSshHost(host, sshOpts.map(String));
     return { ...config, sshOpts: JSON.stringify({ target, options }) };
   } catch {
-    // The value is still unknown, or checkConfig rejects it.
+    // Parsing fails if a value is still unknown or is invalid. checkConfig reports invalid values.
     return config;
   }
 }

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import type { Fields } from "../rpc/fields.js";
 
-/** An image reference, split: `registry/path:tag` or `registry/path@sha256:…`. */
+/** The parts of an image reference such as `registry/path:tag` or `registry/path@sha256:…`. */
 export interface ImageName {
   /** Everything before the tag or digest, as given. */
   readonly repository: string;

@@ -22,7 +22,7 @@ describe("host and options of a docker.Provider", () => {
     { form: "quotes around the value", words: ["-o", `KnownHostsCommand="/bin/echo %H ${key}"`] },
     { form: "a comment after the key", words: ["-o", `KnownHostsCommand=/bin/echo %H ${key} root@s1`] },
     { form: "a lower-case option name", words: ["-o", `knownhostscommand=/bin/echo %H ${key}`] },
-  ])("the pin is accepted with $form", ({ words }) => {
+  ])("the pinned host key is accepted with $form", ({ words }) => {
     expect(parseSshHost("ssh://root@h", words).target).toEqual({
       host: "h",
       port: 22,
@@ -31,7 +31,7 @@ describe("host and options of a docker.Provider", () => {
     });
   });
 
-  test("options that only tune ssh change nothing", () => {
+  test("ssh tuning options do not change the parsed result", () => {
     const words = [
       "-o",
       "StrictHostKeyChecking=yes",
@@ -55,7 +55,7 @@ describe("host and options of a docker.Provider", () => {
     });
   });
 
-  test("a jump host is parsed with its own pin", () => {
+  test("a jump host is parsed with its own pinned host key", () => {
     const proxy = `ssh -W %h:%p -p 24 -o 'KnownHostsCommand=/bin/echo %%H ${other}' hop@203.0.113.7`;
     expect(parseSshHost("ssh://root@h", [...pin, "-o", `ProxyCommand=${proxy}`]).target).toEqual({
       host: "h",
@@ -83,9 +83,12 @@ describe("host and options of a docker.Provider", () => {
       hostKey: key,
       jump: { host: "2001:db8::1", port: 24, user: "ann@corp.example", hostKey: other },
     },
-  ])("generated options round-trip to their target: $user at $host, $jump", (target) => {
-    expect(parseSshHost(dockerHost(target), dockerSshOptions(target)).target).toEqual(target);
-  });
+  ])(
+    "the options generated for $user at $host parse back to the same target (jump host: $jump)",
+    (target) => {
+      expect(parseSshHost(dockerHost(target), dockerSshOptions(target)).target).toEqual(target);
+    },
+  );
 
   test.each([
     { without: "a pin", words: [], says: "docker host ssh://root@h: no host key is pinned" },
@@ -102,7 +105,7 @@ describe("host and options of a docker.Provider", () => {
     {
       without: "a way to pin the jump host (-J)",
       words: [...pin, "-J", "hop@j"],
-      says: "-J and ProxyJump cannot be pinned",
+      says: "-J and ProxyJump cannot pin the jump host",
     },
     {
       without: "ssh as proxy command",
@@ -119,6 +122,6 @@ test.each([
   { line: "a 'b c' d", words: ["a", "b c", "d"] },
   { line: `-o "K=V W"x`, words: ["-o", "K=V Wx"] },
   { line: "a\\ b ''", words: ["a b", ""] },
-])("$line is split into shell words", ({ line, words }) => {
+])("the command line $line is split into shell words", ({ line, words }) => {
   expect(shellWords(line)).toEqual(words);
 });

@@ -12,10 +12,10 @@ export interface SshLogin {
 
 /**
  * Parses a provider's `host` (`ssh://user@host:port`) and `sshOpts` (arguments for `ssh`).
- * Supports `-o KnownHostsCommand=… TYPE KEY` (the pin), `-o ProxyCommand=ssh -W … user@jump` with its own pin,
- * `-o User`, `-l`, `-o Port`, `-p`, `-o IdentityFile`, `-i`, `-o IdentityAgent` and `-o ConnectTimeout`. From a
- * ProxyCommand that runs dial.sh, only the route is used, because a shared connection needs no redialling.
- * Other options are ignored: connections are always shared (ControlMaster) and host keys are always checked.
+ * Supports `-o KnownHostsCommand=… TYPE KEY` (the pinned key), `-o ProxyCommand=ssh -W … user@jump` with the jump
+ * host's pinned key, `-o User`, `-l`, `-o Port`, `-p`, `-o IdentityFile`, `-i`, `-o IdentityAgent` and
+ * `-o ConnectTimeout`. If the ProxyCommand runs dial.sh, only its jump host is read, because a shared connection does
+ * not need the script's retries. Other options are ignored; connections are always shared and host keys always checked.
  * @throws Error if the server or a jump host has no pinned key
  */
 export function parseSshHost(host: string, sshOpts: readonly string[]): SshLogin {
@@ -26,7 +26,7 @@ export function parseSshHost(host: string, sshOpts: readonly string[]): SshLogin
   const at = `docker host ${host}`;
   if (given.jumpWord !== undefined)
     throw new Error(
-      `${at}: -J and ProxyJump cannot be pinned; use -o ProxyCommand=ssh -W %h:%p -o 'KnownHostsCommand=/bin/echo %%H TYPE KEY' user@jump`,
+      `${at}: -J and ProxyJump cannot pin the jump host's key; use -o ProxyCommand=ssh -W %h:%p -o 'KnownHostsCommand=/bin/echo %%H TYPE KEY' user@jump`,
     );
   const jump = given.proxyCommand === undefined ? undefined : parseProxyCommand(at, given.proxyCommand);
   const target: SshTarget = {
@@ -69,7 +69,7 @@ interface Options {
   rest: string[];
 }
 
-/** Options of ssh that take a value, by letter (ssh(1)). */
+/** The letters of the ssh options that take a value; see ssh(1). */
 const withValue = "BbcDEeFIiJLlmOopQRSWw";
 
 function parseOptions(words: readonly string[]): Options {

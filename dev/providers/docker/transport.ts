@@ -135,7 +135,7 @@ export class Transport {
       sent.once("timeout", () => {
         const silent = new SshError(
           "timeout",
-          `${this.server}: the Docker daemon sent no data for ${seconds} s (${method} ${path.split("?")[0]}). Check on the server: docker info; systemctl status docker`,
+          `${this.server}: the Docker daemon sent no data for ${seconds} s (${method} ${path.split("?")[0]}). On the server, run: docker info; systemctl status docker`,
         );
         reply?.destroy(silent);
         sent.destroy(silent);
@@ -148,7 +148,7 @@ export class Transport {
         else
           reject(
             new Error(
-              `${this.server}: the Docker daemon cannot be reached (${error.message}). Check that dockerd runs and that the user may use its socket (group docker)`,
+              `${this.server}: the Docker daemon cannot be reached (${error.message}). Check that dockerd runs and that the user is in the docker group`,
             ),
           );
       });

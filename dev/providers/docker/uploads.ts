@@ -13,9 +13,9 @@ export function checkUploads(uploads: readonly Fields[]): InputFailure[] {
     const given = sources.filter((key) => upload.has(key));
     const reasons: string[] = [];
     if (given.length !== 1)
-      reasons.push(`exactly one of ${sources.join(", ")} must be set, not ${given.length}`);
+      reasons.push(`exactly one of ${sources.join(", ")} must be set, but ${given.length} are set`);
     if (upload.text("content") === "" || upload.text("contentBase64") === "")
-      reasons.push("the content is empty, which Docker's provider cannot upload");
+      reasons.push("the content is empty, and the Docker provider cannot upload an empty file");
     const permissions = upload.text("permissions");
     if (permissions !== undefined && !/^0?[0-7]{3,4}$/.test(permissions))
       reasons.push(`permissions "${permissions}" are not octal digits such as 0600`);

@@ -49,7 +49,7 @@ async function create(engine: Engine, operation: Operation, inputs: Fields): Pro
   if (other.length > 0)
     operation.log(
       "warning",
-      `${engine.server}: volume ${name} already existed and keeps its labels (${other.map(([label]) => label).join(", ")} differ): check that its data belongs to this stack`,
+      `${engine.server}: volume ${name} already exists and is reused, but these labels differ: ${other.map(([label]) => label).join(", ")}. Check that the volume's data belongs to this stack`,
     );
   return { id: body.Name, outputs: outputsOf(body) };
 }
@@ -77,7 +77,7 @@ async function remove(engine: Engine, operation: Operation, { id }: Recorded): P
   } catch (error) {
     if (error instanceof DockerError && error.status === 409)
       throw new Error(
-        `${error.message}. Remove the container that uses it: docker ps -a --filter volume=${id}`,
+        `${error.message}. Remove the container that uses the volume. To find the container, run: docker ps -a --filter volume=${id}`,
       );
     throw error;
   }

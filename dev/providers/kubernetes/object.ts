@@ -15,7 +15,7 @@ const required = ["apiVersion", "kind", "metadata"];
 const optional = ["spec", "data", "type"];
 const computed = ["metadata", "spec", "status"];
 
-/** As in the official provider. */
+/** Timeout for an object to become ready. The official provider uses the same value. */
 const readySeconds = 600;
 
 type Manifest = ObjectHead & Props;

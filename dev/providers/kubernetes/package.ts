@@ -4,7 +4,7 @@ import { resources } from "../../../src/runtime/kubernetes/paths.js";
 import type { ProviderInstance, ProviderPackage } from "../rpc/kind.js";
 import { objectKind } from "./object.js";
 
-/** Options of the official provider that are always on here, so the program must set them. */
+/** Options of the official provider that the fallback provider cannot disable. The program must enable them. */
 const assumed = ["enableSecretMutable", "upsertExistingObjects"];
 
 /** Creates the kubernetes provider, with one instance per kubernetes.Provider. */

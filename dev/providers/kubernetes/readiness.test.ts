@@ -15,21 +15,21 @@ const annotated = (key: string, value: string, status: object = {}) => ({
 
 test.each<[object, string | undefined]>([
   [workload("Deployment", {}), undefined],
-  [workload("Deployment", { observedGeneration: 1 }), "its controller to observe it"],
-  [workload("Deployment", { replicas: 2 }), "its pods to be updated and ready"],
-  [workload("StatefulSet", { updatedReplicas: undefined }), "its pods to be updated and ready"],
+  [workload("Deployment", { observedGeneration: 1 }), "the controller to observe the change"],
+  [workload("Deployment", { replicas: 2 }), "the pods to be updated and ready"],
+  [workload("StatefulSet", { updatedReplicas: undefined }), "the pods to be updated and ready"],
   [
     workload("StatefulSet", { updatedReplicas: undefined }, { updateStrategy: { type: "OnDelete" } }),
     undefined,
   ],
-  [{ kind: "Job" }, "it to complete"],
+  [{ kind: "Job" }, "the job to complete"],
   [{ kind: "Job", status: { completionTime: "now" } }, undefined],
-  [{ kind: "PersistentVolumeClaim" }, "a volume"],
+  [{ kind: "PersistentVolumeClaim" }, "a volume to be bound"],
   [{ kind: "PersistentVolumeClaim", status: { phase: "Bound" } }, undefined],
   [annotated("skipAwait", "true"), undefined],
   [annotated("waitFor", "jsonpath={.status.a.b}"), "status.a.b"],
   [annotated("waitFor", "jsonpath={.status.a.b}", { a: { b: 0 } }), undefined],
-])("%j waits for %s", (object, open) => {
+])("the pending condition of %j is %j", (object, open) => {
   expect(pendingCondition(object)).toBe(open);
 });
 
@@ -43,6 +43,6 @@ test.each<[object, string]>([
     "backoff limit",
   ],
   [annotated("waitFor", "condition=Ready"), "not supported by the fallback provider"],
-])("%j fails the wait", (object, output) => {
+])("waiting for %j fails", (object, output) => {
   expect(() => pendingCondition(object)).toThrow(output);
 });

@@ -20,17 +20,19 @@ export function pendingCondition(object: k8s.KubernetesObject, binding?: string)
   switch (kind) {
     case "StatefulSet":
     case "Deployment": {
-      if (status?.observedGeneration !== metadata?.generation) return "its controller to observe it";
+      if (status?.observedGeneration !== metadata?.generation) return "the controller to observe the change";
       const rolls = spec?.updateStrategy?.type !== "OnDelete";
       const counts = [status?.replicas, status?.readyReplicas, ...(rolls ? [status?.updatedReplicas] : [])];
       return counts.every((count = 0) => count === spec?.replicas)
         ? undefined
-        : "its pods to be updated and ready";
+        : "the pods to be updated and ready";
     }
     case "Job":
-      return status?.completionTime ? undefined : "it to complete";
+      return status?.completionTime ? undefined : "the job to complete";
     case "PersistentVolumeClaim":
-      return status?.phase === "Bound" || binding === "WaitForFirstConsumer" ? undefined : "a volume";
+      return status?.phase === "Bound" || binding === "WaitForFirstConsumer"
+        ? undefined
+        : "a volume to be bound";
     default:
       return undefined;
   }

@@ -91,7 +91,7 @@ test("the program receives the resource monitor address, the configuration and t
   });
 });
 
-test("without options Pulumi's own TypeScript loader is used", async () => {
+test("Pulumi's own TypeScript loader is used if no runtime options are set", async () => {
   await run("");
   expect(observed().ts).toBe("true");
 });
@@ -126,7 +126,7 @@ test("no plugin is required by the program itself", async () => {
   expect(packages.getPackagesList()).toEqual([]);
 });
 
-test("About reports the Node version, and GetPluginInfo the SDK version", async () => {
+test("About reports the Node version, and GetPluginInfo reports the SDK version", async () => {
   const about = await new Promise<language.AboutResponse>((resolve, reject) =>
     client.about(new language.AboutRequest(), (error, response) =>
       error === null ? resolve(response) : reject(error),

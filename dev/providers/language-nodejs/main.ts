@@ -17,6 +17,6 @@ const stop = () => {
 };
 process.on("SIGINT", stop);
 process.on("SIGTERM", stop);
-// A killed engine sends no signal. Detect it by a changed parent process, or by a failure of the write below.
+// A killed engine sends no signal. The host exits when its parent process changes or when the write below fails.
 exitWithParent(parent);
 process.stdout.write(`${host.port}\n`);

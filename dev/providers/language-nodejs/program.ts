@@ -76,7 +76,7 @@ function nodeEnvironment(run: ProgramRun): Record<string, string> {
   };
 }
 
-/** Starts the program; `end` resolves when it exits. It inherits stdout and stderr, which the engine displays. */
+/** Starts the program, which inherits stdout and stderr so that the engine displays them. `end` resolves on exit. */
 export function startProgram(run: ProgramRun): {
   readonly child: ChildProcess;
   readonly end: Promise<ProgramEnd>;

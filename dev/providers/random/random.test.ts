@@ -29,7 +29,7 @@ test("a password and its matching hash are secret", async () => {
   expect(compareSync(String(result), String(bcryptHash))).toBe(true);
 });
 
-test("strings are not secret and differ from each other", async () => {
+test("random strings are not secret, and each one is different", async () => {
   const one = await engine.create(string, { length: 16 });
   const two = await engine.create(string, { length: 16 });
   expect(isSecret(one.outputs.result)).toBe(false);
@@ -43,11 +43,11 @@ test.each([
     inputs: { length: 200, number: false, lower: false, upper: false, overrideSpecial: "_-" },
     pattern: /^[_-]{200}$/,
   },
-])("characters come from the enabled classes: $inputs", async ({ inputs, pattern }) => {
+])("with the inputs $inputs, all characters come from the enabled classes", async ({ inputs, pattern }) => {
   expect(String((await createRevealed(string, inputs)).result)).toMatch(pattern);
 });
 
-test("each class has its minimum count", async () => {
+test("the result has the minimum number of characters from each class", async () => {
   const { result } = await createRevealed(string, {
     length: 8,
     minUpper: 2,
@@ -69,7 +69,7 @@ test("an id encodes the same bytes in four formats, after its prefix", async () 
   expect(outputs.dec).toBe(`net-${raw.readBigUInt64BE()}`);
 });
 
-test("bytes are secret", async () => {
+test("random bytes are secret", async () => {
   const { outputs } = await engine.create(bytes, { length: 32 });
   expect(isSecret(outputs.base64) && isSecret(outputs.hex)).toBe(true);
   const { base64, hex } = revealProps(outputs);
@@ -101,11 +101,11 @@ test.each([
   { inputs: { length: 3, minUpper: 4 }, says: "length 3 is less than the 4 required characters" },
   { inputs: {}, says: "length is missing" },
   { inputs: { length: 3, size: 4 }, says: "random:index/randomString:RandomString has no input size" },
-])("$inputs is rejected", async ({ inputs, says }) => {
+])("the inputs $inputs are rejected", async ({ inputs, says }) => {
   expect((await engine.check(string, inputs)).failures).toEqual([says]);
 });
 
-test("an unsupported type is rejected by name", async () => {
+test("an unsupported resource type is rejected with an error that names it", async () => {
   await expect(engine.create("random:index/randomPet:RandomPet", {})).rejects.toMatchObject({
     message: expect.stringContaining(
       "resource type random:index/randomPet:RandomPet is not supported by the fallback provider for random",

@@ -37,7 +37,7 @@ describe("names", () => {
     expect(check({ image: "i" }, {}, 2).inputs.name).not.toBe(inputs.name);
   });
 
-  test("a generated name is kept", () => {
+  test("a previously generated name is reused", () => {
     expect(check({ image: "i" }, { name: "web-0123456", __defaults: ["name"] }).inputs.name).toBe(
       "web-0123456",
     );
@@ -73,7 +73,7 @@ test.each([
     news: { image: "i", cluster: {} },
     says: "cluster is not supported by the fallback provider: it needs a swarm",
   },
-])("$news is rejected", ({ news, says }) => {
+])("the inputs $news are rejected", ({ news, says }) => {
   expect(check(news).refusals.map(({ reason }) => reason)).toEqual([says]);
 });
 
@@ -98,7 +98,7 @@ test("provider inputs are decoded from JSON, and plain strings are unchanged", (
 });
 
 describe("over gRPC", () => {
-  test("a secret input and a secret output stay wrapped", async () => {
+  test("secret inputs and outputs remain marked as secret", async () => {
     const engine = await serveAndConnect(pkg);
     const { outputs } = await engine.create(type, { image: "i", size: secret("large-one") });
     expect(outputs).toEqual({ image: "i", size: secret("large-one"), made: secret("yes") });

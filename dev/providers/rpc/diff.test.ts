@@ -7,43 +7,63 @@ const never = { replaces: () => false };
 
 describe("input diff", () => {
   test.each<{ rule: string; olds: Props; news: Props; changes: Pick<Change, "path" | "kind">[] }>([
-    { rule: "nothing", olds: { a: 1, b: { c: [1] } }, news: { a: 1, b: { c: [1] } }, changes: [] },
-    { rule: "an update", olds: { a: 1 }, news: { a: 2 }, changes: [{ path: "a", kind: "update" }] },
-    { rule: "an addition", olds: {}, news: { a: 1 }, changes: [{ path: "a", kind: "add" }] },
-    { rule: "a removal", olds: { a: 1 }, news: {}, changes: [{ path: "a", kind: "delete" }] },
+    {
+      rule: "equal inputs cause no diff",
+      olds: { a: 1, b: { c: [1] } },
+      news: { a: 1, b: { c: [1] } },
+      changes: [],
+    },
+    {
+      rule: "a changed value is an update",
+      olds: { a: 1 },
+      news: { a: 2 },
+      changes: [{ path: "a", kind: "update" }],
+    },
+    { rule: "a new key is an addition", olds: {}, news: { a: 1 }, changes: [{ path: "a", kind: "add" }] },
+    {
+      rule: "a removed key is a deletion",
+      olds: { a: 1 },
+      news: {},
+      changes: [{ path: "a", kind: "delete" }],
+    },
     { rule: "null and unset are the same", olds: { a: null }, news: {}, changes: [] },
     {
-      rule: "a nested update has its path",
+      rule: "a nested update reports its full path",
       olds: { a: { b: [1, 2] } },
       news: { a: { b: [1, 3] } },
       changes: [{ path: "a.b[1]", kind: "update" }],
     },
     {
-      rule: "odd keys are quoted",
+      rule: "a key with a dot is quoted in the path",
       olds: { a: { "x.y": 1 } },
       news: { a: { "x.y": 2 } },
       changes: [{ path: 'a["x.y"]', kind: "update" }],
     },
     {
-      rule: "a list that grew",
+      rule: "a new list item is an addition",
       olds: { a: [1] },
       news: { a: [1, 2] },
       changes: [{ path: "a[1]", kind: "add" }],
     },
     { rule: "a secret equals its value", olds: { a: secret("x") }, news: { a: "x" }, changes: [] },
     {
-      rule: "a changed secret",
+      rule: "a changed secret is an update",
       olds: { a: secret("x") },
       news: { a: secret("y") },
       changes: [{ path: "a", kind: "update" }],
     },
     {
-      rule: "an unknown always differs",
+      rule: "an unknown value always differs",
       olds: { a: "x" },
       news: { a: unknown },
       changes: [{ path: "a", kind: "update" }],
     },
-    { rule: "another type", olds: { a: "1" }, news: { a: 1 }, changes: [{ path: "a", kind: "update" }] },
+    {
+      rule: "a changed type is an update",
+      olds: { a: "1" },
+      news: { a: 1 },
+      changes: [{ path: "a", kind: "update" }],
+    },
     {
       rule: "Pulumi's internal keys are ignored",
       olds: { __defaults: [] },
@@ -61,7 +81,7 @@ describe("input diff", () => {
     expect(diffInputs(nets("a", "b"), nets("b", "c"), rules)).not.toEqual([]);
   });
 
-  // The official provider compares with the values it reads back from Docker; this state holds the original inputs.
+  // The official provider compares with values read back from Docker, but this provider stores the original inputs.
   test.each([
     { recorded: { cpus: "1" }, wanted: { cpus: "1.0" }, replaced: false },
     { recorded: { cpus: "1.0" }, wanted: { cpus: "1.0" }, replaced: false },
@@ -81,7 +101,7 @@ describe("input diff", () => {
       replaced: true,
     },
   ])(
-    "a container that changes from $recorded to $wanted is replaced: $replaced",
+    "changing a container from $recorded to $wanted gives replace=$replaced",
     ({ recorded, wanted, replaced }) => {
       expect(diffInputs(recorded, wanted, containerFields).some(({ replace }) => replace)).toBe(replaced);
     },
@@ -157,9 +177,9 @@ describe("docker.Container update and replace rules", () => {
       key,
       does: "replace",
     })),
-  ])("$key: $does", ({ key, does }) => {
+  ])("a change to $key is planned as the operation $does", ({ key, does }) => {
     const [before, after] = value(key);
-    // Without this, Docker derives a swap limit, which would be a second change.
+    // Without an explicit swap limit, Docker derives one from the memory limit, which would be a second change.
     const swap = key === "memorySwap" ? {} : { memorySwap: 64 };
     const olds = { ...swap, [key]: before ?? null };
     const changes = diffInputs(olds, { ...swap, [key]: after ?? null }, containerFields);
@@ -167,13 +187,13 @@ describe("docker.Container update and replace rules", () => {
     expect(changes[0]?.replace).toBe(does === "replace");
   });
 
-  test("capabilities are compared although they are not a list", () => {
+  test("a change inside the capabilities object forces a replacement", () => {
     expect(
       diffInputs({ capabilities: { adds: ["A"] } }, { capabilities: { adds: ["B"] } }, containerFields),
     ).toEqual([{ path: "capabilities.adds[0]", kind: "update", replace: true }]);
   });
 
-  test("a stopped container that must run is an update", () => {
+  test("a stopped container with mustRun is updated in place", () => {
     expect(diffInputs({ mustRun: false }, {}, containerFields)).toEqual([
       { path: "mustRun", kind: "update", replace: false },
     ]);

@@ -47,7 +47,7 @@ export function diffInputs(olds: Props, news: Props, rules: DiffRules): Change[]
     });
 }
 
-/** Null and unset are the same to Pulumi. */
+/** Unwraps secrets, and converts null to undefined, because Pulumi treats null as unset. */
 function plain(value: Value | undefined): Value | undefined {
   return value === undefined || value === null ? undefined : reveal(value);
 }

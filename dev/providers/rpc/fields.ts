@@ -1,6 +1,6 @@
 import { isObject, type Props, type Value } from "./values.js";
 
-/** Reads typed fields of revealed properties; absent, null and unset are the same. */
+/** Reads typed fields from properties whose secrets are already unwrapped. A null value counts as unset. */
 export class Fields {
   readonly #props: Props;
   readonly #path: string;

@@ -18,7 +18,7 @@ export interface Failed {
 export interface EngineClient {
   /** Performs the handshake and configures the provider. */
   configure(config: Props): Promise<void>;
-  /** The top-level keys that differ between two configurations. */
+  /** Returns the top-level keys that differ between two configurations. */
   diffConfig(olds: Props, news: Props): Promise<string[]>;
   check(type: string, news: Props, olds?: Props): Promise<{ inputs: Props; failures: string[] }>;
   diff(

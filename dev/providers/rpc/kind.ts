@@ -51,15 +51,15 @@ export interface Kind {
   readonly computedByUpdate?: readonly string[];
   /** Whether an unset `name` is generated from the logical name. */
   readonly autonamed?: true;
-  /** Whether a replacement must delete the old one first. */
+  /** Whether a replacement must delete the old resource first. */
   readonly deleteBeforeReplace?: true;
   /** Whether a change to this input forces a replacement. */
   readonly replaces: (key: string) => boolean;
   /** Inputs that are unordered lists; see `DiffRules`. */
   readonly sets?: readonly string[];
-  /** Normalises recorded inputs to their read-back form; see `DiffRules`. */
+  /** Normalises recorded inputs to the form in which the official provider reads them back; see `DiffRules`. */
   readonly asRead?: (recorded: Props) => Props;
-  /** Inputs that, if set, are compared with the output of the same name, which may include server defaults. */
+  /** Inputs that are compared with the output of the same name, which may include server defaults. Ignored if unset. */
   readonly readBack?: readonly string[];
   /** Inputs that never cause a diff. */
   readonly ignored?: readonly string[];
@@ -69,18 +69,18 @@ export interface Kind {
   check?(inputs: Fields): InputFailure[];
   /** Returns changes that the inputs do not show, e.g. a certificate that is due for renewal. */
   drift?(recorded: Recorded, news: Props, now: Date): Change[];
-  /** Throws in a preview what the creation or update would throw. Called only when all inputs are known. */
+  /** Throws the error that a create or update would throw. Called during a preview, only if all inputs are known. */
   preview?(inputs: Fields): Promise<void>;
   create(operation: Operation, inputs: Fields): Promise<Created>;
-  /** Reads the live resource, or returns undefined if it was deleted. Default: the recorded state. */
+  /** Reads the live resource, or returns undefined if it was deleted. If omitted, the recorded state is returned. */
   read?(operation: Operation, recorded: Recorded): Promise<{ inputs: Props; outputs: Props } | undefined>;
-  /** Updates the resource in place and returns computed outputs. Default: only the state changes. */
+  /** Updates the resource in place and returns computed outputs. If omitted, only the Pulumi state changes. */
   update?(operation: Operation, recorded: Recorded, news: Fields): Promise<Props>;
-  /** Deletes the resource, ignoring one that is already missing. Default: only the state changes. */
+  /** Deletes the resource, and succeeds if it is already missing. If omitted, only the Pulumi state changes. */
   delete?(operation: Operation, recorded: Recorded): Promise<void>;
 }
 
-/** One explicit or default provider of a stack. */
+/** An instance of a provider, either a stack's default provider or an explicit provider resource. */
 export interface ProviderInstance {
   /** Resource types by token, e.g. `docker:index/container:Container`. */
   readonly kinds: Readonly<Record<string, Kind>>;

@@ -23,7 +23,7 @@ export function pick(props: Props, keys: readonly string[]): Props {
   return Object.fromEntries(keys.flatMap((key) => (props[key] === undefined ? [] : [[key, props[key]]])));
 }
 
-/** Combines the inputs (secrets still wrapped) with computed values, and wraps the always-secret outputs. */
+/** Builds a resource's outputs from its inputs and computed values, and marks `secretOutputs` as secret. */
 export function outputsOf(kind: Kind, inputs: Props, computed: Props): Props {
   const given = Object.fromEntries(Object.entries(inputs).filter(([, value]) => value !== null));
   const outputs: Record<string, Props[string]> = { ...kind.defaults, ...given, ...computed };

@@ -17,7 +17,7 @@ export function checkResponse(inputs: Props, refusals: readonly InputFailure[]):
   return response;
 }
 
-/** Kinds of change in the protocol: in place, and by replacement. */
+/** The protocol's diff kinds. Each pair holds the kind for an in-place change and the kind for a replacement. */
 const changeKinds = {
   add: [rpc.PropertyDiff.Kind.ADD, rpc.PropertyDiff.Kind.ADD_REPLACE],
   delete: [rpc.PropertyDiff.Kind.DELETE, rpc.PropertyDiff.Kind.DELETE_REPLACE],

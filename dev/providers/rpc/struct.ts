@@ -1,7 +1,7 @@
 import struct from "google-protobuf/google/protobuf/struct_pb.js";
 import type { Props } from "./values.js";
 
-/** Converts a protobuf struct to properties. A missing struct yields none. */
+/** Converts a protobuf struct to properties. Returns an empty object if the struct is missing. */
 export function fromStruct(message: struct.Struct | undefined): Props {
   return (message?.toJavaScript() ?? {}) as Props;
 }

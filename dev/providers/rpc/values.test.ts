@@ -28,7 +28,7 @@ describe("secrets", () => {
     expect(fromStruct(toStruct(props))).toEqual(props);
   });
 
-  test("are collected as strings, without plain values", () => {
+  test("are collected for masking, and non-secret strings are not", () => {
     expect(secretTexts({ a: "plain", b: wire("one"), c: [wire({ d: "two", e: 3 })] })).toEqual([
       "one",
       "two",
@@ -67,7 +67,7 @@ describe("masking", () => {
   });
 });
 
-test("an unknown is found at any depth", () => {
+test("an unknown value is found at any depth", () => {
   expect(hasUnknown({ a: [wire(unknown)] })).toBe(true);
   expect(hasUnknown({ a: ["x"] })).toBe(false);
 });

@@ -1,4 +1,4 @@
-/** A property value as the engine sends it: JSON, in which secrets, assets and unknowns are marked objects or strings. */
+/** A JSON property value from the engine. Secrets and assets are tagged objects; unknowns are a sentinel string. */
 export type Value = null | boolean | number | string | readonly Value[] | Props;
 
 /** The properties of a resource. */
@@ -40,7 +40,7 @@ export function reveal(value: Value): Value {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, reveal(inner)]));
 }
 
-/** `reveal` for a resource's properties. */
+/** Unwraps all secrets in a resource's properties. */
 export function revealProps(props: Props): Props {
   return Object.fromEntries(Object.entries(props).map(([key, value]) => [key, reveal(value)]));
 }

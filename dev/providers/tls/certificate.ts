@@ -17,7 +17,7 @@ export interface CertificateTerms {
   readonly allowedUses: readonly string[];
   readonly validityPeriodHours: number;
   readonly isCa: boolean;
-  /** -1 or absent: no limit. */
+  /** The maximum CA path length. If it is -1 or undefined, there is no limit. */
   readonly maxPathLength: number | undefined;
   readonly setSubjectKeyId: boolean;
 }
@@ -32,13 +32,13 @@ export interface SubjectNames {
 /** An issued certificate. */
 export interface IssuedCertificate {
   readonly pem: string;
-  /** The serial number in decimal, the provider's id. */
+  /** The serial number in decimal, which the provider uses as the resource id. */
   readonly serial: string;
   readonly notBefore: Date;
   readonly notAfter: Date;
 }
 
-/** The parts of a name in the order of Go's pkix.Name, as object identifiers (RFC 5280, RFC 4519). */
+/** The attributes of a distinguished name and their OIDs (RFC 5280, RFC 4519), in the order of Go's pkix.Name. */
 const nameParts = [
   ["country", "2.5.4.6"],
   ["organization", "2.5.4.10"],
@@ -52,7 +52,7 @@ const nameParts = [
   ["emailAddress", "1.2.840.113549.1.9.1"],
 ] as const;
 
-/** Parts that must be printable strings (RFC 5280, A.1). */
+/** Attributes that must be encoded as PrintableString (RFC 5280, A.1). */
 const printable = new Set(["country", "serialNumber"]);
 
 /** Converts a `subject` input to a distinguished name. */
@@ -139,7 +139,8 @@ export async function createSigned(
   terms: CertificateTerms,
 ): Promise<IssuedCertificate> {
   const request = new x509.Pkcs10CertificateRequest(requestPem);
-  if (!(await request.verify())) throw new Error("certRequestPem: the signature does not match its key");
+  if (!(await request.verify()))
+    throw new Error("certRequestPem: the signature does not match the request's public key");
   const ca = new x509.X509Certificate(caPem);
   if (!new X509Certificate(caPem).checkPrivateKey(caKey))
     throw new Error("caPrivateKeyPem is not the key of caCertPem");
@@ -168,7 +169,7 @@ async function issueCertificate(
   const notBefore = new Date(Math.floor(Date.now() / 1000) * 1000);
   const notAfter = new Date(notBefore.getTime() + terms.validityPeriodHours * 3_600_000);
   const key = publicKey instanceof x509.PublicKey ? publicKey : new x509.PublicKey(await spki(publicKey));
-  // 127 bits, positive and without a leading zero byte, like the official provider's 128-bit serial numbers.
+  // The serial number has 16 bytes, as in the official provider. It is positive and has no leading zero byte.
   const serialNumber = randomBytes(16);
   serialNumber[0] = ((serialNumber[0] ?? 0) & 0x7f) | 0x40;
   const certificate = await x509.X509CertificateGenerator.create({
@@ -200,14 +201,14 @@ async function spki(key: webcrypto.CryptoKey): Promise<ArrayBuffer> {
   return webcrypto.subtle.exportKey("spki", key);
 }
 
-/** RFC 5280, 4.2.1.2, method 1: SHA-1 of the public key's bits. */
+/** Computes a key identifier as the SHA-1 hash of the public key's bits (RFC 5280, 4.2.1.2, method 1). */
 function keyId(key: x509.PublicKey): string {
   const jwk = createPublicKey({ key: Buffer.from(key.rawData), format: "der", type: "spki" });
   const der = jwk.export({ type: "spki", format: "der" });
   return createHash("sha1").update(publicBits(der)).digest("hex");
 }
 
-/** The content of the BIT STRING at the end of a SubjectPublicKeyInfo. */
+/** Returns the content of the BIT STRING at the end of a SubjectPublicKeyInfo. */
 function publicBits(spkiDer: Buffer): Buffer {
   const outer = tlv(spkiDer, 0);
   const algorithm = tlv(spkiDer, outer.start);

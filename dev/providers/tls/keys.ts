@@ -69,7 +69,7 @@ export function keyTexts(key: KeyObject): KeyTexts {
   };
 }
 
-/** The provider's name for a key's algorithm. */
+/** Returns the provider's name for a key's algorithm. */
 export function algorithmOf(key: KeyObject): Algorithm {
   const names: Readonly<Record<string, Algorithm>> = { rsa: "RSA", ec: "ECDSA", ed25519: "ED25519" };
   const name = names[key.asymmetricKeyType ?? ""];
@@ -91,7 +91,7 @@ function traditionalPem(key: KeyObject): string | undefined {
   return key.asymmetricKeyType === "ec" ? String(key.export({ type: "sec1", format: "pem" })) : undefined;
 }
 
-/** A length-prefixed string of the SSH wire format (RFC 4251, 5). */
+/** Encodes a length-prefixed string in the SSH wire format (RFC 4251, 5). */
 function field(value: Buffer | string): Buffer {
   const bytes = Buffer.from(value as string);
   const length = Buffer.alloc(4);
@@ -99,7 +99,7 @@ function field(value: Buffer | string): Buffer {
   return Buffer.concat([length, bytes]);
 }
 
-/** A positive integer of the SSH wire format. */
+/** Encodes a positive integer in the SSH wire format. */
 function mpint(base64url: string | undefined): Buffer {
   let bytes = Buffer.from(base64url ?? "", "base64url");
   while (bytes.length > 0 && bytes[0] === 0) bytes = bytes.subarray(1);
@@ -133,7 +133,7 @@ function sshType(blob: Buffer): string {
   return blob.subarray(4, 4 + blob.readUInt32BE(0)).toString();
 }
 
-/** The unencrypted `openssh-key-v1` form (PROTOCOL.key of OpenSSH). */
+/** Encodes a private key in the unencrypted `openssh-key-v1` format (OpenSSH's PROTOCOL.key). */
 function opensshPrivate(key: KeyObject, blob: Buffer): string {
   const jwk = key.export({ format: "jwk" });
   const check = randomBytes(4);

@@ -98,7 +98,7 @@ const certificate = {
   defaults: { earlyRenewalHours: 0, isCaCertificate: false, maxPathLength: -1, setSubjectKeyId: false },
   check: checkUses,
   drift: due,
-  /** Only `earlyRenewalHours` changes without a new certificate. */
+  /** Handles a change to `earlyRenewalHours`, the only input that can change without reissuing the certificate. */
   async update(_: unknown, recorded: Recorded, news: Fields): Promise<Props> {
     return { readyForRenewal: isDue(recorded.outputs, news.number("earlyRenewalHours") ?? 0, new Date()) };
   },

@@ -69,13 +69,13 @@ describe.each(keys)("a $kind key", ({ inputs, head, ssh }) => {
     texts = revealProps(outputs) as Record<string, string>;
   });
 
-  test("its private forms are secret, its public ones are not", () => {
+  test("the private key outputs are secret, and the public key outputs are not", () => {
     for (const name of ["privateKeyPem", "privateKeyPemPkcs8", "privateKeyOpenssh"])
       expect(isSecret(outputs[name])).toBe(true);
     for (const name of ["publicKeyPem", "publicKeyOpenssh"]) expect(isSecret(outputs[name])).toBe(false);
   });
 
-  test("all forms are the same key", () => {
+  test("all output formats encode the same key", () => {
     expect(texts.privateKeyPem).toMatch(new RegExp(`^-----BEGIN ${head}-----\n`));
     const spki = (pem: string | undefined) =>
       createPublicKey(createPrivateKey(pem ?? "")).export({ type: "spki", format: "pem" });
@@ -86,7 +86,7 @@ describe.each(keys)("a $kind key", ({ inputs, head, ssh }) => {
     expect(texts.publicKeyOpenssh).toBe(`${ssh} ${openssh.getPublicSSH().toString("base64")}\n`);
   });
 
-  test("ssh-keygen reads it and shows the same fingerprint", () => {
+  test("ssh-keygen reads the key and shows the same fingerprint", () => {
     const file = join(work, "ssh");
     writeFileSync(file, texts.privateKeyOpenssh ?? "", { mode: 0o600 });
     expect(execFileSync("ssh-keygen", ["-y", "-f", file], { encoding: "utf8" }).trim()).toBe(
@@ -100,7 +100,7 @@ describe.each(keys)("a $kind key", ({ inputs, head, ssh }) => {
     ).toBe(`MD5:${texts.publicKeyFingerprintMd5}`);
   });
 
-  test("a chain signed with it verifies in openssl", async () => {
+  test("openssl verifies a certificate chain signed with the key", async () => {
     const pem = texts.privateKeyPem ?? "";
     const ca = await createRevealed(selfSigned, {
       allowedUses: ["cert_signing", "crl_signing"],
@@ -245,7 +245,7 @@ describe("certificates", () => {
     expect(Date.parse(new X509Certificate(certPem).validTo)).toBe(Date.parse(validityEndTime));
   });
 
-  test("serial numbers are positive, 16 bytes and differ; the id is their decimal form", async () => {
+  test("serial numbers are positive, unique and 16 bytes long, and the id is the serial number in decimal", async () => {
     const one = await engine.create(locallySigned, leafInputs());
     const two = await engine.create(locallySigned, leafInputs());
     const serial = new X509Certificate(String(one.outputs.certPem)).serialNumber;
@@ -254,7 +254,7 @@ describe("certificates", () => {
     expect(one.id).not.toBe(two.id);
   });
 
-  test("the request has a valid signature and its names", () => {
+  test("a signing request has a valid signature and contains the requested names", () => {
     expect(openssl(["req", "-noout", "-verify", "-text"], request)).toContain("DNS:peer0.org1.example.com");
   });
 
@@ -265,7 +265,7 @@ describe("certificates", () => {
     expect(outputs.caKeyAlgorithm).toBe("ECDSA");
   });
 
-  test("another CA's key is rejected", async () => {
+  test("signing fails if the key does not belong to the CA certificate", async () => {
     await expect(
       engine.create(locallySigned, { ...leafInputs(), caPrivateKeyPem: other }),
     ).rejects.toMatchObject({
@@ -284,15 +284,18 @@ describe("certificates", () => {
     { rule: "within the renewal window", hours: 24, endsInHours: 23, replaces: ["readyForRenewal"] },
     { rule: "past expiry", hours: 0, endsInHours: -1, replaces: ["readyForRenewal"] },
     { rule: "near expiry without a window", hours: 0, endsInHours: 1, replaces: [] },
-  ])("a certificate $rule: replaced for $replaces", async ({ hours, endsInHours, replaces }) => {
-    const inputs = { ...leafInputs(), earlyRenewalHours: hours };
-    const validityEndTime = new Date(Date.now() + endsInHours * 3_600_000).toISOString();
-    expect((await engine.diff(locallySigned, inputs, inputs, { validityEndTime })).replaces).toEqual(
-      replaces,
-    );
-  });
+  ])(
+    "for a certificate that is $rule, the replacement keys are $replaces",
+    async ({ hours, endsInHours, replaces }) => {
+      const inputs = { ...leafInputs(), earlyRenewalHours: hours };
+      const validityEndTime = new Date(Date.now() + endsInHours * 3_600_000).toISOString();
+      expect((await engine.diff(locallySigned, inputs, inputs, { validityEndTime })).replaces).toEqual(
+        replaces,
+      );
+    },
+  );
 
-  test("the renewal window updates in place, and a new subject or validity forces a replacement", async () => {
+  test("a new renewal window is an in-place update, but a new subject or validity forces a replacement", async () => {
     const inputs = leafInputs();
     const later = { validityEndTime: new Date(Date.now() + 1e9).toISOString() };
     expect(
@@ -329,7 +332,7 @@ describe("certificates", () => {
       inputs: { allowedUses: ["flying"], privateKeyPem: "x", validityPeriodHours: 1 },
       says: "allowedUses: unknown usage flying",
     },
-  ])("invalid inputs are rejected: $says", async ({ type, inputs, says }) => {
+  ])("invalid inputs are rejected with the message $says", async ({ type, inputs, says }) => {
     expect((await engine.check(type, inputs)).failures).toEqual([says]);
   });
 });

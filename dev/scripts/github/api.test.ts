@@ -87,7 +87,7 @@ test("the workflow's comment is found beyond the first page", async () => {
   expect(entries[150]?.body).toBe(`${marker}\nnew`);
 });
 
-test("an issue is opened once, edited while open, and closed with a reason; later, a new one is opened", async () => {
+test("an issue is opened once, edited while open and closed with a reason, and a later report opens a new issue", async () => {
   const issue = { title: "Drift: prod", body: `${marker}\nk1` };
   expect(await writeIssue(repository, marker, issue)).toBe("created");
   expect(await writeIssue(repository, marker, { ...issue, body: `${marker}\nk2` })).toBe("edited");

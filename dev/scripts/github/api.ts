@@ -99,7 +99,7 @@ async function request(
   if (!response.ok)
     throw new Error(
       `GitHub refused ${method} ${path.split("?")[0]}: ${response.status} ${(await response.text()).slice(0, 300)}. ` +
-        "Does the job have the permission (pull-requests: write, issues: write)?",
+        "Check that the job has the required permission: pull-requests: write for comments, or issues: write for issues",
     );
   return response.json();
 }

@@ -67,7 +67,7 @@ test.each([
   {
     title: "the issue is unchanged when servers are unreachable",
     drift: { status: "2", notShown: [] },
-    says: "the drift check of prod is incomplete (exit status 2); its issue is unchanged",
+    says: "the drift check of prod is incomplete (exit status 2), so the GitHub issue was not updated",
   },
   {
     title: "a partial comparison without drift does not close the issue",
@@ -83,7 +83,7 @@ test.each([
 
 test("an invalid stack name is rejected before any file is read", () => {
   const { status, stderr } = run(["may-tear-down", "--stack", "../x"]);
-  expect([status, stderr.includes("a stack's name, e.g. prod")]).toEqual([1, true]);
+  expect([status, stderr.includes("Use a stack name, such as prod")]).toEqual([1, true]);
 });
 
 test("a workflow may tear down the demo, but not the production example", () => {

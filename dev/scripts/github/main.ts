@@ -32,7 +32,7 @@ program
   )
   .requiredOption("--stack <name>", "the stack", stackName)
   .requiredOption("--status <number>", "exit status of pulumi preview", wholeNumber)
-  .requiredOption("--file <file>", "file with its output")
+  .requiredOption("--file <file>", "file that contains the output of pulumi preview")
   .option("--pull-request <number>", "pull request to comment on", wholeNumber)
   .action(
     async (options: {
@@ -56,15 +56,19 @@ program
   .command("drift")
   .description("Open, edit or close the issue about a stack's drift")
   .requiredOption("--stack <name>", "the stack", stackName)
-  .requiredOption("--status <number>", "exit status of ./consortium drift: 0 none, 1 drift", wholeNumber)
-  .requiredOption("--file <file>", "file with its output")
+  .requiredOption(
+    "--status <number>",
+    "exit status of ./consortium drift (0: no drift, 1: drift)",
+    wholeNumber,
+  )
+  .requiredOption("--file <file>", "file that contains the output of ./consortium drift --json")
   .action(async (options: { readonly stack: string; readonly status: number; readonly file: string }) => {
     const { stack, status } = options;
     const text = readRedacted(options.file);
     process.stdout.write(text);
     if (status > 1)
       throw new Error(
-        `the drift check of ${stack} is incomplete (exit status ${status}); its issue is unchanged`,
+        `the drift check of ${stack} is incomplete (exit status ${status}), so the GitHub issue was not updated`,
       );
     const found = drift.parse(JSON.parse(text));
     const marker = markerOf("drift", stack);
@@ -72,7 +76,7 @@ program
       const issue = { title: `Drift: ${stack}`, body: driftReport(stack, found, run()) };
       console.log(`issue ${await writeIssue(repository(), marker, issue)}`);
     } else if (found.notShown.length > 0) {
-      // A partial comparison must not close an issue that a full one opened.
+      // A partial comparison must not close an issue that a full comparison opened.
       throw new Error(
         `${stack}: no drift found, but the check is incomplete; not compared: ${found.notShown.join("; ")}`,
       );
@@ -102,12 +106,12 @@ try {
 /** Validates a stack name against Pulumi's character set, because it is used in a file name and a marker. */
 function stackName(text: string): string {
   if (!/^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$/.test(text))
-    throw new InvalidArgumentError("a stack's name, e.g. prod");
+    throw new InvalidArgumentError("Use a stack name, such as prod.");
   return text;
 }
 
 function wholeNumber(text: string): number {
-  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("a whole number");
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("Use a whole number.");
   return Number(text);
 }
 
@@ -133,6 +137,6 @@ function run(): Run {
 function variable(name: string): string {
   const value = process.env[name];
   if (value === undefined || value === "")
-    throw new Error(`${name} is not set: this runs inside GitHub Actions`);
+    throw new Error(`${name} is not set. Run this command inside GitHub Actions`);
   return value;
 }

@@ -28,7 +28,7 @@ test.each([
   { lines: "config:\n  consortium:data: Delete\n", says: 'consortium:data is "Delete"' },
   { lines: "config:\n  other:data: delete\n", says: "no `config:` section with keys in the" },
   { lines: "config:\n  consortium:data: delete\n  consortium:data: keep\n", says: "duplicate key" },
-])("teardown is refused: $says", ({ lines, says }) => {
+])("teardown is refused with the message $says", ({ lines, says }) => {
   expect(teardownRefusal(stackFile(lines))).toContain(says);
 });
 

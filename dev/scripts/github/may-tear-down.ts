@@ -12,5 +12,5 @@ export function teardownRefusal(file: string): string | undefined {
   const data = stackSchema.shape.data.safeParse(raw.data);
   if (data.success && data.data === "delete") return undefined;
   const found = raw.data === undefined ? "not set, which means keep" : JSON.stringify(raw.data);
-  return `${file}: consortium:data is ${found}, and this workflow tears down only stacks with data: delete. Tear down other stacks manually: docs/guides/teardown.md`;
+  return `${file}: consortium:data is ${found}. This workflow tears down only stacks with data: delete. To tear down this stack manually, see docs/guides/teardown.md`;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { redact, secretsOf } from "./redact.js";
 
-test("known secrets are redacted everywhere, and each line of a key separately", () => {
+test("known secrets are redacted everywhere, and each line of a multi-line key is redacted separately", () => {
   const secrets = secretsOf({
     PULUMI_CONFIG_PASSPHRASE: "correct horse",
     SSH_PRIVATE_KEY:
@@ -33,6 +33,6 @@ test.each([
   { text: "GET http://couch:hunter2@127.0.0.1:5984/", shown: "GET http://couch:[redacted]@127.0.0.1:5984/" },
   { text: "-----BEGIN CERTIFICATE-----\nMIIB", shown: "-----BEGIN CERTIFICATE-----\nMIIB" },
   { text: "peer0@org1 and s3://bucket/state", shown: "peer0@org1 and s3://bucket/state" },
-])("only private keys and URL passwords are redacted by pattern: $text", ({ text, shown }) => {
+])("the patterns redact only private keys and URL passwords in $text", ({ text, shown }) => {
   expect(redact(text, [])).toBe(shown);
 });

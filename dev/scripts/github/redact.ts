@@ -1,4 +1,4 @@
-/** Environment variables whose values never leave a workflow: passphrase, tokens, cloud and login keys. */
+/** Environment variables whose values are redacted from workflow reports. */
 const secretVariables = [
   "PULUMI_CONFIG_PASSPHRASE",
   "PULUMI_ACCESS_TOKEN",
@@ -12,11 +12,11 @@ const secretVariables = [
   "GITHUB_TOKEN",
 ] as const;
 
-/** Shorter values are not real secrets, and would redact much of the text. */
+/** Minimum length of a redacted value. Shorter values would match ordinary text. */
 const minSecretLength = 4;
 const blank = "[redacted]";
 
-/** Returns an environment's secret values line by line, longest first because one may contain another. */
+/** Returns the lines of all secret variables. They are sorted longest first, because one line may contain another. */
 export function secretsOf(environment: Readonly<Record<string, string | undefined>>): string[] {
   const lines = secretVariables.flatMap((name) => (environment[name] ?? "").split("\n"));
   return [...new Set(lines.map((line) => line.trim()))]

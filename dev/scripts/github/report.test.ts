@@ -31,13 +31,13 @@ Resources:
 <sub>0123456789ab · [log of this run](https://github.example/o/r/actions/runs/1)</sub>`);
 });
 
-test("a preview that failed is not shown as one without changes", () => {
+test("a failed preview is reported as failed, not as having no changes", () => {
   expect(previewReport("prod", 255, "error: x", run)).toContain(
     "### Preview of `prod`: **failed**, exit status 255",
   );
 });
 
-test("output cannot close its code block", () => {
+test("backticks in the output cannot close the surrounding code block", () => {
   expect(previewReport("prod", 0, "a\n```\n@everyone", run)).toContain("````diff\na\n```\n@everyone\n````");
 });
 
@@ -51,7 +51,7 @@ test("output over GitHub's limit is truncated in the middle, at line boundaries"
   expect(report).toMatch(/line \d+\n\n… \d+ characters omitted; see the log of this run …\n\nline \d+\n/);
 });
 
-test("the issue names each difference with its remedy, and what was not compared", () => {
+test("the issue lists each difference with its remedy, and the skipped comparisons", () => {
   const found = {
     drift: [
       {
@@ -76,7 +76,7 @@ k1 container prod-kafka1
 not compared: channels: no answer
 \`\`\`
 
-The first run that compares everything and finds no difference closes this issue.
+This issue is closed automatically when a complete drift check finds no differences.
 
 <sub>0123456789ab · [log of this run](https://github.example/o/r/actions/runs/1)</sub>`);
 });

@@ -1,4 +1,4 @@
-/** GitHub limits comments and issues to 65536 characters. The remainder is reserved for the surrounding text. */
+/** Maximum length of quoted output. It leaves room for other text within GitHub's limit of 65536 characters. */
 const maxCharacters = 60_000;
 
 /** The workflow run that a report links to. */
@@ -41,7 +41,7 @@ export interface DriftFound {
     readonly found: string;
     readonly remedy: string;
   }[];
-  /** The skipped comparisons with their reasons, e.g. all that need the state. */
+  /** The skipped comparisons and their reasons, for example when the Pulumi state cannot be read. */
   readonly notShown: readonly string[];
 }
 
@@ -62,7 +62,7 @@ export function driftReport(stack: string, { drift, notShown }: DriftFound, run:
     "",
     fenced(lines.join("\n"), ""),
     "",
-    "The first run that compares everything and finds no difference closes this issue.",
+    "This issue is closed automatically when a complete drift check finds no differences.",
     "",
     footer(run),
   ].join("\n");
@@ -82,7 +82,7 @@ function summaryOf(text: string): string | undefined {
   return (end < 0 ? counts : counts.slice(0, end)).join(", ").replace(/\s+/g, " ") || undefined;
 }
 
-/** Wraps text in a code block that it cannot close, truncated to fit GitHub's limit. */
+/** Truncates text to GitHub's limit, and wraps it in a code fence that is longer than any backtick run in the text. */
 function fenced(text: string, language: string): string {
   const shown = shortened(text.trimEnd());
   const longest = Math.max(2, ...[...shown.matchAll(/`+/g)].map(([ticks]) => ticks.length));
@@ -90,7 +90,7 @@ function fenced(text: string, language: string): string {
   return `${fence}${language}\n${shown}\n${fence}`;
 }
 
-/** Removes whole lines from the middle. The start has the first changes, and the end has the counts. */
+/** Shortens text by removing lines from the middle, which keeps the first changes and the final resource counts. */
 function shortened(text: string): string {
   if (text.length <= maxCharacters) return text;
   const half = maxCharacters / 2;

@@ -75,7 +75,7 @@ test.each(workflows)("%s has only read access to the repository by default", (na
   expect(read(name).permissions).toEqual({ contents: "read" });
 });
 
-test("only the preview comment and the drift issue have write permissions", () => {
+test("only the jobs that write the preview comment and the drift issue have write permissions", () => {
   const granted = workflows.flatMap((name) =>
     Object.entries(read(name).jobs).flatMap(([id, { permissions }]) =>
       Object.entries(permissions ?? {})
@@ -124,7 +124,7 @@ test("pull request code gets only the secrets of the stacks in PREVIEWS", () => 
   ]);
 });
 
-test("nothing else runs in the environments of pull requests", () => {
+test("no workflow except preview.yml uses a preview environment", () => {
   const others = workflows
     .filter((name) => name !== "preview.yml")
     .flatMap((name) => Object.values(read(name).jobs).map(({ environment }) => environment ?? ""));

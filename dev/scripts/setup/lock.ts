@@ -29,7 +29,7 @@ async function tryLock(): Promise<boolean> {
   } catch (error) {
     if (!hasCode(error, "EEXIST")) throw error;
     const pid = Number(await readFile(lockFile, "utf8").catch(() => ""));
-    // Left behind by a set-up that was killed.
+    // Remove a stale lock that a killed set-up process left behind.
     if (Number.isInteger(pid) && pid > 0 && !isAlive(pid)) await rm(lockFile, { force: true });
     return false;
   }

@@ -53,7 +53,7 @@ async function install(requested: PluginChoice): Promise<PluginKind> {
       "the official plugins cannot be downloaded here. Run: npm run setup -- --plugins fallback",
     );
   }
-  // An official CLI includes its language host. The fallback host is installed only beside a CLI built from source.
+  // An official CLI includes its language host. Only a CLI built from source needs the fallback language host.
   const ownHost = !(await hasLanguageHost());
   if (!official || ownHost) {
     const built = await buildPlugins(cachePath("plugins"));
@@ -75,7 +75,7 @@ async function pluginVersions(): Promise<Record<string, string>> {
   return Object.fromEntries(packageNames.map((name) => [name, dependencies[`@pulumi/${name}`] ?? ""]));
 }
 
-/** Returns the kind recorded by the last set-up, or undefined before the first. */
+/** Returns the plugin kind that the last set-up recorded, or undefined if the set-up has never run. */
 async function installedKind(): Promise<PluginKind | undefined> {
   const text = await readFile(recordFile, "utf8").catch(() => undefined);
   if (text === undefined) return undefined;

@@ -9,11 +9,11 @@ import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum } from "../../tools/checksum.js";
 
 const folder = cachePath("bundle");
-/** Read by bundle.mjs. */
+/** The list of the bundle's input files, which bundle.mjs reads. */
 const inputsFile = cachePath("bundle", "inputs.json");
 const inputs = z.array(z.object({ path: z.string() }));
 
-/** Sources that locate neighbouring files with `import.meta.url`, which in a bundle is the bundle's URL. */
+/** Sources that locate neighbouring files with `import.meta.url`. In a bundle, that URL would point to the bundle. */
 const ownSources = /\/(components|src\/cli)\/.*\.ts$/;
 
 /** Rewrites `import.meta.url` to the original source file's URL. */
@@ -29,7 +29,7 @@ const besideSources: Plugin = {
   },
 };
 
-/** Omits the gRPC clients in Fabric's protos. They load a whole library, and calls use src/runtime/grpc.ts instead. */
+/** Omits the gRPC clients in Fabric's protos, which would load @grpc/grpc-js. The code uses src/runtime/grpc.ts. */
 const messagesOnly: Plugin = {
   name: "messages only",
   setup({ onLoad }) {
@@ -55,7 +55,7 @@ export async function ensureProgramsBundle(): Promise<{
   ];
   const checksum = await computeChecksum(sources.map((name) => checkoutPath(name)));
   if (existsSync(inputsFile) && (await readCacheKey("bundle")) === checksum) {
-    // Files may have been rewritten with the same content, e.g. by a git checkout.
+    // Record the modification times again, because a git checkout can rewrite files with the same content.
     await recordInputs(inputs.parse(JSON.parse(await readFile(inputsFile, "utf8"))).map(({ path }) => path));
     return { outcome: "present", detail: "" };
   }

@@ -8,6 +8,6 @@ test.each([
   { version: "v3.244.9", usable: false },
   { version: "v4.0.0", usable: false },
   { version: "not found", usable: false },
-])("a CLI of version $version on the PATH is used: $usable", ({ version, usable }) => {
+])("the version check of CLI $version returns usable=$usable", ({ version, usable }) => {
   expect(isUsable(version, "3.245.0")).toBe(usable);
 });

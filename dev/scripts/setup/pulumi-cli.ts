@@ -3,7 +3,7 @@ import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { ensureGoTools, pulumiTool, pulumiVersion, toolFolder } from "../../tools/go-tools.js";
 import { downloadOfficialCli } from "./official.js";
 
-/** Checks for the wanted version or a newer one of the same major version. The engine protocol is additive. */
+/** Accepts the desired version or a newer one with the same major version, whose protocol is backward compatible. */
 export function isUsable(version: string, desired: string): boolean {
   const [major, minor, patch] = numbers(version);
   const [wantedMajor, wantedMinor, wantedPatch] = numbers(desired);
@@ -22,17 +22,17 @@ function numbers(version: string): number[] {
 export async function ensurePulumi(
   onLine: (line: string) => void,
 ): Promise<{ readonly outcome: "present" | "created"; readonly detail: string }> {
-  const kept = await tryRun([`${toolFolder}/pulumi`, "version"]);
+  const cached = await tryRun([`${toolFolder}/pulumi`, "version"]);
   const origin = await readCacheKey("pulumi-origin");
-  if (kept.code === 0 && origin === `official ${pulumiVersion}`)
+  if (cached.code === 0 && origin === `official ${pulumiVersion}`)
     return { outcome: "present", detail: origin };
-  if (kept.code !== 0) {
+  if (cached.code !== 0) {
     const onPath = await tryRun(["pulumi", "version"], { env: { PULUMI_SKIP_UPDATE_CHECK: "true" } });
     if (onPath.code === 0 && isUsable(onPath.stdout, pulumiVersion) && (await pathCliHasLanguageHost())) {
       return { outcome: "present", detail: `${onPath.stdout.trim()} on the PATH` };
     }
   }
-  if (kept.code !== 0 && (await downloadOfficialCli())) {
+  if (cached.code !== 0 && (await downloadOfficialCli())) {
     await writeCacheKey("pulumi-origin", `official ${pulumiVersion}`);
     return { outcome: "created", detail: `official ${pulumiVersion}` };
   }
@@ -40,18 +40,18 @@ export async function ensurePulumi(
   return { outcome, detail: `${pulumiVersion}, built from its Go module` };
 }
 
-/** Checks whether the CLI in use includes the official Node language host. Only a Go build does not. */
+/** Checks whether the CLI in use includes the official Node language host. A CLI built from Go source lacks it. */
 export async function hasLanguageHost(): Promise<boolean> {
-  const kept = await tryRun(["test", "-x", `${toolFolder}/pulumi`]);
-  if (kept.code !== 0) return true;
+  const cached = await tryRun(["test", "-x", `${toolFolder}/pulumi`]);
+  if (cached.code !== 0) return true;
   return (await readCacheKey("pulumi-origin")) === `official ${pulumiVersion}`;
 }
 
 async function pathCliHasLanguageHost(): Promise<boolean> {
-  const place = await tryRun([
+  const result = await tryRun([
     "sh",
     "-c",
     'test -x "$(dirname "$(readlink -f "$(command -v pulumi)")")/pulumi-language-nodejs"',
   ]);
-  return place.code === 0;
+  return result.code === 0;
 }

@@ -21,7 +21,7 @@ test("direct and indirect dependents of a failed step are skipped, and the other
   ]);
 });
 
-test("a result is one line: outcome, title, seconds, detail; more lines of an error are indented", () => {
+test("a result is printed on one line, and any further lines of an error are indented", () => {
   const written: string[] = [];
   textReporter((line) => written.push(line)).end({
     id: "engine",

@@ -11,10 +11,10 @@ export interface Reporter {
 export async function runSteps(steps: readonly Step[], reporter: Reporter): Promise<StepResult[]> {
   const results: StepResult[] = [];
   for (const step of steps) {
-    const begun = Date.now();
+    const startedAt = Date.now();
     const broken = results.find((result) => isUnsuccessful(result) && step.needs?.includes(result.id));
     const settle = (outcome: StepResult["outcome"], detail: string) => {
-      const seconds = Math.round((Date.now() - begun) / 100) / 10;
+      const seconds = Math.round((Date.now() - startedAt) / 100) / 10;
       const result = { id: step.id, title: step.title, outcome, seconds, detail };
       results.push(result);
       reporter.end(result);
@@ -41,17 +41,19 @@ export function isUnsuccessful(result: StepResult): boolean {
 
 /** Prints one line per result, and progress every 15 s for long steps. */
 export function textReporter(write: (line: string) => void): Reporter {
-  let begun = Date.now();
-  let output = 0;
+  let startedAt = Date.now();
+  let lastPrintedAt = 0;
   return {
     begin() {
-      begun = Date.now();
-      output = begun;
+      startedAt = Date.now();
+      lastPrintedAt = startedAt;
     },
     line(step, line) {
-      if (Date.now() - output < 15_000) return;
-      output = Date.now();
-      write(`  …      ${step.title}: ${Math.round((output - begun) / 1000)} s, ${line.slice(0, 80)}`);
+      if (Date.now() - lastPrintedAt < 15_000) return;
+      lastPrintedAt = Date.now();
+      write(
+        `  …      ${step.title}: ${Math.round((lastPrintedAt - startedAt) / 1000)} s, ${line.slice(0, 80)}`,
+      );
     },
     end(result) {
       const [first = "", ...rest] = result.detail.split("\n");

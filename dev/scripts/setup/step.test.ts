@@ -37,7 +37,7 @@ test.each([
   { only: "plugins", ids: ["packages", "pulumi", "plugins"] },
   { only: "engine", ids: ["packages", "engine"] },
   { only: "images", ids: ["packages", "engine", "fabric", "images", "host-image"] },
-])("--only $only runs $ids, including dependencies, in order", ({ only, ids }) => {
+])("--only $only runs the steps $ids in order, including dependencies", ({ only, ids }) => {
   expect(selectSteps(all, parseGroups(only)).map(({ id }) => id)).toEqual(ids);
 });
 

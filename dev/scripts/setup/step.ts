@@ -9,9 +9,9 @@ export type Outcome = "present" | "created" | "failed" | "skipped";
 export interface Step {
   readonly id: string;
   readonly title: string;
-  /** `any`: always runs. */
+  /** The step's group. A step in the group `any` always runs. */
   readonly group: Group | "any";
-  /** Ids of the steps that it depends on. */
+  /** Ids of the steps that this step depends on. */
   readonly needs?: readonly string[];
   /** Reports whether the item already existed. On failure, throws an error with the command that fixes it. */
   run(
@@ -25,7 +25,7 @@ export interface StepResult {
   readonly title: string;
   readonly outcome: Outcome;
   readonly seconds: number;
-  /** A version or location. For a failed step, the error and its remedy. */
+  /** The item's version or location. For a failed step, this is the error and its remedy. */
   readonly detail: string;
 }
 
@@ -40,7 +40,7 @@ export function parseGroups(text: string | undefined): readonly Group[] {
   return groups.filter((group) => desired.includes(group));
 }
 
-/** Returns the steps of the selected groups and of `any`, with their dependencies, in the original order. */
+/** Returns the steps in the selected groups or the group `any`, and their dependencies, in the original order. */
 export function selectSteps(all: readonly Step[], desired: readonly Group[]): Step[] {
   const requested = all.filter(({ group }) => group === "any" || desired.includes(group));
   const chosen = new Set(requested.map((step) => step.id));

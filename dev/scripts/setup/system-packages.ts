@@ -22,28 +22,31 @@ const requirements: readonly Requirement[] = [
   { command: "mvn", package: "maven", groups: ["images"] },
   { command: "jlink", package: "default-jdk-headless", groups: ["images"] },
   { command: "tar", package: "tar", groups: ["tools", "images"] },
-  // The unit tests use it to parse the generated certificates.
+  // The unit tests use openssl to parse the generated certificates.
   { command: "openssl", package: "openssl", groups: ["tools"] },
   { command: "go", package: "golang-go", groups: ["tools"] },
 ];
 
 /** Returns the packages to install for the selected groups, without duplicates, in table order. */
-export function missingPackages(desired: readonly Group[], isThere: (command: string) => boolean): string[] {
+export function missingPackages(
+  desired: readonly Group[],
+  isPresent: (command: string) => boolean,
+): string[] {
   const needed = requirements.filter(
     (requirement) =>
-      requirement.groups.some((group) => desired.includes(group)) && !isThere(requirement.command),
+      requirement.groups.some((group) => desired.includes(group)) && !isPresent(requirement.command),
   );
   return [...new Set(needed.map((requirement) => requirement.package))];
 }
 
-/** Installs missing packages as root on Debian or Ubuntu. Otherwise, throws an error that explains how to. */
+/** Installs missing packages when run as root on Debian or Ubuntu. Otherwise, throws an error with instructions. */
 export async function ensurePackages(
   desired: readonly Group[],
   onLine: (line: string) => void,
 ): Promise<{ readonly outcome: "present" | "created"; readonly detail: string }> {
   const present = new Set<string>();
   for (const { command } of requirements) if (await isInstalled(command)) present.add(command);
-  // An older Go cannot fetch the toolchain that the modules require. The build step then reports the remedy.
+  // Do not install a Go that is too old to fetch the required toolchain. The build step reports the remedy.
   if (!present.has("go") && !(await offersGo())) present.add("go");
   const missing = missingPackages(desired, (command) => present.has(command));
   if (missing.length === 0) return { outcome: "present", detail: "" };
@@ -51,10 +54,11 @@ export async function ensurePackages(
   const release = await readFile("/etc/os-release", "utf8").catch(() => "");
   if (!/^ID(_LIKE)?=.*(debian|ubuntu)/m.test(release)) {
     throw new Error(
-      `missing: ${missing.join(", ")} (Debian's package names). Install them with your package manager`,
+      `required packages are missing: ${missing.join(", ")}. These are the Debian names; install the equivalents with your package manager`,
     );
   }
-  if (process.getuid?.() !== 0) throw new Error(`missing: ${missing.join(", ")}. Run: sudo ${install}`);
+  if (process.getuid?.() !== 0)
+    throw new Error(`required packages are missing: ${missing.join(", ")}. Run: sudo ${install}`);
   const env = { DEBIAN_FRONTEND: "noninteractive" };
   await run(["apt-get", "update"], { env, onLine, timeoutSeconds: 300 });
   await run(["apt-get", "install", "-y", "--no-install-recommends", ...missing], {
@@ -70,7 +74,7 @@ async function isInstalled(command: string): Promise<boolean> {
   if (command === "dockerd" && (await engineResponds())) return true;
   const found = await tryRun(["sh", "-c", 'command -v "$0"', command]);
   if (found.code !== 0) return false;
-  // Debian's other busybox package is linked dynamically and does not run in an empty image.
+  // Require a statically linked busybox, because Debian's dynamically linked one does not run in an empty image.
   return command !== "busybox" || (await tryRun(["ldd", found.stdout.trim()])).code !== 0;
 }
 

@@ -64,7 +64,7 @@ describe.each([
   });
 });
 
-test("both layouts of an image produce the same, fixed manifest", async () => {
+test("both archive layouts of an image produce the same deterministic manifest", async () => {
   await writeLegacyArchive(at("old.tar"), sample);
   await writeOciArchive(at("new.tar"), sample);
   const [old, since] = [await readArchive(at("old.tar")), await readArchive(at("new.tar"))];
@@ -89,7 +89,7 @@ test("both layouts of an image produce the same, fixed manifest", async () => {
   expect(old.manifestDigest).toBe(sha256(old.manifest));
 });
 
-test("a gzip layer has both the digest of its bytes and its diff ID", async () => {
+test("a gzip layer is reported with both its compressed digest and its diff ID", async () => {
   await writeOciArchive(at("gz-layer.tar"), { layers: [base] }, { compress: (layer) => gzipSync(layer) });
   const { layers } = await readArchive(at("gz-layer.tar"));
   expect(layers).toMatchObject([
@@ -101,7 +101,7 @@ test("a gzip layer has both the digest of its bytes and its diff ID", async () =
   ]);
 });
 
-test("reading does not depend on the size of layers", async () => {
+test("reading an archive does not read the content of its layers", async () => {
   const path = at("large.tar");
   await writeLegacyArchive(path, sample);
   const { layers } = await readArchive(path);
@@ -141,7 +141,7 @@ describe.each(["before engine 25", "since engine 25"] as const)("a multi-image a
   });
 });
 
-test("an OCI layout without manifest.json names its images in the index", async () => {
+test("image names come from index.json if an OCI layout has no manifest.json", async () => {
   const name = "io.containerd.image.name";
   const blob = (content: string) => ({ name: `blobs/sha256/${sha256(content).slice(7)}`, content });
   const config = sampleConfig({ layers: [] });
@@ -155,7 +155,7 @@ test("an OCI layout without manifest.json names its images in the index", async 
   expect(await readImages(at("oci.tar"))).toMatchObject([{ tags: ["hub.example.com/library/redis:6"] }]);
 });
 
-describe("readArchive rejects, with a remedy", () => {
+describe("readArchive gives a remedy when it rejects", () => {
   test("a missing file", async () => {
     await expect(readArchive(at("none.tar"))).rejects.toThrow(
       /none\.tar: there is no such file\. Create it: docker save -o none\.tar IMAGE/,
@@ -211,7 +211,7 @@ describe("readArchive rejects, with a remedy", () => {
     await expect(readArchive(at("lacks.tar"))).rejects.toThrow("is missing the entry x/layer.tar");
   });
 
-  test("a zstd layer, which engines before 23 cannot load", async () => {
+  test("a zstd layer, which Docker Engine before version 23 cannot load", async () => {
     const compress = (layer: Buffer) => Buffer.concat([Buffer.from("28b52ffd", "hex"), layer]);
     await writeOciArchive(at("zst.tar"), { layers: [base] }, { compress });
     await expect(readArchive(at("zst.tar"))).rejects.toThrow("layer 1 is compressed with zstd");

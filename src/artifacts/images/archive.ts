@@ -30,7 +30,7 @@ const compressions = [
 
 /**
  * Reads an archive's image from its tar headers and configuration. Layers are not read, so this takes milliseconds.
- * Supports both `docker save` layouts (before and since engine 25) and OCI layouts.
+ * Supports both `docker save` layouts (before and since Docker Engine 25) and OCI layouts.
  * @throws ArchiveError when the archive is missing, compressed, damaged, or not exactly one Linux image.
  */
 export function readArchive(path: string): Promise<TaggedImage> {
@@ -46,7 +46,7 @@ export function readArchive(path: string): Promise<TaggedImage> {
 export function readImages(path: string): Promise<TaggedImage[]> {
   return withArchive(path, async (file) => {
     const named = await listNamedImages(file, await listTar(file));
-    if (named.length === 0) throw new Error("holds no image");
+    if (named.length === 0) throw new Error("the archive holds no image");
     const images: TaggedImage[] = [];
     for (const one of named) images.push(await readImage(file, one.tags[0] ?? archiveName(path), one));
     return images;
@@ -58,7 +58,7 @@ export function readImageById(path: string, id: string): Promise<TaggedImage | u
   return withArchive(path, async (file) => {
     for (const one of await listNamedImages(file, await listTar(file))) {
       const located = await one.locate();
-      // Every supported layout names the configuration by its checksum, so the other images need not be read.
+      // Every supported layout names the configuration file after its checksum, so other images need not be read.
       if (located.config.digest !== undefined && located.config.digest !== id) continue;
       const image = await readImage(file, archiveName(path), one);
       if (image.id === id) return image;
@@ -73,14 +73,15 @@ const archiveName = (path: string) => basename(path).replace(/\.tar$/, "");
 async function withArchive<T>(path: string, read: (file: FileHandle) => Promise<T>): Promise<T> {
   const save = `Recreate it: docker save -o ${basename(path)} IMAGE`;
   const file = await open(path, "r").catch((error: NodeJS.ErrnoException) => {
-    const problem = error.code === "ENOENT" ? "there is no such file" : `cannot be read (${error.code})`;
+    const problem =
+      error.code === "ENOENT" ? "there is no such file" : `the file cannot be read (${error.code})`;
     throw new ArchiveError(path, problem, `Create it: docker save -o ${basename(path)} IMAGE`);
   });
   try {
     const outer = await detectCompression(file, 0);
     if (outer) {
       const remedy = `Run: ${outer.undo} < ${basename(path)} > image.tmp && mv image.tmp ${basename(path)}`;
-      throw new ArchiveError(path, `is compressed with ${outer.name}`, remedy);
+      throw new ArchiveError(path, `the file is compressed with ${outer.name}`, remedy);
     }
     return await read(file);
   } catch (error) {
@@ -99,9 +100,11 @@ async function readImage(file: FileHandle, name: string, { tags, locate }: Named
   if (located.config.digest !== undefined && located.config.digest !== id)
     throw new Error(`the image's configuration is damaged (${id} instead of ${located.config.digest})`);
   const { architecture, os, diffIds } = imageConfig(text.toString());
-  if (os !== "linux") throw new Error(`holds an image for ${os}, not for linux`);
+  if (os !== "linux") throw new Error(`the archive holds an image for ${os}, not for linux`);
   if (diffIds.length !== located.layers.length)
-    throw new Error(`has ${located.layers.length} layers, but the configuration lists ${diffIds.length}`);
+    throw new Error(
+      `the archive has ${located.layers.length} layers, but the configuration lists ${diffIds.length}`,
+    );
 
   const layers: ArchiveLayer[] = [];
   for (const [at, { offset, size, digest }] of located.layers.entries()) {
@@ -111,7 +114,9 @@ async function readImage(file: FileHandle, name: string, { tags, locate }: Named
     else if (compression.name === "gzip" && digest !== undefined)
       layers.push({ diffId, digest, mediaType: mediaTypes.gzipLayer, offset, size });
     else
-      throw new Error(`layer ${at + 1} is compressed with ${compression.name}, which not every engine loads`);
+      throw new Error(
+        `layer ${at + 1} is compressed with ${compression.name}, which some Docker versions cannot load`,
+      );
   }
   const manifest = imageManifest({ digest: id, size: located.config.size }, layers);
   return {

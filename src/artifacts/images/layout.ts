@@ -16,7 +16,7 @@ export interface LocatedImage {
 
 /** An image listed in an archive. Its blobs have not been located yet. */
 export interface NamedImage {
-  /** As `docker save` writes them: `mysql:5.7.24`. Empty for an untagged image. */
+  /** The tags that `docker save` wrote, such as `mysql:5.7.24`. Empty for an untagged image. */
   readonly tags: readonly string[];
   /** Locates the image's blobs. @throws Error when one is missing. */
   locate(): Promise<LocatedImage>;
@@ -35,7 +35,7 @@ interface DockerImage {
   readonly Layers: readonly string[] | null;
 }
 
-/** Annotation in an OCI index in which engines write an image's full name. */
+/** The OCI index annotation that holds an image's full name. */
 const nameAnnotation = "io.containerd.image.name";
 
 /** Maximum size of an index or manifest. The distribution registry rejects larger ones. */
@@ -48,7 +48,8 @@ const maxJsonBytes = 4 * 1024 ** 2;
 export async function findSingleImage(file: FileHandle, members: readonly TarMember[]): Promise<NamedImage> {
   const images = await listNamedImages(file, members);
   const [image] = images;
-  if (!image || images.length !== 1) throw new Error(`holds ${images.length} images; expected exactly one`);
+  if (!image || images.length !== 1)
+    throw new Error(`the archive holds ${images.length} images; expected exactly one`);
   return image;
 }
 
@@ -67,7 +68,7 @@ export async function listNamedImages(
     // `docker save` writes a repeated layer as a link to its first copy.
     for (let hops = 0; member?.linksTo !== undefined && hops < 10; hops++)
       member = byPath.get(member.linksTo);
-    if (!member || member.linksTo !== undefined) throw new Error(`is missing the entry ${path}`);
+    if (!member || member.linksTo !== undefined) throw new Error(`the archive is missing the entry ${path}`);
     const hex = /^(?:blobs\/sha256\/)?([0-9a-f]{64})(?:\.json)?$/.exec(path)?.[1];
     return {
       offset: member.offset,
@@ -89,7 +90,7 @@ export async function listNamedImages(
     }));
   }
   if (!byPath.has("index.json"))
-    throw new Error("is not an image archive (it has neither manifest.json nor index.json)");
+    throw new Error("the file is not an image archive (it has neither manifest.json nor index.json)");
 
   const blobPath = (digest: string) => `blobs/${digest.replace(":", "/")}`;
   const manifestsOf = async (path: string, above: readonly string[]): Promise<TaggedDescriptor[]> => {

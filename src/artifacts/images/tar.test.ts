@@ -25,7 +25,7 @@ async function list(bytes: Buffer): Promise<TarMember[]> {
 
 const end = Buffer.alloc(1024);
 
-test("a name longer than a header's field comes from a pax record", async () => {
+test("a name that is too long for the header is read from a pax record", async () => {
   const archive = pack();
   const name = `${"directory/".repeat(30)}file`;
   archive.entry({ name }, "content");
@@ -35,7 +35,7 @@ test("a name longer than a header's field comes from a pax record", async () => 
   expect(await list(Buffer.concat(chunks))).toMatchObject([{ path: name, size: 7 }]);
 });
 
-test("a name longer than a header's field comes from a GNU record", async () => {
+test("a name that is too long for the header is read from a GNU record", async () => {
   const name = `${"directory/".repeat(20)}file`;
   const record = fileHeader("././@LongLink", name.length + 1);
   record.write("L", 156);

@@ -3,11 +3,11 @@ import { blockBytes } from "../../topology/tar-header.js";
 
 /** An archive member and the location of its content. */
 export interface TarMember {
-  /** Path as written, without a leading `./`. */
+  /** The path in the tar header, without a leading `./`. */
   readonly path: string;
   readonly offset: number;
   readonly size: number;
-  /** Path of another member, if this one is only a symbolic or hard link to it. */
+  /** The path of the link target, if this member is a symbolic or hard link. */
   readonly linksTo?: string;
 }
 
@@ -55,7 +55,7 @@ export async function readTarHeaders(file: FileHandle): Promise<TarHeader[]> {
     if (header.every((byte) => byte === 0)) return headers;
     if (!hasValidChecksum(header)) throw new Error(`no tar header at byte ${at}`);
     const size = next.size === undefined ? numberAt(header, 124, 12) : Number(next.size);
-    // A negative size would lead back to a header that was read before.
+    // A negative size would move the read position backwards and cause an endless loop.
     if (!Number.isSafeInteger(size) || size < 0)
       throw new Error(`the member at byte ${at} has no valid size`);
     const offset = at + blockBytes;
@@ -85,7 +85,7 @@ export async function readTarHeaders(file: FileHandle): Promise<TarHeader[]> {
 }
 
 /**
- * Lists a tar file whose members are looked up by path, such as an image archive.
+ * Lists the members of a tar file, such as an image archive, with normalised paths for lookup.
  * @throws Error when a header's checksum is wrong or the file ends inside a member.
  */
 export async function listTar(file: FileHandle): Promise<TarMember[]> {

@@ -19,7 +19,7 @@ let folder = "";
 let file = "";
 const at = (name: string) => join(folder, name);
 const cacheFile = () => at(".cache/digests.json");
-/** A time well after all writes of the tests. */
+/** A time long after the tests have written their files. */
 const later = () => Date.now() + 60_000;
 const longAgo = new Date("2026-01-01T00:00:00Z");
 
@@ -34,7 +34,7 @@ function write(text: string): void {
   utimesSync(file, longAgo, longAgo);
 }
 
-/** Returns a file's checksum from a separate run, and the number of times the file was read. */
+/** Computes a file's checksum with a newly loaded cache. Also returns the number of times the file was read. */
 async function readDigest(path = file, { what = "file" as HashMode, now = later } = {}) {
   const hash = vi.fn(async () => [sha256(readFileSync(path, "utf8"))]);
   const [digest] = await DigestCache.withCache(cacheFile(), (known) => known.of(path, what, hash), now);

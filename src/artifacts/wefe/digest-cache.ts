@@ -5,7 +5,7 @@ import { z } from "zod";
 /** Cache file for package checksums, relative to the project. */
 export const digestCacheFile = join(".cache", "digests.json");
 
-/** `file`: the content is hashed. `tar`: the content, then the content of each member. */
+/** `file` hashes the whole file. `tar` also hashes each member of the archive. */
 export type HashMode = "file" | "tar";
 
 /** A source of file checksums that may be cached. */
@@ -22,7 +22,7 @@ const entry = z.strictObject({
   size: z.string(),
   /** Last change of the content, in ns since 1970. */
   mtimeNs: z.string(),
-  /** Last change of content or attributes. Needed too, because `cp -p` and `touch -r` set mtimeNs back. */
+  /** Last change of content or attributes. Detects changes after which `cp -p` or `touch -r` reset mtimeNs. */
   ctimeNs: z.string(),
   inode: z.string(),
   digests: z.array(z.string().regex(/^[0-9a-f]{64}$/)),
@@ -102,7 +102,7 @@ export class DigestCache implements DigestSource {
 
 /** Returns the entries whose files still exist. */
 async function dropDeletedFiles(entries: Readonly<Record<string, Entry>>): Promise<Record<string, Entry>> {
-  const there = await Promise.all(
+  const existing = await Promise.all(
     Object.entries(entries).map(async (one) => {
       const path = one[0].slice(one[0].indexOf(" ") + 1);
       return (await stat(path).then(
@@ -113,7 +113,7 @@ async function dropDeletedFiles(entries: Readonly<Record<string, Entry>>): Promi
         : [];
     }),
   );
-  return Object.fromEntries(there.flat());
+  return Object.fromEntries(existing.flat());
 }
 
 async function readEntries(file: string): Promise<Record<string, Entry>> {

@@ -9,7 +9,7 @@ import { fileDigest } from "./read-package.js";
 export interface ReadArchive {
   /** Path as configured. */
   readonly path: string;
-  /** In hexadecimal. */
+  /** The checksum of the whole archive, in hexadecimal. */
   readonly sha256: string;
   readonly images: readonly TaggedImage[];
 }

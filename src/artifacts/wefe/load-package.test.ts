@@ -25,7 +25,7 @@ function load(change: Partial<WefeInput["package"]>, depth: "package" | "package
   return loadVendorPackage({ ...stack, wefe }, directory, depth);
 }
 
-test("a pinned package yields only the services of the deployed sides", async () => {
+test("loading a pinned package returns only the services of the deployed union and members", async () => {
   const { vendorPackage, findings } = await load({});
   expect(findings).toEqual([]);
   expect(vendorPackage?.services).toHaveLength(17);
@@ -52,7 +52,7 @@ test("a checksum file pins the package and its archives", async () => {
   const images = { amd64: [{ path: "images.tar" }] };
   const pinnedBy = { checksums: "SHA256SUMS", sha256: undefined, images };
   writeFileSync(join(directory, "SHA256SUMS"), `${digest}  wefe.tar\n`);
-  // Files that are not read need no pin yet.
+  // The archives are not read here, so they do not need a checksum.
   expect((await load(pinnedBy)).findings).toEqual([]);
   expect((await load(pinnedBy, "package and images")).findings).toMatchObject([
     { rule: "package-pin", path: "wefe.package.images.amd64[0].sha256" },

@@ -82,7 +82,7 @@ async function loadArchives(
 /**
  * Reads the checksums of the package and its archives, from the stack file or the checksum file that it references.
  * @param directory the project directory, to which the stack's paths are relative
- * @param depth the files that will be read and must therefore be pinned
+ * @param depth selects the files that will be read, each of which must have a checksum
  */
 export async function readPins(
   settings: PackageSettings,

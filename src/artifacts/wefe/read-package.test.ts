@@ -130,7 +130,7 @@ describe("a tar with an unsafe entry is rejected", () => {
     { member: { name: "dev", type: "character-device" }, message: "is a device" },
     { member: { name: "pipe", type: "fifo" }, message: "is a fifo" },
     { member: { name: "h", type: "link", linkname: "/etc/passwd" }, message: "is a special file" },
-  ])("$member.name: $message", async ({ member, message }) => {
+  ])("the entry $member.name is rejected with the message $message", async ({ member, message }) => {
     await writeTar(at("bad.tar"), [{ name: "a", content: "" }, member]);
     const reading = await readPackage(at("bad.tar"));
     expect(reading).toMatchObject({ ok: false, findings: [{ rule: "package-file", message }] });
@@ -197,7 +197,7 @@ describe("an invalid package is rejected", () => {
       message: "the package cannot be read",
       found: /is compressed with gzip; unpack it: gunzip < zipped\.tar > package\.tar/,
     },
-  ])("$name", async ({ name, make, message, found }) => {
+  ])("$name is reported with the message $message", async ({ name, make, message, found }) => {
     await make(at(name));
     const reading = await readPackage(at(name));
     const [finding] = reading.ok ? [] : reading.findings;

@@ -67,7 +67,9 @@ async function readTar(path: string, known: DigestSource): Promise<PackageReadin
     const magic = Buffer.alloc(2);
     await file.read(magic, 0, 2, 0);
     if (magic.equals(Buffer.from([0x1f, 0x8b])))
-      throw new Error(`is compressed with gzip; unpack it: gunzip < ${basename(path)} > package.tar`);
+      throw new Error(
+        `the file is compressed with gzip; unpack it: gunzip < ${basename(path)} > package.tar`,
+      );
     headers = await readTarHeaders(file);
   } finally {
     await file.close();
@@ -134,7 +136,7 @@ async function readDirectory(path: string, known: DigestSource): Promise<Package
   const walk = async (folder: string): Promise<void> => {
     for (const name of (await readdir(join(path, folder))).sort()) {
       const at = folder === "" ? name : `${folder}/${name}`;
-      // A name that is not UTF-8 is decoded incorrectly and cannot be opened, so it is rejected by name.
+      // A name that is not UTF-8 is decoded incorrectly, so the file cannot be opened. Report it as unsupported.
       if (name.includes("\ufffd")) {
         found.push({ path: at, kind: "other", mode: 0, size: 0, sha256: "", target: "" });
         continue;
@@ -247,6 +249,6 @@ function unreadable(path: string, error: unknown): Finding {
     message: "the package cannot be read",
     found: `${path}: ${error instanceof Error ? error.message : String(error)}`,
     allowed,
-    remedy: "download it again, or specify the extracted directory",
+    remedy: "download the package again, or specify the extracted directory",
   });
 }

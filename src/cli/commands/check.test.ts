@@ -15,7 +15,7 @@ test.each([
   { rows: [valid], status: 0 },
   { rows: [valid, odd], status: 0 },
   { rows: [valid, odd, bad], status: 1 },
-])("only a failed check causes exit status 1: $status", ({ rows, status }) => {
+])("the exit status is 1 only if a check failed (expected: $status)", ({ rows, status }) => {
   expect(
     preflightExitStatus([
       { server: "k1", rows: [valid] },
@@ -85,7 +85,7 @@ describe("the stack name defaults to the one in the file name", () => {
   test.each([
     { options: { file }, stack: "prod" },
     { options: { file, stack: "other" }, stack: "other" },
-  ])("$stack", async ({ options, stack }) => {
+  ])("the options $options select the stack $stack", async ({ options, stack }) => {
     expect((await resolveStack(options)).stack).toBe(stack);
   });
 });
@@ -97,6 +97,6 @@ test.each([
     answer: false,
   },
   { stderr: "error: could not list bucket: permission denied", answer: false },
-])("a missing stack is distinguished from a backend error: $stderr: $answer", ({ stderr, answer }) => {
+])("isNoStack returns $answer for the output $stderr", ({ stderr, answer }) => {
   expect(isNoStack(stderr)).toBe(answer);
 });

@@ -69,7 +69,7 @@ async function readNetworkId({ stack, folder }: StackRef): Promise<string | unde
   if (code === 0) return networkOf(JSON.parse(stdout) as StateExport);
   if (isNoStack(stderr)) return undefined;
   throw new UsageError(
-    `cannot read the state of stack ${stack}, which identifies its containers and volumes\n${lastLines(stderr, 5)}`,
+    `cannot read the Pulumi state of stack ${stack}, which is needed to identify the stack's containers and volumes\n${lastLines(stderr, 5)}`,
   );
 }
 

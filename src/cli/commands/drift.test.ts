@@ -27,7 +27,9 @@ test.each([
     status: 2,
   },
   { title: "a comparison is skipped for lack of state", report: { ...clean, notShown: ["keys"] }, status: 0 },
-])("$title: exit status $status", ({ report, status }) => expect(driftExitStatus(report)).toBe(status));
+])("the exit status is $status if $title", ({ report, status }) =>
+  expect(driftExitStatus(report)).toBe(status),
+);
 
 test("a report without drift is one line", () => expect(driftText(clean)).toBe("stack prod: no drift\n"));
 

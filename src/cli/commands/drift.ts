@@ -25,7 +25,7 @@ Compares the deployed resources with the Pulumi state from the last pulumi up, w
                  their limits, privileges or restart policy
   files          uploaded files that have changed (only hashes are read from the server)
   images         missing images, and image references that now point to a different image
-  volumes        volumes that are missing or belong to another deployment
+  volumes        volumes that are missing or belong to another stack of the same name
   bridges        Docker networks that are missing, have a different subnet or are not in the state
   hosts          changes to apt package holds, the ownership record and marker files
   objects        Kubernetes objects that are missing, modified, stopped or not in the state (Kubernetes stacks only)

@@ -7,7 +7,7 @@ describe("server events", () => {
     line: JSON.stringify({ time, user: "anna", host: "desk", verb: command, quorums }),
   });
 
-  test("entries of one run on several servers merge into one event, sorted by time", () => {
+  test("the entries that one command wrote on several servers merge into one event, sorted by time", () => {
     const noon = "2026-12-19T12:00:00.000Z";
     const morning = "2026-12-19T08:00:00.000Z";
     const about = { user: "anna", host: "desk" };

@@ -98,7 +98,7 @@ export function eventsText(shown: readonly OperationEvent[], paint: Paint = plai
   return `${table([["TIME", "USER", "COMMAND", "ARGUMENTS", "DURATION", "RESULT"], ...rows], { paint }).join("\n")}\n`;
 }
 
-/** The start of a change to quorums, as recorded on their servers. */
+/** A command that started to change quorums, as recorded on the quorums' servers. */
 interface ServerEvent {
   /** Start time, ISO 8601 in UTC. */
   readonly time: string;

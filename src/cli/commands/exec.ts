@@ -44,7 +44,9 @@ export const exec: CliCommand = {
       .hook("preAction", (self) => {
         const { json, yes, dryRun } = self.opts();
         if ((json || yes || dryRun) && !self.parent?.args.includes("--"))
-          throw new UsageError("put -- before the program, so that exec does not consume its options");
+          throw new UsageError(
+            "put -- before the program name; otherwise exec treats the program's options as its own",
+          );
       }),
   dryRun: "show the selected service without running the program",
   json: "print {stack, service, program, status} as JSON; the program's output goes to stderr",
@@ -77,7 +79,7 @@ async function runInContainer(
 ): Promise<number> {
   const stop = new AbortController();
   const onInterrupt = () => stop.abort(interrupted);
-  // The program's exit status is then unknown and must not be reported as 0.
+  // If the output pipe closes, the program's exit status is unknown and must not be reported as 0.
   const onUnread = () => stop.abort(unread);
   process.once("SIGINT", onInterrupt);
   process.stdout.once("error", onUnread);

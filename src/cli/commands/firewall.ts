@@ -98,7 +98,7 @@ export async function selectFirewalls(
 ): Promise<ServerFirewall[]> {
   const plan = requireServerTarget(
     await loadPlan(place),
-    "pulumi up creates NetworkPolicies instead; ./consortium plan shows them",
+    "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run ./consortium plan",
   );
   const chosen = selectServices(
     plan,
@@ -110,7 +110,7 @@ export async function selectFirewalls(
 
 /**
  * Returns the command's output. With `out` it writes files and returns their paths.
- * @throws UsageError for the rules of several servers in one stream, and for a policy that would lock the operator out
+ * @throws UsageError if several servers' rules would go to stdout, or if the policy would lock the operator out
  */
 export function renderFirewalls(
   firewalls: readonly ServerFirewall[],

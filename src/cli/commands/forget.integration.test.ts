@@ -28,7 +28,7 @@ test("a refusal is reported as JSON with its reasons", async () => {
   });
 });
 
-test("forget fails if the jump host cannot reach the server but another server can", async () => {
+test("forget fails if the server is unreachable through the jump host but reachable from another server", async () => {
   const agent = await startAgent();
   const authorized = agent.publicKey;
   const [lost, other, jump] = await Promise.all([

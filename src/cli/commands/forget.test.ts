@@ -15,39 +15,39 @@ describe("forget refusal", () => {
   test.each<{ title: string; question: Partial<ForgetRequest>; reasons: string[] }>([
     { title: "an unreachable server that is not in the stack file is forgotten", question: {}, reasons: [] },
     {
-      title: "a server whose address another machine uses is forgotten",
+      title: "a server can be forgotten if another machine now uses its address",
       question: { answering: { kind: "another machine" } },
       reasons: [],
     },
     {
-      title: "a server that a new machine replaces under the same name is forgotten",
+      title: "a server can be forgotten if a new machine replaces it under the same name",
       question: { named: { ...machine, hostKey: "ssh-ed25519 NEW" } },
       reasons: [],
     },
     {
-      title: "a server that is not in the state is refused",
+      title: "forget refuses a server that is not in the state",
       question: { known: undefined },
       reasons: ["server k4 is not in the state"],
     },
     {
-      title: "a reachable server is refused",
+      title: "forget refuses a reachable server",
       question: { answering: { kind: "the server" } },
       reasons: ["k4 is reachable: remove its services from the stack file and run pulumi up to delete them"],
     },
     {
-      title: "a server is refused when no server responds",
+      title: "forget refuses a server if no other server responds either",
       question: { answering: { kind: "unknown", reason: "this machine may be cut off" } },
       reasons: ["cannot determine whether k4 is lost: this machine may be cut off"],
     },
     {
-      title: "a server whose host key is still in the stack file is refused, regardless of the key's comment",
+      title: "forget refuses a server whose host key is still in the stack file, even with another comment",
       question: { named: { ...machine, hostKey: "ssh-ed25519 OLD" } },
       reasons: [
         "the stack file still assigns services to k4 with the lost machine's host key: move them to another server, or set hostKey to the new machine's key",
       ],
     },
     {
-      title: "a server with protected volumes is refused",
+      title: "forget refuses a server with protected volumes",
       question: { protectedNames: ["prod-kafka4-data"] },
       reasons: [
         "protected resources on the server: prod-kafka4-data. Pass --with-volumes if their data is permanently lost",

@@ -39,7 +39,7 @@ Exit status:
   2  the state could not be read or written`;
 
 const lostNode =
-  "For a lost node, run kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
+  "If a Kubernetes node is lost, run kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
 
 /** The removed resources, or the reasons for a refusal. */
 export interface ForgetReport {
@@ -82,7 +82,7 @@ export const forget: CliCommand<{ readonly withVolumes?: true }> = {
 interface ForgetTarget {
   readonly place: StackRef;
   readonly server: string;
-  /** The address of a server of this name in the stack file, if it has services. */
+  /** The server's SSH target in the stack file; undefined if the file assigns no services to the server. */
   readonly named: SshTarget | undefined;
 }
 
@@ -140,7 +140,7 @@ async function probeLostServer(
   if (witness)
     return {
       kind: "unknown",
-      reason: `${witness.name} still receives an SSH banner from ${target.host}; only this machine or its jump host cannot reach it`,
+      reason: `${witness.name} still receives an SSH banner from ${target.host}, so the server is unreachable only from this machine or the jump host`,
     };
   return found.includes(false)
     ? { kind: "nothing" }
@@ -150,7 +150,7 @@ async function probeLostServer(
       };
 }
 
-/** Checks from another server whether SSH responds at the target's address. Undefined if that server is down. */
+/** Checks from the server `from` whether SSH responds at the target's address. Undefined if `from` is down. */
 async function canReachSsh(from: SshTarget, { host, port }: SshTarget): Promise<boolean | undefined> {
   const connection = await dial(from).catch(() => undefined);
   if (!connection) return undefined;
@@ -190,7 +190,7 @@ function intentText(
       "",
     ].join("\n");
   return [
-    `stack ${stack}: remove from the state, without touching the disks of ${server}:`,
+    `stack ${stack}: remove these resources from the state (the disks of ${server} are not modified):`,
     ...removed.map(
       ({ urn, type, protect }) =>
         `  ${type.split(":").at(-1)} ${nameIn(urn)}${protect === true ? ", protected" : ""}`,
@@ -233,7 +233,7 @@ export interface ForgetRequest {
   readonly server: string;
   /** Its last known SSH target; undefined if it is not in the state. */
   readonly known: SshTarget | undefined;
-  /** The address of a server of this name in the stack file, if it has services. */
+  /** The server's SSH target in the stack file; undefined if the file assigns no services to the server. */
   readonly named: SshTarget | undefined;
   readonly answering: ServerProbeResult;
   /** Names of protected resources that would be removed. */

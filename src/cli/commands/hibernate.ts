@@ -44,7 +44,7 @@ Exit status:
 /** The result of `hibernate`. */
 export interface HibernateReport {
   readonly stack: string;
-  /** When the network was hibernated; undefined when it was not. */
+  /** When the network was hibernated; undefined if it was not hibernated. */
   readonly since?: string;
   readonly heights: HeightsByService;
   /** Ledgers whose height is not known. */
@@ -62,16 +62,19 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
   details,
   needs: "connections",
   configure: (command) =>
-    command.option("--force", "continue even if a height cannot be read (wake will not verify that ledger)"),
+    command.option(
+      "--force",
+      "continue even if a ledger's height cannot be read (wake will not verify that ledger)",
+    ),
   dryRun: "show the heights and the services to stop without changing anything",
   json: "print the result as JSON; progress goes to stderr",
   async run({ place: { stack }, context, options, show }) {
     const { network, record } = await readHibernationState(context);
     const running = await listRunningServices(context.plan.services, context);
     await operationsOf(context.plan).requireDurableVolumes(running);
-    const sleeps = record !== undefined && running.length === 0;
-    // After an interrupted run, the heights of already stopped services come from the first record.
-    const heights = higherOf(record?.heights ?? {}, sleeps ? {} : await queryHeights(context));
+    const isHibernated = record !== undefined && running.length === 0;
+    // If an earlier run was interrupted, its record supplies the heights of the services that it stopped.
+    const heights = higherOf(record?.heights ?? {}, isHibernated ? {} : await queryHeights(context));
     const unread = unreadLedgers(context, heights);
     const services = running.map(({ name }) => name);
     const stopped: ServiceResult[] = [];
@@ -83,7 +86,7 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
       services,
       stopped,
     };
-    if (sleeps) {
+    if (isHibernated) {
       show(`stack ${stack} was already hibernated at ${record.since} by ${record.by}\n`);
       return { report };
     }

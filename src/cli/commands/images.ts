@@ -28,7 +28,7 @@ export interface ImageRow extends Partial<Omit<ServerImage, "id">> {
   /** Planned name; undefined for a container that is not in the plan. */
   readonly service?: string;
   readonly container: string;
-  /** The image in the plan: a name in the catalogue, or a reference. */
+  /** The image in the plan: a name from the image catalogue, or an image reference. */
   readonly planned?: string;
   /** ID of the container's image; undefined if the container is missing or its server is unreachable. */
   readonly id?: string;

@@ -14,7 +14,7 @@ let folder = "";
 let file = "";
 let broker: Server;
 let engine: ReturnType<typeof createHttpServer>;
-/** Followed logs that are open. */
+/** The open `--follow` requests to the fake daemon. */
 let followed: { readonly path: string; readonly response: ServerResponse }[] = [];
 
 const history: Readonly<Record<string, string[]>> = {
@@ -166,6 +166,6 @@ test.each([
   { options: { grep: /x/ }, range: {} },
   { options: { since: new Date("2025-06-01T10:00:00Z") }, range: { since: "2025-06-01T10:00:00.000Z" } },
   { options: { grep: /x/, tail: 9 }, range: { tail: 9 } },
-])("$options reads $range", ({ options, range }) => {
+])("the options $options select the log range $range", ({ options, range }) => {
   expect(rangeOf(options)).toEqual(range);
 });

@@ -55,7 +55,7 @@ describe("log follow", () => {
     expect(lines).toEqual(["new"]);
   });
 
-  test("out-of-order lines of the other stream are yielded while connected", async () => {
+  test("stdout and stderr lines that arrive out of order on one connection are not dropped", async () => {
     const { lines } = await follow([[line(2, "out"), line(1, "err")]], "2025-06-01T10:00:00.000000000Z");
     expect(lines).toEqual(["out", "err"]);
   });

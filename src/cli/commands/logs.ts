@@ -86,7 +86,7 @@ function sourcesOf(plan: Plan, services: readonly PlannedService[]): Source[] {
   return services.map((service) => ({ service, server: serverOf(plan, service) }));
 }
 
-/** Returns the range to read before following starts. */
+/** Returns the range of existing lines to read. With `--follow`, streaming starts after these lines. */
 export function rangeOf({ since, tail, grep }: Pick<LogsOptions, "since" | "tail" | "grep">): LogRange {
   const limited = tail ?? (since === undefined && grep === undefined ? defaultTail : undefined);
   return {
@@ -222,7 +222,7 @@ interface FollowOptions {
   readonly open: (since: string) => AsyncIterable<LogLine>;
   /** Start time, RFC 3339 with nanoseconds. */
   readonly since: string;
-  /** Lines with exactly that time that were already shown. */
+  /** Lines that were already shown and whose timestamp equals `since`. */
   readonly shown?: readonly LogLine[];
   readonly signal: AbortSignal;
   /** Called once per disconnect, and not again until new lines have arrived. */

@@ -18,7 +18,7 @@ import { plannable, planReports } from "./plan.js";
 const project = join(import.meta.dirname, "../../..");
 const production = join(project, "Pulumi.prod.yaml");
 
-// The package that both WeFe stacks are planned with.
+// Both WeFe stacks need this package to be planned.
 beforeAll(() => ensureDeployTar());
 
 let directory = "";
@@ -79,7 +79,7 @@ test("--check prints the diff of outdated plans, writes nothing and exits with 1
   expect(readFileSync(file, "utf8")).toBe(edited);
 });
 
-test("a plan that was never written differs in every file", async () => {
+test("every file is reported as different if the plan was never written", async () => {
   expect(await run(production, "--out", directory, "--check", "--json")).toBe(1);
   const [report] = JSON.parse(printed) as { stack: string; files: { name: string; state: string }[] }[];
   expect(report?.stack).toBe("prod");
@@ -108,7 +108,7 @@ function labProject(): string {
   return join(directory, "Pulumi.dev.yaml");
 }
 
-test("a stack with a missing inventory is planned with the committed one or with --inventory", async () => {
+test("if a stack's inventory is missing, plan uses the committed substitute or --inventory", async () => {
   const stack = labProject();
   await expect(run(stack)).rejects.toThrow(
     ".cache/lab/inventory.yaml: file not found; commit an inventory as plans/dev.inventory.yaml, or pass --inventory",

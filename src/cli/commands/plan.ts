@@ -71,8 +71,8 @@ export const plan: CliCommand<PlanOptions> = {
 };
 
 /**
- * Plans stack files and compares them; writes nothing. If no file is named, stack files whose package is missing on
- * this machine are skipped, with a message on stderr.
+ * Plans stack files and compares the results with the plans on disk. If no file is named, stacks whose package is
+ * missing on this machine are skipped, with a message on stderr. Writes no files.
  * @throws UsageError when there is nothing to plan
  */
 export async function planReports(
@@ -194,9 +194,9 @@ interface ReviewedStack extends PlanSource {
 }
 
 /**
- * Reads and plans a stack file, offline. A stack with `consortium:inventory` takes its servers from the first of these:
- * the file given here; `plans/<stack>.inventory.yaml`, if it is committed; the stack's own inventory. (A lab's own
- * inventory exists only on one machine and reflects that machine's size.)
+ * Reads and plans a stack file, offline. A stack with `consortium:inventory` uses the first available of these: the
+ * `inventory` argument, `plans/<stack>.inventory.yaml`, or the stack's own inventory. The committed file is preferred
+ * because a lab's inventory exists on only one machine and depends on that machine's size.
  * @throws ConfigurationError with all errors; UsageError when a file cannot be read
  */
 async function loadPlanSource(file: string, inventory?: string): Promise<ReviewedStack> {
@@ -231,8 +231,8 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
 }
 
 /**
- * Returns the path of a vendor's package that the stack file references and that is missing on this machine. Packages
- * are large and proprietary, so they are not in the repository, and the stack cannot be planned without them.
+ * Returns the path of the stack's vendor package if it is missing on this machine. A stack cannot be planned without
+ * its package, but packages are large and proprietary, so they are not in the repository.
  */
 function missingPackage(file: string): string | undefined {
   const { stack, directory, raw } = readStackFile(file);

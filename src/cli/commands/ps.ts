@@ -59,7 +59,7 @@ export const ps: CliCommand = {
   },
 };
 
-/** Returns the errors of servers that did not respond, or whose Docker daemon did not. */
+/** Returns an error for each server that is unreachable or whose Docker daemon did not respond. */
 function unansweredIn({ servers, away }: Pick<Observation, "servers" | "away">): Record<string, string> {
   const engines = Object.entries(servers).flatMap(([server, { engineProblem }]) =>
     engineProblem === undefined ? [] : [[server, `Docker daemon: ${engineProblem}`]],

@@ -16,7 +16,7 @@ The command lists the volumes and asks you to confirm by typing the stack name. 
 unprotects and destroys the remaining resources. Deleted ledgers and keys cannot be recovered.
 
 The command fails if any container of the stack still exists. Volumes are also deleted from servers that are in the
-stack file but no longer run any service. Volumes that belong to another deployment are skipped.
+stack file but no longer run any service. Volumes that belong to another stack of the same name are skipped.
 
 Examples:
   ./consortium purge --stack prod --dry-run
@@ -75,7 +75,7 @@ function intentText({ stack, label }: Pick<StackRef, "stack" | "label">, decisio
     ...(volumes.length === 0 ? ["  no volume to remove"] : []),
     ...others.map(
       ({ server, name, network }) =>
-        `  skip volume ${name} on ${server}: it belongs to ${network === undefined ? "no network" : `network ${network}`}`,
+        `  skip volume ${name} on ${server}, because it ${network === undefined ? "has no network ID" : `belongs to network ${network}`}`,
     ),
     "  unprotect and destroy all resources in the state, including keys and the genesis block",
     "",

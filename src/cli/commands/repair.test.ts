@@ -9,7 +9,7 @@ describe("rerun preparation", () => {
     inputs: { stdin },
   });
 
-  test("the last applied scripts are returned, except those that write no marker", () => {
+  test("the last applied preparation scripts are returned, except those that write no marker file", () => {
     const resources = [
       prepare("k1", stamping),
       prepare("k2", "set -eu\necho ready\n"),

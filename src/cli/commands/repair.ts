@@ -20,8 +20,8 @@ the state and cause name conflicts in the next pulumi up. This command does the 
   1. Compares the stack's containers on all servers with the state.
   2. Shows the planned changes and prompts for confirmation.
   3. Releases the state lock (pulumi cancel).
-  4. Removes this deployment's orphaned containers, orphaned Docker networks and temporary admin containers.
-     Orphans from other deployments are listed but not removed. Volumes are never removed.
+  4. Removes this stack's orphaned containers, orphaned Docker networks and temporary admin containers.
+     Orphans of another stack of the same name are listed but not removed. Volumes are never removed.
   5. Reruns the server preparation script, which restores each server's ownership record, registry certificate and
      marker files.
   6. Runs pulumi refresh and clears pending create operations. Also clears pending deletes for images that are in use.
@@ -96,7 +96,7 @@ export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
 /** The orphans of a killed update, by kind. */
 type FoundOrphans = Readonly<Record<"container" | "network", Orphans>>;
 
-/** Names in messages. "network" alone means the consortium's network. */
+/** The names used in messages, where "network" alone would mean the blockchain network. */
 const kindNames: Readonly<Record<keyof FoundOrphans, string>> = {
   container: "container",
   network: "Docker network",
@@ -177,8 +177,8 @@ function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) 
 const prepareSeconds = 180;
 
 /**
- * Returns each server's last applied preparation script. A script that writes no marker is from an older release and
- * is left to the next `up`.
+ * Returns each server's last applied preparation script. Omits scripts from older releases, which write no marker
+ * file. The next `pulumi up` replaces those scripts.
  */
 export function preparationScripts({ deployment }: StateExport): ReadonlyMap<string, string> {
   return new Map(

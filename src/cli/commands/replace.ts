@@ -121,7 +121,7 @@ async function assessMember(
   const network = networkOf(await readCurrentState(place, context.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
   const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
-  // A recreated claim counts as filled until the member's pod has inspected it, so wait for a pod that is starting.
+  // A recreated PVC is assumed to hold data until the member's pod has inspected it, so wait for the pod to start.
   const [health, kept] = await poll(
     { pauseMs: 2000 },
     () =>
@@ -193,7 +193,7 @@ async function unreplicated(service: PlannedService, context: CommandContext): P
   );
 }
 
-/** Returns the members whose updates must wait, because their votes are needed until the rebuilt member can vote. */
+/** Returns the members that must not be updated yet, because their votes are needed until `service` can vote. */
 async function otherVoters(
   service: PlannedService,
   planned: PlannedQuorum,
@@ -211,7 +211,7 @@ function quorumOf(service: PlannedService, { plan }: CommandContext): PlannedQuo
   const found = plan.quorums.find(({ members }) => members.some(({ name }) => name === service.name));
   if (found) return found;
   throw new UsageError(
-    `${service.name} has no replicas to rebuild from: pulumi up --refresh recreates it and reports any data loss that must be accepted`,
+    `${service.name} has no replicas to rebuild from. Run pulumi up --refresh, which recreates the service and reports any data loss that you must accept`,
   );
 }
 
@@ -233,10 +233,12 @@ function intentText(stack: string, found: ReplaceAssessment): string {
       ...refused.map((one) => `  ${one}`),
       "",
     ].join("\n");
-  const data = way === "begin" ? "its data is missing" : "delete its data";
+  const data = way === "begin" ? "the data in these volumes is missing" : "delete the data in these volumes";
   return [
     `stack ${stack}: ${way === "go on" ? "finish replacing" : "replace"} ${service} on ${server}`,
-    ...(way === "go on" ? [] : [`  ${data}: ${volumes.join(", ")}`, `  it starts empty: ${refill}`]),
+    ...(way === "go on"
+      ? []
+      : [`  ${data}: ${volumes.join(", ")}`, `  start ${service} with empty volumes; ${refill}`]),
     "  run pulumi up --refresh",
     ...warnings.map((warning) => `warning: ${warning}`),
     "",

@@ -63,7 +63,7 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
     const work = options.rebuildState ? stateRebuildTasks(services, context) : undefined;
     const absent = [...(await queryContainerStates(services, context))]
       .filter(([, { status }]) => status === "absent")
-      .map(([name]) => `${name}: its container is missing; pulumi up --refresh recreates it`);
+      .map(([name]) => `the container of ${name} is missing; run pulumi up --refresh to recreate it`);
     const planned = await planRestart(waves, context);
     const refused = [...absent, ...planned.refused];
     const restarted: ServiceResult[] = [];
@@ -82,7 +82,7 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
       },
       onError(failed) {
         const left = names.filter((name) => restarted.every(({ service }) => service !== name));
-        const notice = `${failed}\nrestart aborted; not restarted or not ready: ${left.join(", ")}\n`;
+        const notice = `${failed}\nrestart aborted; these services were not restarted or are not ready: ${left.join(", ")}\n`;
         return { report: { ...report, failed }, notice };
       },
     };
@@ -92,7 +92,7 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
 
 /**
  * Returns, for each service, the function that drops its state database while it is stopped.
- * @throws UsageError when one of them has none
+ * @throws UsageError if a service has no state database
  */
 function stateRebuildTasks(
   services: readonly PlannedService[],

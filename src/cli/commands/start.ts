@@ -85,7 +85,7 @@ function startText({ stack, stopped, started, absent, failed }: StartReport): st
     ...(absent.length === 0
       ? []
       : [
-          `cannot start missing containers: ${absent.join(", ")}. pulumi up --refresh recreates them with their existing data`,
+          `cannot start missing containers: ${absent.join(", ")}. Run pulumi up --refresh to recreate them with their existing data`,
         ]),
     "",
   ].join("\n");

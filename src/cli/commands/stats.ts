@@ -37,7 +37,7 @@ export const stats: CliCommand = {
   },
 };
 
-/** Fraction of the memory or CPU limit from which usage is highlighted. */
+/** Usage at or above this fraction of the memory or CPU limit is highlighted. */
 const near = 0.9;
 
 /** Formats the statistics as tables. */

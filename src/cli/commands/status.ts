@@ -97,7 +97,7 @@ function collectStatus(
     const published = publicOutputs(place);
     const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
       inspected,
-      // Without a client certificate, the probes of members that require one report the problem.
+      // If the client certificates cannot be read, continue: the probes that need them report the problem.
       readQuorumClients(plan, place)
         .catch(() => ({}))
         .then((clients) => observeQuorums(runtime, plan, services, clients)),
@@ -159,9 +159,9 @@ async function publicOutputs({ stack, folder }: StackRef): Promise<Observation["
 const catchUpMs = 3000;
 
 /**
- * Observes the quorums of the selected services as their gates do, and determines each ledger's target height. Members
- * that require a client certificate get one from `clients`. If a ledger lags, all are queried again after a delay,
- * because heights are never all equal at the same moment under load.
+ * Probes the quorums of the selected services as their gates do, and determines the height that each ledger must
+ * reach. Members that require a client certificate get one from `clients`. If a ledger lags, all are queried again
+ * after a delay, because under load the members rarely have the same height at the same moment.
  */
 async function observeQuorums(
   runtime: Runtime,

@@ -101,8 +101,8 @@ async function evaluateStopImpact(waves: readonly Wave[], context: CommandContex
         return [];
       const requested = quorumWithClient(quorum, context);
       const health = await observeBeforeStop(requested, members, () => observe(requested, context.runtime));
-      const guests = health.rules.lossWithoutGuests?.(stopping, requested, health) ?? [];
-      const lost = new Set([...lossOfStopping(requested, health, members), ...guests]);
+      const sidecarLosses = health.rules.lossWithoutGuests?.(stopping, requested, health) ?? [];
+      const lost = new Set([...lossOfStopping(requested, health, members), ...sidecarLosses]);
       return [...lost].map((loss) => `${quorum.name}: ${loss}`);
     }),
   );

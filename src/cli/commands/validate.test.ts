@@ -138,7 +138,7 @@ test("server sizes are still validated when a service references an unknown serv
   ]);
 });
 
-test("the path of a finding in an inventory includes the file name", async () => {
+test("a finding in an inventory has a path that includes the inventory's file name", async () => {
   const { servers, ...rest } = stackWith({ "servers.k1.cpus": 1, "servers.k2.address": "198.51.100.14" });
   writeFileSync(join(directory, "hosts.yaml"), stringify(servers));
   const errors = (await findingsOf(stackFile({ ...rest, inventory: "hosts.yaml" }))).filter(

@@ -36,8 +36,8 @@ export interface Verdict {
 }
 
 /**
- * Validates a stack file with its inventory and the vendor's package that it references. Writes only the package's
- * checksums, to `.cache/`.
+ * Validates a stack file with its inventory and the vendor package that it references. The only file written is the
+ * checksum cache in `.cache/`.
  */
 export async function validateFile(file: string, format: "text" | "json"): Promise<Verdict> {
   const { checked, readable } = await check(file);

@@ -39,7 +39,7 @@ Exit status:
   1  a service is not ready, or a ledger is below its recorded height and you did not pass --force
   2  a server could not be queried`;
 
-/** A ledger whose height does not increase for this long is not catching up. */
+/** Seconds without a height increase after which a ledger is considered stuck. */
 const catchUpSeconds = 30;
 
 /** Parsed command-line options. */
@@ -50,7 +50,7 @@ interface WakeOptions {
 /** The result of `wake`. */
 export interface WakeReport {
   readonly stack: string;
-  /** When the network was hibernated; undefined when it was not. */
+  /** When the network was hibernated; undefined if it was not hibernated. */
   readonly since?: string;
   readonly started: readonly ServiceResult[];
   readonly heights: readonly HeightComparison[];
@@ -70,14 +70,14 @@ export const wake: CliCommand<WakeOptions> = {
   json: "print the result as JSON; progress goes to stderr",
   async run({ place: { stack }, context, options, paint }) {
     const { record } = await readHibernationState(context);
-    const asleep: WakeReport = { stack, started: [], heights: [], awake: false };
+    const baseReport: WakeReport = { stack, started: [], heights: [], awake: false };
     if (!record) {
       const failed = `stack ${stack} is not hibernated: no server has a hibernation record. To start stopped services, run ./consortium start`;
-      return { report: { ...asleep, failed }, notice: `${failed}\n`, status: 1 };
+      return { report: { ...baseReport, failed }, notice: `${failed}\n`, status: 1 };
     }
     const states = await queryContainerStates(context.plan.services, context);
-    const there = context.plan.services.filter(({ name }) => states.get(name)?.status !== "absent");
-    const absent = context.plan.services.filter((service) => !there.includes(service));
+    const existing = context.plan.services.filter(({ name }) => states.get(name)?.status !== "absent");
+    const absent = context.plan.services.filter((service) => !existing.includes(service));
     if (absent.length > 0) process.stderr.write(absentText(absent));
     const { since } = record;
     const change: Change = {
@@ -85,28 +85,28 @@ export const wake: CliCommand<WakeOptions> = {
       audit: { since, force: options.force === true },
       async apply(withLease) {
         let leased = false;
-        const report = await wakeUp(context, there, record, options, (waves, work) =>
+        const report = await wakeUp(context, existing, record, options, (waves, work) =>
           withLease(waves, () => {
             leased = true;
             return work();
           }),
         );
-        // Without the lease, another operator may be hibernating the network.
+        // Keep the record if the lease was not acquired, because another operator may be hibernating the network.
         if (report.awake || (options.force && leased)) await deleteHibernationRecord(context);
         return { report, text: wakeText(report, paint), status: report.awake ? 0 : 1 };
       },
     };
-    const services = there.map(({ name }) => name);
-    const text = `stack ${stack}: start ${services.join(", ")}, then compare the heights with those of ${since}\n`;
-    return { report: { ...asleep, since, services }, text, change };
+    const services = existing.map(({ name }) => name);
+    const text = `stack ${stack}: start ${services.join(", ")}, then compare the block heights with those recorded at ${since}\n`;
+    return { report: { ...baseReport, since, services }, text, change };
   },
 };
 
 function absentText(absent: readonly PlannedService[]): string {
   const names = absent.map(({ name }) => name).join(", ");
   return (
-    `cannot start missing containers: ${names}. Starting the other services. Afterwards, skip verification of the missing containers ` +
-    "with ./consortium wake --force. Then run pulumi up --refresh to recreate them with their existing data\n"
+    `cannot start missing containers: ${names}. The other services will be started. Afterwards, run ./consortium wake --force ` +
+    "to end hibernation, then pulumi up --refresh to recreate the missing containers with their existing data\n"
   );
 }
 
@@ -128,13 +128,13 @@ async function wakeUp(
         again,
       }),
     );
-    let proved: HeightComparison[] = [];
+    let comparisons: HeightComparison[] = [];
     await waitUntil({
       deadlineSeconds: catchUpSeconds,
       logProgress: (line) => logProgress(`waiting ${line}`),
       async probe() {
-        proved = compareHeights(heights, await queryHeights(context));
-        const unmet = proved
+        comparisons = compareHeights(heights, await queryHeights(context));
+        const unmet = comparisons
           .filter(({ kept }) => !kept && !force)
           .map(({ service, channel, now = 0, before }) => ({
             member: service,
@@ -145,13 +145,13 @@ async function wakeUp(
     }).catch((error: unknown) => {
       if (!(error instanceof WaitError)) throw error;
       throw new Error(
-        `Heights are lower than at hibernation and are not increasing. If you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${about.stack}`,
+        `Heights are lower than at hibernation and are not increasing. If you restored a backup and accept losing the later blocks, run ./consortium wake --force --stack ${about.stack}`,
       );
     });
-    return { ...about, started, heights: proved, awake: true };
+    return { ...about, started, heights: comparisons, awake: true };
   } catch (error) {
-    const proved = compareHeights(heights, await queryHeights(context).catch(() => ({})));
-    return { ...about, started, heights: proved, awake: false, failed: messageOf(error) };
+    const comparisons = compareHeights(heights, await queryHeights(context).catch(() => ({})));
+    return { ...about, started, heights: comparisons, awake: false, failed: messageOf(error) };
   }
 }
 
@@ -161,7 +161,7 @@ function verdictOf({ awake, heights }: WakeReport): string {
     return lower === 0
       ? "is not awake because of the error above"
       : `failed verification: ${lower} of ${heights.length} heights are lower or unknown`;
-  if (lower > 0) return `is awake: ${lower} lower heights were accepted`;
+  if (lower > 0) return `is awake: ${lower} heights are below their recorded values, which --force accepted`;
   return heights.length === 0
     ? "is awake: no heights were recorded, so none were verified"
     : `is awake: all ${heights.length} heights are verified`;

@@ -31,8 +31,8 @@ export interface CertificateInventory {
 }
 
 /**
- * Reads a stack's certificates. Releases without a CA database kept no record of renewed or removed certificates, so
- * the history of a local backend is searched too.
+ * Reads a stack's certificates. Also searches the update history of a local backend, because older releases had no CA
+ * database and kept no record of renewed or removed certificates.
  * @param from additional files or directories to search
  * @throws UsageError when the state or a path cannot be read, or the stack has no Fabric network
  */
@@ -40,7 +40,7 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
   const { fabric } = (await loadPlan(place)).networks;
   if (!fabric)
     throw new UsageError(
-      `stack ${place.stack} has no Fabric network. For expiry dates run: pulumi stack output certificates. For a stolen key see docs/guides/revocation.md`,
+      `stack ${place.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. If a key was stolen, see docs/guides/revocation.md`,
     );
   const exported = await runPulumi(["stack", "export", "--show-secrets", "--non-interactive"], {
     ...place,

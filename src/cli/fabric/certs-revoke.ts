@@ -44,7 +44,7 @@ export function revokeIdentity(
     if (serials.includes(serial))
       logProgress(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);
   logProgress(
-    `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; its preview warns of any outage`,
+    `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; pulumi preview warns if this would cause an outage`,
   );
   for (const warning of planned.warnings) logProgress(`warning: ${warning}`);
 
@@ -71,7 +71,7 @@ export function revokeIdentity(
   return { report, change };
 }
 
-/** A key's first certificate is issued within seconds. A longer gap suggests that earlier ones are missing. */
+/** A key's first certificate is issued within seconds. A longer gap suggests that earlier certificates are unknown. */
 const issuingMs = 5 * 60_000;
 
 /** Plans a revocation. @param keyPrefix fingerprint prefix of the key to revoke; empty for all keys */
@@ -121,11 +121,13 @@ export function planRevocation(
   const inUse = latestKey(issued, identity)?.fingerprint ?? "";
   if (identitiesOf(organization).includes(identity) && chosen.includes(inUse)) {
     const isUser = organization.users.some((user) => identity.startsWith(`${user}@`));
-    const removal = `. To remove it instead, delete it from fabric.organizations.${organization.name}.users before pulumi up`;
+    const removal = `. To remove the user instead, delete the user from fabric.organizations.${organization.name}.users before you run pulumi up`;
     warnings.push(`${identity} is still in the stack file, so it gets a new key${isUser ? removal : ""}`);
   }
   if (!identity.includes("@"))
-    warnings.push("its TLS certificate stays valid until it expires: Fabric checks no CRL for TLS");
+    warnings.push(
+      `the TLS certificate of ${identity} stays valid until it expires, because Fabric does not check CRLs for TLS`,
+    );
   return { organization: organization.name, revoked, warnings };
 }
 
@@ -150,7 +152,7 @@ export function withRevoked(text: string, revoked: readonly Revocation[]): strin
   if (!isMap(fabric)) throw new UsageError(`cannot edit consortium:fabric; add this to it: ${inline}`);
 
   const newline = `\n${" ".repeat(start - text.lastIndexOf("\n", start) - 1)}`;
-  // Unquoted, Pulumi would read the date as a timestamp and some serials as numbers.
+  // Quote all strings. Otherwise Pulumi would read the date as a timestamp and some serials as numbers.
   const style = { defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN", lineWidth: 0 } as const;
   const pair = fabric.flow ? inline : stringify({ revoked }, style).trimEnd().replaceAll("\n", newline);
   const present = fabric.items.find(({ key }) => isScalar(key) && key.value === "revoked");

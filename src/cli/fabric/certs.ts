@@ -12,7 +12,7 @@ Reads the certificates from the Pulumi state, without contacting any server. Eac
   valid        in use
   superseded   renewed or removed from the stack, but still accepted by the network
   expired      past its expiry date
-  pending      revoked in the stack file, but the network might accept it until you run pulumi up
+  pending      revoked in the stack file, but the network might still accept the certificate until you run pulumi up
   revoked      listed in the certificate revocation list (CRL) of every channel and local MSP
 
 Examples:

@@ -11,7 +11,7 @@ import {
 } from "./command-hooks.js";
 
 describe("examine peers", () => {
-  test("only the process's own established connections count, because the host network is shared", () => {
+  test("only the peer process's established connections count, because the host network is shared", () => {
     const socket = (port: string, state: string, inode: number) =>
       `   1: 0401F40A:D2F0 EE3C600A:${port} ${state} 00000000:00000000 02:000004B4 00000000  1000        0 ${inode} 2 0000 20 4`;
     const printed = [
@@ -30,7 +30,7 @@ describe("examine peers", () => {
       "panic: Error opening leveldb: manifest corrupted",
     ],
     ["INFO [leveldbhelper] DB is empty\npanic: no MSP", undefined],
-  ])("%j", (log, line) => {
+  ])("the database error in the log %j is %j", (log, line) => {
     expect(databaseFailureIn(log)).toBe(line);
   });
 });
@@ -59,7 +59,7 @@ docker() {
     },
     { peer: "bar.org5.example.com", command: "peer node rebuild-dbs", status: 3 },
   ])(
-    "the databases of $peer are dropped by rebuild-dbs in a temporary container, status $status",
+    "rebuild-dbs drops the databases of $peer in a temporary container, and the script exits with $status",
     ({ peer, command, status }) => {
       const service = services.find(({ name }) => name === peer);
       if (!service) throw new Error(`no ${peer}`);
@@ -103,7 +103,7 @@ describe("call chaincodes", () => {
     },
     { running: [], notShown: [] },
   ])(
-    "without the stack outputs the report lists the skipped checks: $notShown",
+    "without the stack outputs, the skipped checks are reported as $notShown",
     async ({ running, notShown }) => {
       const called = await probeChaincodes(plan, place, chaincodesToCall(plan), Promise.resolve(running));
       expect(called).toEqual({ answered: [], unanswered: {}, notShown });

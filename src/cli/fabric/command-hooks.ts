@@ -32,14 +32,14 @@ export const fabricCommandHooks: CommandHooks = {
     fabric ? unreplicatedData(fabric, name, running) : [],
   async removeMember(leaving) {
     if (leaving.service.role !== "orderer") return;
-    // Loaded on demand, so that other commands do not load Fabric's protocol.
+    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const { leaveChannels } = await import("./leave-channels.js");
     await leaveChannels(leaving);
   },
   async clients(plan, place) {
     const consensus = plan.networks.fabric?.ordering.consensus;
     if (!consensus || !usesBrokers(consensus) || consensus.messagingTls === undefined) return undefined;
-    // Loaded on demand: a network without TLS does not wait for the CLI.
+    // Loaded on demand, because only a network with Kafka TLS needs the stack outputs here.
     const { readOperations } = await import("./operations.js");
     return (await readOperations(place)).messaging;
   },
@@ -60,7 +60,7 @@ export const fabricCommandHooks: CommandHooks = {
   driftSubject: ({ networks: { fabric } }) => (fabric ? "channels" : undefined),
   async drift({ networks: { fabric } }, state: StateExport, outputs, running) {
     if (fabric && running.length === 0)
-      return { drift: [], notAsked: [], notShown: ["channels: no running service to query"] };
+      return { drift: [], notAsked: [], notShown: ["channels, because no service is running"] };
     const { operations } = outputs as { readonly operations?: StackOperations };
     const found =
       operations && hasFabricOperations(operations)
@@ -96,10 +96,10 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
       specs<Spec>(step).filter((spec) => spec.channel === channel);
     const joins = own<JoinSpec>("join");
     const approvals = own<ApproveSpec>("approve-chaincode");
-    const maker = steps.find(({ step, spec }) => step === "channel" && spec.channel === channel);
+    const createStep = steps.find(({ step, spec }) => step === "channel" && spec.channel === channel);
     return {
       name: channel,
-      ...(maker ? { madeBy: maker.name } : {}),
+      ...(createStep ? { madeBy: createStep.name } : {}),
       server: joins[0]?.place.server.name ?? "",
       anchors: Object.fromEntries(
         own<AnchorsSpec>("anchors").map(({ place: { organization }, anchors }) => [
@@ -150,14 +150,14 @@ async function examine(
   if (says) return [{ level: "bad", subject, says, alarm: "state-database" }];
   const { channels, ordering } = plan.networks.fabric;
   if (status !== "running" || !channels.some(({ peers }) => peers.includes(subject))) return [];
-  // Peers expose no metric for this, and their log output depends on the version and log level.
+  // Read the socket table, because peers have no connection metric and their logs vary by version and log level.
   const { code, stdout } = await service.run(["sh", "-c", "ls -l /proc/1/fd && cat /proc/1/net/tcp*"]);
   const dialled = connectedPorts(stdout);
   if (code !== 0 || Object.values(ordering.endpoints).some(({ port }) => dialled.includes(port))) return [];
   return [{ level: "warn", subject, says: "has no connection to an orderer", alarm: "orderer-unreachable" }];
 }
 
-/** Parses the remote ports of a process's connections from its open files followed by the kernel's socket tables. */
+/** Returns the remote ports of a process's connections. @param printed its open files, then the socket tables */
 export function connectedPorts(printed: string): number[] {
   const established = printed.matchAll(/^ *\d+: \S+ \w+:(\w{4}) 01(?: +\S+){5} +(\d+) /gm);
   return [...established]
@@ -165,7 +165,7 @@ export function connectedPorts(printed: string): number[] {
     .map(([, port]) => Number(`0x${port}`));
 }
 
-/** Returns the log line that shows that a peer exited with a database error. */
+/** Returns the log line with the database error that made a peer exit, if there is one. */
 export function databaseFailureIn(log: string): string | undefined {
   return /^(panic|Error): .*(leveldb|couchdb).*/im.exec(log)?.[0].slice(0, 200);
 }
@@ -177,11 +177,11 @@ async function couchdbFailure(
   const operations = ports.find(({ name }) => name === "operations");
   if (!operations || env.CORE_LEDGER_STATE_STATEDATABASE !== "CouchDB") return undefined;
   const socket = await service.dial(operations.address, operations.port);
-  // The peer responds only after its CouchDB has responded, or after 30 s.
+  // The peer's /healthz waits up to 30 s for CouchDB to respond.
   const response = await httpGet(socket, operations.address, "/healthz").catch(() => undefined);
   return response && !response.body.includes('"component":"couchdb"')
     ? undefined
-    : "its CouchDB health check fails";
+    : "the peer's CouchDB health check fails";
 }
 
 /**
@@ -235,7 +235,7 @@ export async function probeChaincodes(
   chaincodes: readonly CalledChaincode[],
   running: Promise<readonly PlannedService[]>,
 ): Promise<CallResults> {
-  // Loaded on demand: a stack without chaincodes does not load Fabric's protocol.
+  // Loaded on demand, so that a stack without chaincodes does not load Fabric's protobuf modules.
   const [{ readOperations }, { callChaincodes }] = await Promise.all([
     import("./operations.js"),
     import("../../steps/fabric/chaincode-probe.js"),

@@ -22,7 +22,7 @@ export async function chainDrift(
   channels: readonly DesiredChannel[],
   running: readonly string[],
 ): Promise<ChainDrift> {
-  // Loaded on demand: a stack without channels does not load Fabric's protocol.
+  // Loaded on demand, so that a stack without channels does not load Fabric's protobuf modules.
   const { readChannels } = await import("../../steps/fabric/read-channels.js");
   const notAsked: FailedQuery[] = [];
   const byOrganization: Record<string, Readonly<Record<string, ObservedChannel>>> = {};

@@ -28,7 +28,7 @@ export function configurationDrift(
             (one) => new OrdererClient(one, administrators.sender, createRuntime(connections)),
           );
           const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
-          // A missing application channel is reported with its peers.
+          // A missing application channel is not reported here, because the peer queries report it.
           if (!block && kind === "system") throw new Error("not found on the orderers");
           const found = block
             ? configDrift(channel, configOf(block).root, channelRoot(wanted, kind), managed)

@@ -5,7 +5,7 @@ import { readNodes } from "../../steps/fabric/stored-nodes.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import { findForks } from "../operations/forks.js";
 
-/** Compares the block hashes of the selected peers and orderers. Reads block files, because a forked node crashes. */
+/** Compares the block hashes of the selected nodes. Reads block files, because a forked node crashes on startup. */
 export async function examineLedgers(
   volumes: LedgerVolumes,
   selected: readonly string[],
@@ -40,7 +40,7 @@ export async function examineLedgers(
       const heights = orderers.flatMap((orderer) => orderer.ledgers.get(channel)?.height ?? []);
       const ordered = Math.max(...heights);
       if (heights.length < volumes.orderers.length || height <= ordered) return [];
-      const says = `channel ${channel}: no orderer has its blocks ${ordered} to ${height - 1}`;
+      const says = `channel ${channel}: this peer has blocks ${ordered} to ${height - 1}, but no orderer has them`;
       return [{ level: "bad", subject: name, says, alarm: "ledger-fork" }];
     }),
   );
@@ -54,7 +54,8 @@ async function examineUnreadableLedger(
   const service = await runtime.to(volume);
   const { status } = await service.state();
   const finding = { level: "bad", subject: volume.name } as const;
-  if (status === "running") return [{ ...finding, says: `its block hashes could not be read: ${problem}` }];
+  if (status === "running")
+    return [{ ...finding, says: `the node's block hashes could not be read: ${problem}` }];
   const log = status === "restarting" ? await service.lastLines() : "";
   const [says] = /unexpected Previous block hash.{0,220}/.exec(log) ?? [];
   return says ? [{ ...finding, says, alarm: "ledger-fork" }] : [];

@@ -14,7 +14,7 @@ import {
 import { UsageError } from "../cli-command.js";
 import { createPrompt } from "../output/prompt.js";
 
-/** Options of `init`. Missing values are prompted for on a terminal. */
+/** Options of `init`. On a terminal, the command prompts for missing values. */
 export interface InitOptions {
   /** Default: Raft. */
   readonly topology?: Answers["topology"];
@@ -29,7 +29,7 @@ export interface InitOptions {
   readonly force?: true;
 }
 
-/** Prompts the user and returns the input; empty selects the default. */
+/** Prompts the user and returns the input. Empty input selects the default. */
 export type Prompt = (question: string) => Promise<string>;
 
 /** One question of `init`. */
@@ -39,7 +39,7 @@ interface Question<T> {
   readonly given: string | undefined;
   /** The default for empty input and non-interactive use. Undefined if the answer is required. */
   readonly assumed: string | undefined;
-  /** @throws RpcResponseError when the answer is invalid */
+  /** Parses an answer. @throws AnswerError if the answer is invalid */
   read(response: string): T;
 }
 
@@ -113,7 +113,7 @@ export function openTerminalPrompt(): { readonly query: Prompt; close(): void } 
   return {
     query: (question) =>
       lines.question(question, { signal: ended.signal }).catch(() => {
-        throw new UsageError("no answer; nothing was written");
+        throw new UsageError("the prompt was closed without an answer; nothing was written");
       }),
     close: () => lines.close(),
   };
@@ -170,7 +170,7 @@ function oneOf<const T extends string>(allowed: readonly T[]): (response: string
   };
 }
 
-/** Reads the servers from a count, a list of addresses or an inventory file, which must be valid by itself. */
+/** Reads the servers from a count, a list of addresses or an inventory file. Rejects an invalid inventory. */
 function readStarterServers(response: string, out: string): StarterServers {
   const listed = parseServers(response);
   if (listed) return { kind: "listed", servers: listed };

@@ -142,7 +142,7 @@ test.each([
   await expect(collectAnswers(options, undefined)).rejects.toThrow(says);
 });
 
-test("missing options are prompted for; empty input selects the default, invalid input repeats the prompt", async () => {
+test("init prompts for missing options, uses the default for empty input and repeats after invalid input", async () => {
   const requested: string[] = [];
   const replies = ["production", "", "dlt.example", "Org1:two", "Org1:2", "4"];
   const { answers } = await collectAnswers({ out }, async (question) => {

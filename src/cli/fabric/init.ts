@@ -40,7 +40,8 @@ Examples:
 
 Exit status:
   0  the stack file was written
-  1  the stack file was written but has errors (the inventory is too small, or --scan could not fetch a host key)
+  1  the stack file was written but has errors (the inventory's servers are too few or too small, or --scan could not
+     fetch a host key)
   2  nothing was written`;
 
 export const init: CliCommand<InitOptions> = {
@@ -135,7 +136,7 @@ function addressesOf({ servers }: Answers): string[] {
   if (servers.kind === "inventory")
     throw new UsageError("--scan cannot be used with an inventory, which already contains the host keys");
   if (servers.servers.some(({ address }) => address.startsWith("198.51.100.")))
-    throw new UsageError("--scan needs the servers' addresses: --servers 10.0.1.11,10.0.1.12,…");
+    throw new UsageError("--scan needs the servers' addresses; pass them as --servers 10.0.1.11,10.0.1.12,…");
   return servers.servers.map(({ address }) => address);
 }
 
@@ -209,8 +210,8 @@ export async function scanHostKeys(
 }
 
 /**
- * Finds the line of a server in the output of ssh-keyscan: `<address> ssh-ed25519 AAAA…`, with a port
- * `[<address>]:<port> …`.
+ * Finds a server's line in the output of ssh-keyscan. The format is `<address> ssh-ed25519 AAAA…`, or
+ * `[<address>]:<port> ssh-ed25519 AAAA…` if the port is not 22.
  */
 function parseScannedKey(address: string, port: number, output: string): ScannedHostKey | undefined {
   const shown = port === 22 ? address : `[${address}]:${port}`;

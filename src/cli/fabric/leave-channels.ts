@@ -8,8 +8,8 @@ import { ordererConnections } from "./orderer-connections.js";
 const deadlineSeconds = 120;
 
 /**
- * Removes an orderer from the channels that the remaining orderers serve. Otherwise peers would keep sending it
- * transactions, which it rejects until it has rejoined. `pulumi up` adds it back.
+ * Removes an orderer from the channels that the remaining orderers serve, so that peers stop sending it transactions
+ * that it would reject. `pulumi up` adds the orderer back after the rebuild.
  */
 export async function leaveChannels({
   service: { name },

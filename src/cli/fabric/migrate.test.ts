@@ -59,7 +59,7 @@ describe("run phases", () => {
     );
   });
 
-  test("a rollback restores backups if a channel may be on Raft, but never after maintenance mode ends", async () => {
+  test("a rollback restores backups if a channel may have switched to Raft, but never after maintenance mode", async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat({ max: 16 }), kills, async (steps, killed) => {
         const world: World = { kept: undefined, finished: [] };

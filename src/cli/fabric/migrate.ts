@@ -90,36 +90,36 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
       "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
     );
     await readCurrentState(place, context.plan);
-    const there = `to ${consensus}` as const;
-    const target = targets[there];
-    const way = options.back ? "back" : there;
-    // Loaded on demand, so that other commands do not load Fabric's protocol.
+    const forward = `to ${consensus}` as const;
+    const target = targets[forward];
+    const way = options.back ? "back" : forward;
+    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const {
       deleteProgress: forgetProgress,
       readProgress,
       writeProgress,
     } = await import("./migration/record.js");
     const { findMigrationObstacles: obstacles, phaseHandlers: work } = await import("./migration/run.js");
-    const { next, ...known } = await loadMigration(there, place, context);
+    const { next, ...known } = await loadMigration(forward, place, context);
     const { restoreObstacles } = await import("./migration/channels.js");
     const { network, records } = await readProgress(context);
-    const agreed = agreedRecord(there, way, records);
+    const agreed = agreedRecord(forward, way, records);
     const record = "record" in agreed ? agreed.record : undefined;
     const migration: Migration = { ...known, network };
     const left = "refused" in agreed ? agreed : remainingPhases(way, record);
     const phases = "phases" in left ? left.phases : [];
-    const inTheWay = "refused" in left ? [left.refused] : record ? [] : await obstacles(migration);
-    if (phases.includes("restore")) inTheWay.push(...(await restoreObstacles(migration)));
+    const blockers = "refused" in left ? [left.refused] : record ? [] : await obstacles(migration);
+    if (phases.includes("restore")) blockers.push(...(await restoreObstacles(migration)));
     const report: MigrateReport = {
       stack: place.stack,
       way,
       phases,
-      obstacles: inTheWay,
+      obstacles: blockers,
       done: [],
       next: way === "back" ? [] : next,
     };
     show(intentText(target, report));
-    if (inTheWay.length > 0) return { report, status: 1 };
+    if (blockers.length > 0) return { report, status: 1 };
     const done: Phase[] = [];
     const finish = async () => {
       await cleanUpMigration(place, migration, way);
@@ -146,7 +146,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
           // Another operator may have advanced the migration while this command waited for confirmation.
           if (!isDeepStrictEqual((await readProgress(context)).records, records))
             throw new Error("the migration records on the servers were changed concurrently");
-          // A second interruption must not leave three different records.
+          // Sync the record first. Otherwise a second interruption could leave three different records on the servers.
           if (record) await writeProgress(context, record);
           await runPhases(phases, way, {
             record: (phase) => writeProgress(context, { ...begun, way, phase }),
@@ -186,7 +186,7 @@ async function cleanUpMigration(
 
 /**
  * Loads the network's current plan and its plan after the migration.
- * @throws UsageError when it does not use the source consensus type, or its outputs have no orderer admins.
+ * @throws UsageError if the network does not use the source consensus type, or the outputs have no orderer admins.
  * ConfigurationError when the migrated network would violate a rule
  */
 async function loadMigration(
@@ -198,7 +198,7 @@ async function loadMigration(
   const consensus = context.plan.networks.fabric?.ordering.consensus;
   if (consensus?.type !== type)
     throw new UsageError(
-      `the stack file of ${place.stack} has no Fabric network on ${from}. To resume a migration, use the stack file that it started with`,
+      `the stack file of ${place.stack} has no Fabric network on ${from}. To resume a migration, restore the stack file that you used to start it`,
     );
   const target = await loadEditedPlan((written) => migratedStack(way, written), place);
   if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");

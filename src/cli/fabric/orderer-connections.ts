@@ -5,7 +5,7 @@ import type { PlannedQuorum } from "../../topology/model/quorum.js";
 
 /**
  * Returns the orderers in plan order, with their connection details.
- * @param tlsCaCertificate certificates of their TLS CAs, PEM
+ * @param tlsCaCertificate the certificates of the orderers' TLS CAs, as PEM
  */
 export function ordererConnections(
   { members }: PlannedQuorum,

@@ -41,7 +41,7 @@ export interface RecoveryReport {
   readonly from: string;
   /** The survivor's heights by channel. */
   readonly heights: Heights;
-  /** Orderers that get a copy of its volume. */
+  /** Orderers that get a copy of the survivor's volume. */
   readonly rebuilt: readonly string[];
   readonly refused: readonly string[];
   readonly done: boolean;
@@ -83,7 +83,7 @@ export const recoverQuorum: CliCommand<Options> = {
     const channels = plan.networks.fabric.channels.map(({ name }) => name);
     const run = { recovery: { ...volumes, peers, from, channels }, quorum, context, place };
 
-    // Loaded on demand, so that other commands do not load Fabric's protocol.
+    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const { planRecovery, recover } = await import("./recovery/run.js");
     const found = await planRecovery(run);
     if (found.refused.length > 0) return outcome(found);
@@ -91,17 +91,20 @@ export const recoverQuorum: CliCommand<Options> = {
       `stack ${stack}: recover the quorum from ${from}`,
       ...Object.entries(found.heights).map(([channel, height]) => `channel ${channel}: height ${height}`),
       ...(found.rebuilt.length > 0
-        ? ["stop all orderers", `copy its volume to ${found.rebuilt.join(", ")}`]
+        ? ["stop all orderers", `copy the volume of ${from} to ${found.rebuilt.join(", ")}`]
         : []),
       "run pulumi up --refresh",
     );
     const change: Change = {
-      confirm: { question: "Replaced machines must never start again. Continue? Type yes:", answer: "yes" },
+      confirm: {
+        question: "If you replaced a server, never start the old one again. Type yes to continue:",
+        answer: "yes",
+      },
       audit: { from, ignorePeer },
       async apply(withLease) {
         await recover(run, found, withLease).catch((error: unknown) => {
           throw new UsageError(
-            `${messageOf(error)}\nThe recovery is not finished. Fix the cause and run it again.`,
+            `${messageOf(error)}\nThe recovery is not finished. Fix the cause and run the command again.`,
           );
         });
         logProgress("the orderer quorum is restored");

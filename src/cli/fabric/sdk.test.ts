@@ -37,7 +37,7 @@ test("a bundle has the key in exactly one file, and separate peer and orderer CA
 test.each([
   ["connection.json", "grpcs://a.example:443"],
   ["connection-inside.json", "grpcs://peer0-org1-example-com.ledger.svc:7051"],
-])("%s points to %s", (file, url) => {
+])("the peer URL in %s is %s", (file, url) => {
   expect(JSON.parse(bundle[file] ?? "").peers[peer].url).toBe(url);
 });
 
@@ -45,7 +45,7 @@ test.each([
   ["Org9", undefined, "the stack has Org1"],
   ["Org1", "Shop", "Add Shop to fabric.organizations.Org1.users"],
   ["Org1", undefined, "Org1 has only Admin"],
-])("%s, %s is refused", (organization, user, output) => {
+])("an export for organisation %s and user %s fails with %j", (organization, user, output) => {
   expect(() => bundleOf(["Admin"], organization, user)).toThrow(output);
 });
 

@@ -28,7 +28,6 @@ interface SdkOptions {
   readonly out: string;
 }
 
-/** `./consortium sdk` */
 export const sdk: CliCommand<SdkOptions> = {
   name: "sdk",
   summary: "Export a connection profile and credentials for an application",
@@ -74,7 +73,7 @@ export function applicationOf(
   const profile = profiles[name];
   if (!organization || !profile)
     throw new UsageError(
-      `no organisation ${name} with peers; the stack has ${Object.keys(profiles).join(", ")}`,
+      `${name} is not an organisation with peers; the stack has ${Object.keys(profiles).join(", ")}`,
     );
   const { identities, caCertificate } = organization;
   const found = Object.entries(identities).find(([user]) =>

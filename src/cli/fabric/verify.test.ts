@@ -32,7 +32,7 @@ test.each([
   { wrong: { channel: "none" }, says: "no channel none; the stack has: mychannel, empty" },
   { wrong: { chaincode: "none" }, says: "no chaincode none in mychannel; it has: mycc" },
   { wrong: { channel: "empty" }, says: "no chaincode in empty; it has: none" },
-])("$says", ({ wrong, says }) => {
+])("an invalid selection fails with $says", ({ wrong, says }) => {
   expect(() => verificationOf(operations, { ...options, ...wrong })).toThrow(says);
 });
 
@@ -50,7 +50,7 @@ test.each([
   { readings: [reading("p", "9", "21")], expected: { A: "9", B: "21" }, agree: true },
   { readings: [reading("p", "10", "20")], expected: { A: "9", B: "21" }, agree: false },
   { readings: [], expected: undefined, agree: false },
-])("readings $readings, expected $expected: agree $agree", ({ readings, expected, agree }) => {
+])("peersAgree returns $agree for $readings when $expected is expected", ({ readings, expected, agree }) => {
   expect(peersAgree(readings, expected)).toBe(agree);
 });
 

@@ -64,7 +64,7 @@ export const verify: CliCommand<VerifyOptions> = {
   dryRun: "with --write, show the transfer without submitting it",
   json: "print the report as JSON",
   async run({ place, options }) {
-    // Loaded on demand, so that other commands do not load Fabric's protocol.
+    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const { readOperations } = await import("./operations.js");
     const operations = await readOperations(place);
     const apply = async () => {
@@ -97,7 +97,7 @@ function parsePositiveInteger(text: string): number {
   return Number(text);
 }
 
-/** Reads the accounts; with `write`, transfers and reads again. @throws UsageError without a chaincode to query */
+/** Reads the balances. With `write`, transfers and reads them again. @throws UsageError if there is no chaincode */
 async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {
   const { readEverywhere, transfer } = await import("../../steps/fabric/verification.js");
   const verification = verificationOf(operations, options);

@@ -5,7 +5,7 @@ import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
 import { planNetwork } from "../../topology/plan.js";
 import { fiscoCommandHooks } from "./command-hooks.js";
 
-/** A JSON-RPC connection to a node. @param chain one hex digit per block, repeated as its hash */
+/** A fake JSON-RPC connection to a node. @param chain one hex digit per block; the hash repeats that digit */
 function rpc(chain: string): Duplex {
   return new Duplex({
     read() {},

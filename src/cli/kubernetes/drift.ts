@@ -15,7 +15,7 @@ import type { StateExport } from "../operations/state.js";
 import { revealSecrets } from "../operations/state-secrets.js";
 import { listStackObjects } from "./labelled.js";
 
-/** Compares a cluster with the objects in a state. @param state with its secrets in plain text @throws ClusterError */
+/** Compares a cluster with the objects in a state whose secrets are in plain text. @throws ClusterError */
 export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExport): Promise<TargetDrift> {
   const { target } = plan.cluster;
   const api = await connectApi(target);
@@ -86,6 +86,6 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
     drift,
     running,
     notAsked: [],
-    notShown: hibernated ? ["stopped pods: the network is hibernated; ./consortium wake"] : [],
+    notShown: hibernated ? ["stopped pods, because the network is hibernated (see ./consortium wake)"] : [],
   };
 }

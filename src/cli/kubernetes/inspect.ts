@@ -20,7 +20,7 @@ import {
   spaceFunction,
 } from "../operations/server-inspection.js";
 
-/** A container that is not ready after this time has failed its probe. Before that it may not have been probed. */
+/** Seconds after which an unready container counts as unhealthy. Until then, its readiness probe may not have run. */
 const probedSeconds = catchUpSeconds + 20;
 
 /** Inspects the containers and storage of these services' pods. Needs no permissions outside the namespace. */
@@ -66,8 +66,8 @@ async function inspectPodContainer(
 ): Promise<ObservedContainer> {
   const { status, restarts, exitCode = 0, outOfMemory = false, obstacle: known } = stateIn(found, container);
   const { state, ready, imageID = "" } = statusIn(found.pod, container) ?? {};
-  const begins = status === "waiting" && !known && !found.pod?.metadata?.deletionTimestamp;
-  const says = begins ? await lastFailureEvent(cluster, found) : undefined;
+  const isStarting = status === "waiting" && !known && !found.pod?.metadata?.deletionTimestamp;
+  const says = isStarting ? await lastFailureEvent(cluster, found) : undefined;
   const obstacle = says === undefined ? known : ({ kind: "create-failed", says } as const);
   const upSeconds = ageSeconds(state?.running?.startedAt);
   return {

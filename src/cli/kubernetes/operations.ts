@@ -186,16 +186,16 @@ async function requireOwnNamespace(plan: ClusterPlan): Promise<void> {
   if (reason !== undefined) throw new UsageError(reason);
 }
 
-/** Returns the same check as a `status` finding. An unreachable cluster already has a finding. */
+/** Reports a namespace that this stack does not own. An unreachable cluster is ignored: it already has a finding. */
 async function namespaceFindings(plan: ClusterPlan): Promise<StatusFinding[]> {
   const says = await checkNamespaceOwner(plan).catch(() => undefined);
   return says === undefined ? [] : [{ level: "bad", subject: "records", says }];
 }
 
 /**
- * Prepares a member's pod for a rebuild. Deletes the StatefulSet first. Otherwise the pod would restart with its old
- * keys as soon as the data loss is accepted. Also deletes the sidecars' PVCs, which hold only derived data and would
- * pin the pod to its current node.
+ * Prepares a member's pod for a rebuild. Deletes the StatefulSet first, because the pod would otherwise restart with
+ * its old keys as soon as the data loss is accepted. Also deletes the sidecars' PVCs, which hold only derived data and
+ * would pin the pod to its current node.
  */
 async function resetPodMember(plan: ClusterPlan, name: string, way: Replacement["way"]): Promise<void> {
   const pod = podOf(plan, name);

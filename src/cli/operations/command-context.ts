@@ -25,7 +25,7 @@ export interface CommandContext {
   readonly clients: QuorumClients;
 }
 
-/** Returns the quorum to observe, including its members' client key. Use it only for probes, never for output. */
+/** Returns the quorum with the client key for probing its members. The result is secret and must not be printed. */
 export function quorumWithClient(
   quorum: PlannedQuorum,
   { plan, clients }: Pick<CommandContext, "plan" | "clients">,
@@ -36,7 +36,7 @@ export function quorumWithClient(
 
 /**
  * Runs `work` while holding the lease on these waves' quorums, which excludes other operators and `pulumi up`.
- * @throws Error that names the current holder, before `work` starts
+ * @throws Error before `work` starts, if another command holds the lease
  */
 export function withQuorumLock<T>(
   command: string,
@@ -103,7 +103,7 @@ export async function queryContainerStates(
   return new Map(states.flat());
 }
 
-/** Checks whether Docker or the cluster is running the container or trying to. */
+/** Checks whether the container is running, or whether Docker or Kubernetes is trying to run it. */
 export function isActive({ status }: ContainerState): boolean {
   return ["running", "restarting", "paused", "waiting", "unknown"].includes(status);
 }

@@ -38,7 +38,7 @@ export async function refuseStaleComparison(plan: Plan, state: StateExport): Pro
     });
 }
 
-/** Deletes the network's revision, so that this state counts as current. @throws Error if a server is unreachable */
+/** Deletes the revision record on the servers, so that this state counts as current. @throws Error if one is down */
 export async function acceptStaleState(plan: Plan, state: StateExport): Promise<void> {
   const spec = revisionSpec(plan, state);
   if (!spec) return;

@@ -108,7 +108,7 @@ test("a desired container's settings, server and file hashes are derived from th
 test.each([
   { title: "all variables", envs: secretOf(["A=1"]) },
   { title: "one variable", envs: [secretOf("A=1")] },
-])("the environment is flagged secret and keeps its values with $title secret", ({ envs }) => {
+])("the environment is marked secret and keeps its values if Pulumi encrypts $title", ({ envs }) => {
   const one = container([]);
   const state = stateOf({ ...one, inputs: { ...one.inputs, envs, command: secretOf(["-p", "x"]) } });
   expect(desiredFromState("prod", state).containers[0]).toMatchObject({
@@ -155,7 +155,7 @@ test("the file that CouchDB rewrites on startup is not compared", () => {
   expect(Object.keys(files ?? {})).toEqual(["/opt/couchdb/etc/local.d/10-consortium.ini"]);
 });
 
-test.each([{ pendingReplacement: true }, { delete: true }])("a resource with %o is not desired", (half) =>
+test.each([{ pendingReplacement: true }, { delete: true }])("a resource with %o is ignored", (half) =>
   expect(desiredFromState("prod", stateOf({ ...container([]), ...half })).containers).toEqual([]),
 );
 
@@ -228,7 +228,7 @@ test("a desired container includes its Docker network, published ports and bind 
 test.each([
   { ordering: "Kafka", made: "mychannel-channel", kind: "channel", again: { madeBy: "mychannel-channel" } },
   { ordering: "Raft", made: "mychannel-config", kind: "configure-channel", again: {} },
-])("desired channels come from the step specs on $ordering", ({ made, kind, again }) => {
+])("with $ordering ordering, the desired channels come from the step specs", ({ made, kind, again }) => {
   const place = { organization: { name: "Org1", mspId: "Org1MSP" }, server: { name: "p1" } };
   const chaincode = {
     name: "mycc",

@@ -11,7 +11,7 @@ export type EventArguments = Readonly<Record<string, string | number | boolean |
 export interface OperationEvent {
   /** Start time, ISO 8601 in UTC. */
   readonly time: string;
-  /** Login name; under sudo the name of the user who called sudo. */
+  /** The login name. Under sudo, this is the user who called sudo. */
   readonly user: string;
   /** The machine on which the command ran. */
   readonly host: string;
@@ -21,7 +21,7 @@ export interface OperationEvent {
   readonly arguments: EventArguments;
   /** `done`, `exit status <n>`, `failed: <first line>`, or `interrupted by <signal>`. */
   readonly result: string;
-  /** Duration. */
+  /** How long the command ran. */
   readonly seconds: number;
 }
 

@@ -127,7 +127,7 @@ describe("forgetting a server", () => {
     ]);
   });
 
-  test("retains the other servers' resources and their members' gates", () => {
+  test("retains the other servers' resources and the gates of their services", () => {
     expect(names(left.map((one) => one.urn))).toEqual([
       ...["k1", "k1-prepare", "k1-docker", "fabric-teardown"],
       ...["prod-kafka1-data", "prod-kafka1", "kafka1-in-sync", "prod-orderer0", "orderer0-in-sync"],
@@ -164,6 +164,6 @@ test("forgetting an unknown server removes nothing", () => {
   expect(serversIn(after).map(({ name }) => name)).toEqual(["k1", "k2"]);
 });
 
-test("a prefix of a server name does not match", () => {
+test("forgetting a prefix of a server name removes nothing", () => {
   expect(forgetServer(state, "k").removed).toEqual([]);
 });

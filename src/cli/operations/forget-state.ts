@@ -28,7 +28,7 @@ export function forgetServer(state: StateExport, server: string): ForgetResult {
     if (type === "consortium:server:Server" && nameIn(urn) === server) removed.add(urn);
   for (const resource of resources)
     if (removed.has(resource.parent ?? "") || serverOf(resource) === server) removed.add(resource.urn);
-  // A state lists resources after those they refer to, so one pass finds the steps that depend on other steps.
+  // A state lists each resource after its dependencies, so one pass also finds steps that depend on removed steps.
   for (const resource of resources)
     if (
       resource.type === step &&

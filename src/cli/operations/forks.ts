@@ -12,7 +12,7 @@ export interface Replica {
 /**
  * Compares each replica's last block with the same block of the longest replica. If the hashes match, the replica may
  * be behind but has not forked.
- * @param ledger its name in messages, e.g. `channel mychannel`
+ * @param ledger the ledger's name in messages, e.g. `channel mychannel`
  */
 export async function findForks(ledger: string, replicas: readonly Replica[]): Promise<StatusFinding[]> {
   const [longest, ...others] = [...replicas].sort((a, b) => b.last - a.last);

@@ -29,7 +29,7 @@ test("servers that belong to no network, or to several, are rejected", () => {
     "stack prod is not deployed on any server; run pulumi up",
   );
   expect(() => mergeHibernationRecords("prod", [{ network: "a" }, { network: "b" }])).toThrow(
-    "claimed for several networks (a, b)",
+    "contain several network IDs (a, b)",
   );
 });
 
@@ -43,7 +43,7 @@ test("the hibernation plan lists the heights, and unreadable ledgers with a reme
   ]);
 });
 
-test("a network without ledgers reports that there are no heights", () => {
+test("hibernate reports that there are no heights to record if the network has no ledgers", () => {
   expect(intentText("wefe", {}, 3, []).split("\n")).toEqual([
     "stack wefe: stop 3 containers; there are no heights to record",
     "",

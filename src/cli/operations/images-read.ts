@@ -11,7 +11,7 @@ export interface ServerImage {
   /** Go architecture name: `amd64`, `arm64`. */
   readonly architecture: string;
   /**
-   * Names under which it was pulled, with the digest: `10.0.0.1:5000/fabric-peer@sha256:…`. Empty for a loaded image.
+   * The references it was pulled by, such as `10.0.0.1:5000/fabric-peer@sha256:…`. Empty for a loaded image.
    */
   readonly digests: readonly string[];
   readonly tags: readonly string[];

@@ -59,7 +59,7 @@ describe("a container left behind by a killed run", () => {
       becomes: "removed",
     },
     {
-      title: "is retained if only an output has its name",
+      title: "is retained if its name appears only in a resource's outputs",
       state: stateOf([networkId, container("dev-k1", { inputs: {} })]),
       seen: found("dev-k1"),
       becomes: "kept",
@@ -142,7 +142,7 @@ describe("a Docker network left behind by a killed run", () => {
   });
 });
 
-test("a pending image delete is stuck only if the same server uses that image again", () => {
+test("a pending image deletion is stuck only if the same server still uses that image", () => {
   const image = (server: string, name: string) => ({
     urn: `mycc-on-${server}`,
     type: "docker:index/remoteImage:RemoteImage",

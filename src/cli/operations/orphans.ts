@@ -10,9 +10,9 @@ import {
 
 /** The decision about containers or Docker networks that are not in the state. */
 export interface Orphans {
-  /** Left behind by an interrupted run of this state. */
+  /** Orphans that an interrupted update of this stack left behind. */
   readonly remove: readonly Labelled[];
-  /** May not be removed, with the reason. */
+  /** Orphans that must not be removed, each with the reason. */
   readonly leave: readonly { readonly found: Labelled; readonly reason: string }[];
 }
 
@@ -41,14 +41,14 @@ export function orphans(
   return { remove, leave };
 }
 
-function reasonToLeave({ network, role }: Labelled, ours: string | undefined): string | undefined {
+function reasonToLeave({ network, role }: Labelled, stateNetwork: string | undefined): string | undefined {
   if (role === "admin" && network === undefined) return undefined;
-  if (ours === undefined) return "the state has no network ID";
+  if (stateNetwork === undefined) return "the state has no network ID";
   if (network === undefined) return "it has no network label";
-  return network === ours ? undefined : `it belongs to network ${network}, not ${ours}`;
+  return network === stateNetwork ? undefined : `it belongs to network ${network}, not ${stateNetwork}`;
 }
 
-/** Finds pending deletes of images that are still in use. Docker rejects them, which fails every update. */
+/** Finds pending deletions of images that are still in use. Docker rejects these deletions, so every update fails. */
 export function stuckImageDeletes({ deployment }: StateExport): StateResource[] {
   const images = (deployment?.resources ?? []).filter(({ type }) => type.endsWith(":RemoteImage"));
   const key = (image: StateResource) => `${serverOf(image)} ${image.inputs?.name}`;

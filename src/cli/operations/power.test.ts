@@ -39,7 +39,7 @@ test("services stop in reverse order, from chaincode to ZooKeeper, and stopped o
   expect(done.find(({ service }) => service === "kafka1")).toMatchObject({ server: "k1", exitCode: 143 });
 });
 
-test("a failed stop is an error, and earlier phases are not touched", async () => {
+test("if a service fails to stop, the command fails and does not stop the services of earlier phases", async () => {
   servers.refused.add("orderer0.example.com");
   await expect(stopWaves(waves(), servers.context, () => {}, reported)).rejects.toThrow(
     "stop of orderer0.example.com failed with exit status 1\n  engine is busy",

@@ -33,7 +33,7 @@ export interface ServiceResult {
 
 /**
  * Stops the services of each wave in parallel, starting with the last wave. Skips services that are already stopped.
- * @param told called after each service that is stopped.
+ * @param reported called after each service has stopped.
  * @throws Error when a service cannot be stopped; the remaining waves are not touched.
  */
 export async function stopWaves(
@@ -52,7 +52,7 @@ export async function stopWaves(
         logProgress(
           `${service.name} on ${service.server} stopped after ${stopped.seconds} s` +
             (stopped.exitCode === killedExitCode
-              ? `, killed: it did not exit within ${service.stopSeconds} s`
+              ? ` and was killed, because it did not exit within ${service.stopSeconds} s`
               : ""),
         );
       }),
@@ -68,9 +68,9 @@ async function stopOne(service: PlannedService, context: CommandContext): Promis
   return exitCode === undefined ? stopped : { ...stopped, exitCode };
 }
 
-/** How services are started. */
+/** Options for starting services. */
 export interface StartOptions {
-  /** The heights recorded at hibernation. Stored data is checked against them before use. Default: none. */
+  /** The heights recorded at hibernation. A node's stored ledger is checked against them before it starts. */
   readonly heights?: Readonly<Record<string, Heights>>;
   /** The retry instruction shown after a failure. */
   readonly again: string;
@@ -78,7 +78,7 @@ export interface StartOptions {
 
 /**
  * Starts the services of each wave in parallel, and waits until they are ready before starting the next wave.
- * @param told called after each service that is ready.
+ * @param reported called after each service has become ready.
  * @throws Error with the log of a service that does not start; the remaining waves are not touched.
  */
 export async function startWaves(

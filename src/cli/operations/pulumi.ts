@@ -17,7 +17,7 @@ export interface PulumiOptions {
   readonly onLine?: (line: string) => void;
 }
 
-/** Runs the Pulumi CLI non-interactively. Returns a failure instead of throwing. */
+/** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export function attemptPulumi(
   args: readonly string[],
   { folder = root, stack, timeoutSeconds, stdin, onLine, env }: PulumiOptions,

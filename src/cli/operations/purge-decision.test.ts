@@ -25,7 +25,7 @@ test.each<{
     decision: { kind: "purge", volumes: [data], bridges: [], others: [] },
   },
   {
-    title: "volumes of another network, or of none, are retained",
+    title: "volumes with another network ID, or without one, are retained",
     network: "ours",
     containers: [],
     volumes: [theirs, data, unlabelled],
@@ -65,7 +65,7 @@ test.each<{
     decision: { kind: "refuse", reasons: ["container prod-k1 exists on k1"] },
   },
   {
-    title: "without a network in the state nothing is removed, not even unlabelled volumes",
+    title: "nothing is removed if the state has no network ID, not even unlabelled volumes",
     network: undefined,
     containers: [],
     volumes: [unlabelled],

@@ -16,7 +16,7 @@ export type PurgeDecision =
 /**
  * Decides whether a stack's volumes and Docker networks may be removed. Nothing is removed while a container of the
  * stack exists. Only objects labelled with the network ID in the state are removed.
- * @param inState containers or workloads in the state; a server's report that nothing is running is not sufficient
+ * @param inState containers or workloads in the state, which block the purge even if the servers report none
  */
 export function decidePurge(
   network: string | undefined,

@@ -21,7 +21,7 @@ export async function prepareRebuild(
   const quorum = quorumWithClient(planned, context);
   const health = await observe(quorum, context.runtime);
   if (health.rules.afterLoss === "let in by the others") {
-    // Members with expired certificates reject channel updates. `pulumi up` renews them, then removes the old member.
+    // Members with expired certificates reject channel updates, so leave the removal to `pulumi up`, after renewal.
     const ledgers = awaitsRenewal(health, service.name)
       ? []
       : Object.keys(heightsOfOthers(health, service.name));

@@ -42,7 +42,7 @@ describe("a mutating command", () => {
     });
   });
 
-  test("records a failure without server output", async () => {
+  test("records a failure, but omits the server's output", async () => {
     await recordEvent(place(), act, async () => 1);
     const failing = recordEvent(place(), act, async () => {
       throw new UsageError("removing volumes failed\n  k1: password=hunter2");
@@ -69,7 +69,7 @@ describe("a mutating command", () => {
     expect(readFileSync(join(folder, ".consortium/.gitignore"), "utf8")).toBe("*\n");
   });
 
-  test("records a signal and then terminates with it", async () => {
+  test("records a signal and is then terminated by that signal", async () => {
     const script = `
       import { recordEvent } from ${JSON.stringify(join(import.meta.dirname, "record-event.ts"))};
       await recordEvent(${JSON.stringify(place())}, ${JSON.stringify(act)}, () => {

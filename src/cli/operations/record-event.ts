@@ -15,7 +15,7 @@ export interface AuditEntry {
  * Runs `work` and appends one line to the stack's audit log, even if it fails or is interrupted.
  * @param work returns the exit status
  * @returns the result of `work`
- * @throws UsageError before `work` starts when the file cannot be written; else what `work` throws.
+ * @throws UsageError before `work` starts, if the log cannot be written. Errors from `work` are rethrown.
  */
 export async function recordEvent<Status extends number>(
   place: Pick<StackRef, "file" | "label">,
@@ -53,12 +53,12 @@ export async function recordEvent<Status extends number>(
 
 const interrupts = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Calls `tell` when a signal is about to terminate the process, unless the command handles the signal itself. */
-function onInterrupt(tell: (signal: string) => void): () => void {
+/** Calls `notify` when a signal is about to terminate the process, unless the command handles the signal itself. */
+function onInterrupt(notify: (signal: string) => void): () => void {
   const listeners = interrupts.map((signal) => {
     const listener = () => {
       if (process.listenerCount(signal) > 1) return;
-      tell(signal);
+      notify(signal);
       forget();
       process.kill(process.pid, signal);
     };

@@ -9,7 +9,7 @@ const channel = (leads: boolean, active: number) => ({
   consents: { mychannel: { leads, hasSeenLeader: true, active, size: 3 } },
 });
 const running = { container: { status: "running", restarts: 0 }, serves: true } as const;
-/** `L` leader, `F` follower, `f` has the blocks but no vote, `n` has joined no channel, `-` down. */
+/** Orderer roles: `L` leader, `F` follower, `f` has the blocks but no vote, `n` has joined no channel, `-` down. */
 const responses: Readonly<Record<string, (active: number) => RaftResponse>> = {
   L: (active) => ({ ...running, ...channel(true, active) }),
   F: () => ({ ...running, ...channel(false, 0) }),
@@ -35,22 +35,22 @@ test.each([
   { title: "it runs on a volume that was emptied", roles: "LFn", data: "gone", way: "begin" },
   { title: "its data is corrupt", roles: "LF-", data: "there", withData: true, way: "delete and begin" },
   {
-    title: "interrupted before its container existed",
+    title: "a run was interrupted before its container existed",
     roles: "LF-",
     data: "gone",
     accepted: true,
     way: "go on",
   },
-  { title: "interrupted before it joined", roles: "LFn", data: "there", way: "go on" },
-  { title: "interrupted before it had a vote", roles: "LFf", data: "there", way: "go on" },
+  { title: "a run was interrupted before it joined", roles: "LFn", data: "there", way: "go on" },
+  { title: "a run was interrupted before it had a vote", roles: "LFf", data: "there", way: "go on" },
   {
-    title: "restarted with --with-data",
+    title: "an interrupted run is repeated with --with-data",
     roles: "LFf",
     data: "there",
     withData: true,
     way: "delete and begin",
   },
-] as const)("$title: $way", ({ roles, way, data, ...given }) => {
+] as const)("an orderer's rebuild mode is $way if $title", ({ roles, way, data, ...given }) => {
   const found = { accepted: false, withData: false, ...orderers(roles), data, ...given };
   expect(planReplacement(found)).toEqual({ way, refused: [], warnings: [] });
 });
@@ -59,13 +59,13 @@ describe("a member is not replaced", () => {
   const refused = (roles: string, data: "there" | "gone") =>
     planReplacement({ ...orderers(roles), data, accepted: false, withData: false }).refused;
 
-  test("if it has its data and participates", () => {
+  test("if it has its data and takes part in consensus", () => {
     expect(refused("LFF", "there")).toEqual([expect.stringMatching(/^orderer3 still has its data\./)]);
   });
 
   test("while another member has no vote, with or without a leader", () => {
     const refusal =
-      "the quorum cannot operate without orderer3: 1 of 3 consenters of mychannel would be left, a majority is 2";
+      "the quorum cannot operate without orderer3: 1 of 3 consenters of mychannel would be left, but a majority is 2";
     expect([refused("fL-", "gone"), refused("fF-", "gone")]).toEqual([[refusal], [refusal]]);
   });
 
@@ -90,7 +90,7 @@ test.each([
   { title: "the only replica of a partition", health: brokers(2, "2", "ch: 1/1"), last: "partition ch-0" },
   { title: "one of three replicas", health: brokers(3, "23", "ch: 123/23"), last: undefined },
   { title: "a broken peer beside another", health: ledgers("peer", undefined, undefined), last: undefined },
-])("--with-data on $title: last copy of $last", ({ health, last }) => {
+])("--with-data on $title is refused only if that would delete the last copy of data", ({ health, last }) => {
   const quorum = quorumOf(Object.keys(health.members).length);
   const { refused } = planReplacement({
     name: "1",
@@ -120,7 +120,7 @@ test.each([
   { title: "two of four sealers", health: sealers("xxii"), lost: "12", allowed: true },
   { title: "three of four sealers", health: sealers("xxxi"), lost: "123", allowed: false },
   { title: "two of three ZooKeeper servers", health: ensemble("xxs"), lost: "12", allowed: false },
-])("starting $title empty is allowed: $allowed", ({ health, lost, allowed }) => {
+])("starting $title with empty volumes gives allowed=$allowed", ({ health, lost, allowed }) => {
   const quorum = quorumOf(Object.keys(health.members).length, 2);
   const found = { name: "1", quorum, health, data: "gone", accepted: false, withData: false } as const;
   expect(planReplacement({ ...found, lost: [...lost] }).refused.length === 0).toBe(allowed);

@@ -35,10 +35,10 @@ export interface Replacement {
 export function planReplacement(found: FoundMember): Replacement {
   const { name, quorum, health, data, accepted, withData } = found;
   const { refused, warnings } = lossWithout(quorum, health, name);
-  // If members replicate from each other, an empty one must not join a majority that lacks the data.
+  // A broken member can be rebuilt without a quorum only if its data can come from outside or from the survivors.
   const harmless =
     (health.rules.refillsExternally || survivorsRefill(found)) && isBroken(quorum, name, health);
-  // The same update renews the other members' certificates first. This member cannot vote until they add it back.
+  // If the other members' certificates have expired, the update renews them first. They then add this member back.
   const renewed =
     data === "gone" && health.rules.afterLoss === "let in by the others" && awaitsRenewal(health, name);
   const refusals =
@@ -50,7 +50,8 @@ export function planReplacement(found: FoundMember): Replacement {
   if (data === "gone") return { way: "begin", refused: refusals, warnings };
   if (withData) {
     const last = [...lastCopies(found), ...(found.unreplicated ?? [])].map(
-      (what) => `${name} may hold the last copy of ${what}; another member must have it and be up first`,
+      (what) =>
+        `${name} may hold the last copy of ${what}; first make sure that another running member has this data`,
     );
     return { way: "delete and begin", refused: refusals.length > 0 ? refusals : last, warnings };
   }

@@ -82,7 +82,7 @@ test("a CouchDB is restarted while its peer is stopped", async () => {
   });
 });
 
-test("offline work runs while the peer is stopped, and the peer starts even if it fails", async () => {
+test("a task runs while the peer is stopped, and the peer starts again even if the task fails", async () => {
   const peer = "peer0.org1.example.com";
   const work = new Map([
     [

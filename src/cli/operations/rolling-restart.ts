@@ -53,21 +53,21 @@ export async function planRestart(waves: readonly Wave[], context: CommandContex
         server: services.find(({ name }) => name === service)?.server ?? "",
         ...why,
       });
-      const alone = withoutSidecars(singles, chosen).map((service) =>
+      const standaloneSteps = withoutSidecars(singles, chosen).map((service) =>
         place(service.name, { quorum: "-", reason: "standalone", backWhen: describeReadiness(service) }),
       );
-      const rolls = await Promise.all(
+      const quorumPlans = await Promise.all(
         quorums.map(async ({ quorum, members }): Promise<RestartPlan> => {
           const requested = quorumWithClient(quorum, context);
           const health = await observe(requested, context.runtime);
-          const turns = restartOrder(requested, health, members);
+          const sequence = restartOrder(requested, health, members);
           const permission = mayRestart(
             requested,
             health,
-            turns.map(({ member }) => member),
+            sequence.map(({ member }) => member),
           );
           return {
-            order: turns.flatMap(({ member, reason }) => [
+            order: sequence.flatMap(({ member, reason }) => [
               ...selectedSidecars(chosen, member).map((service) => ({
                 service: service.name,
                 server: service.server,
@@ -82,7 +82,7 @@ export async function planRestart(waves: readonly Wave[], context: CommandContex
           };
         }),
       );
-      return merged([{ order: alone, warnings: [], refused: [] }, ...rolls]);
+      return merged([{ order: standaloneSteps, warnings: [], refused: [] }, ...quorumPlans]);
     }),
   );
   const checks = await Promise.allSettled([
@@ -119,8 +119,8 @@ function merged(plans: readonly RestartPlan[]): RestartPlan {
  * Restarts the services one at a time, wave by wave. In a quorum each member must be in sync before the next restart,
  * and the order is recomputed from the quorum's health before each one. A member stops before its selected sidecars
  * restart, and starts after them.
- * @param told called after each service that is ready again.
- * @param whileStopped work to run while a service is stopped, by name. The service starts even if the work fails.
+ * @param reported called after each service has become ready again.
+ * @param whileStopped tasks to run while a service is stopped, by service. The service starts even if its task fails.
  * @throws Error at the first service that does not recover; the remaining ones are not touched.
  */
 export async function rollingRestart(

@@ -64,11 +64,11 @@ test.each([
     says: /^no organisation's service matches org:Org6; .*organisations: OrdererOrg, Org1, Org5$/,
   },
   { pattern: "rol:kafka", says: /^rol:kafka: unknown selector rol:/ },
-])("$pattern is rejected with the available values", ({ pattern, says }) => {
+])("$pattern is rejected with an error that lists the available values", ({ pattern, says }) => {
   expect(() => names("kafka1", pattern)).toThrow(says);
 });
 
-test("selectService lists all matches if there are several", () => {
+test("selectService fails and lists all matches if there are several", () => {
   expect(() => selectService(plan, "server:p1")).toThrow(
     "server:p1 matches 2 services, but exactly one is required: peer0.org1.example.com, mycc-mychannel-peer0.org1.example.com",
   );

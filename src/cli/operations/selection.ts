@@ -77,7 +77,7 @@ function parsed(pattern: string): { readonly kind: Kind; readonly glob: string }
   const kind = kinds.find((one) => one === word);
   if (!kind)
     throw new UsageError(
-      `${pattern}: unknown selector ${word}:; use a service name, ${kinds.map((one) => `${one}:…`).join(", ")}`,
+      `${pattern}: unknown selector ${word}: (use a service name or one of ${kinds.map((one) => `${one}:…`).join(", ")})`,
     );
   return { kind, glob: pattern.slice(at + 1) };
 }

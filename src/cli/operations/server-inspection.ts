@@ -200,8 +200,8 @@ function containerOf(
 const purposes: Readonly<Record<string, string>> = { "msp/cert": "identity", "tls/cert": "tls" };
 
 /**
- * Parses the first certificate of a PEM file. Its name matches the stack outputs: the CA name for a CA certificate, or
- * the node name and purpose for a node certificate. Other network types define their own names.
+ * Parses the first certificate of a PEM file and names it as the stack outputs do: a CA certificate after the CA, and
+ * a node certificate after the node and its purpose. A network type can override the name.
  */
 function certificatesIn(container: string, material: string, pem: string): ObservedCertificate[] {
   const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];

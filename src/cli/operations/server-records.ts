@@ -23,7 +23,7 @@ export function mergeNetworkRecords<Record extends { readonly network: string }>
     throw new UsageError(
       network === undefined
         ? `stack ${stack} is not deployed on any server; run pulumi up`
-        : `the servers of stack ${stack} are claimed for several networks (${networks.join(", ")}); check that this is the right stack file`,
+        : `the ownership records on the servers of stack ${stack} contain several network IDs (${networks.join(", ")}); check that this is the right stack file`,
     );
   const records = found.flatMap(({ record }) => record ?? []).filter((record) => record.network === network);
   return { network, records };
@@ -38,7 +38,7 @@ export function readRecord<Value>(
   return Promise.all(replicas.map((replica) => replica.read()));
 }
 
-/** Writes all replicas of a record in parallel. Undefined deletes them. */
+/** Writes all replicas of a record in parallel, or deletes them if `value` is undefined. */
 export async function writeRecord(
   { plan, connections }: CommandContext,
   type: RecordType,

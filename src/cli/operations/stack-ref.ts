@@ -89,7 +89,7 @@ export function loadPlanAndSettings(place: StackRef): ReturnType<typeof loadEdit
   return loadEditedStack((written) => written, place);
 }
 
-/** Guards commands that do not apply to a cluster. @throws UsageError on a cluster, with the alternative */
+/** Rejects a stack that runs on a cluster. @param instead the alternative to suggest @throws UsageError */
 export function requireServerTarget(plan: Plan, instead: string): Plan {
   if (plan.cluster)
     throw new UsageError(
@@ -115,7 +115,7 @@ async function loadEditedStack(edit: (written: RawStackConfig) => RawStackConfig
   return good;
 }
 
-/** Reads the IDs of the deployed builds. Falls back to the archives, so that commands work without the backend. */
+/** Reads the deployed image IDs from the state. Falls back to the archives' IDs if the backend is unavailable. */
 async function servingImageIds(place: StackRef, loaded: LoadedStack, directory: string) {
   const { ids, unreadable } = await readImageIds(loaded, directory);
   if (Object.keys(ids).length + unreadable.length === 0) return {};

@@ -82,15 +82,15 @@ export function serverOf({ provider }: Pick<StateResource, "provider">): string 
 export interface StateStep {
   /** Resource name, e.g. `kafka-formed`. */
   readonly name: string;
-  /** E.g. `formed`. */
+  /** The step's name in `src/steps/main.ts`, e.g. `formed`. */
   readonly step: string;
   readonly spec: Readonly<Record<string, unknown>>;
 }
 
 /** Returns the steps in a state, except those with an encrypted spec. */
 export function stepsOf({ deployment }: StateExport): StateStep[] {
-  return (deployment?.resources ?? []).flatMap(({ type, urn, inputs, delete: going }) => {
-    if (type !== "command:local:Command" || going === true) return [];
+  return (deployment?.resources ?? []).flatMap(({ type, urn, inputs, delete: deleting }) => {
+    if (type !== "command:local:Command" || deleting === true) return [];
     const { create, environment } = revealSecrets(inputs) as {
       readonly create?: unknown;
       readonly environment?: { readonly CONSORTIUM_STEP?: unknown };

@@ -63,7 +63,7 @@ test.each([
   { text: "55.3MiB", bytes: 57_986_253 },
   { text: "2GiB", bytes: 2_147_483_648 },
   { text: "--", bytes: 0 },
-])("Docker's $text is $bytes bytes", ({ text, bytes }) => {
+])("the Docker size $text is parsed as $bytes bytes", ({ text, bytes }) => {
   expect(parseDockerSize(text)).toBe(bytes);
 });
 

@@ -12,7 +12,7 @@ export interface ServiceStats {
   readonly memoryBytes: number;
   /** 0 means no limit. */
   readonly memoryLimitBytes: number;
-  /** Since the container was started. */
+  /** Disk I/O since the container was started. */
   readonly blockReadBytes: number;
   readonly blockWrittenBytes: number;
   readonly processes: number;
@@ -26,7 +26,7 @@ export interface ServerStats {
   readonly load: number;
   readonly memoryBytes: number;
   readonly memoryFreeBytes: number;
-  /** Since boot, on all interfaces except loopback and Docker's. */
+  /** Network traffic since boot, on all interfaces except loopback and Docker's. */
   readonly networkInBytes: number;
   readonly networkOutBytes: number;
 }

@@ -9,6 +9,6 @@ test.each([
   { seconds: 7500, text: "2h 5m" },
   { seconds: 86_400, text: "1d" },
   { seconds: 273_600, text: "3d 4h" },
-])("$seconds seconds are $text", ({ seconds, text }) => {
+])("$seconds seconds are formatted as $text", ({ seconds, text }) => {
   expect(formatDuration(seconds)).toBe(text);
 });

@@ -46,7 +46,7 @@ test.each([
   { pattern: /^ERRO no/, wanted: true },
   { pattern: /^INFO/, wanted: false },
   { pattern: undefined, wanted: true },
-])("$pattern is matched against the text without colour codes: $wanted", ({ pattern, wanted }) => {
+])("matching $pattern ignores colour codes and returns $wanted", ({ pattern, wanted }) => {
   expect(matches(pattern, line)).toBe(wanted);
 });
 

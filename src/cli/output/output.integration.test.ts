@@ -19,12 +19,15 @@ test.each([
   { error: noSpace, status: 0, ends: 2 },
   { error: noSpace, status: 1, ends: 1 },
   { error: noSpace, status: 3, ends: 3 },
-])("a write error is reported, and status $status becomes $ends", ({ error, status, ends }) => {
-  expect(exitAfterWriteError(status, error)).toEqual({
-    status: ends,
-    message: "consortium: the output could not be written: ENOSPC: no space left on device, write\n",
-  });
-});
+])(
+  "a write error is reported, and status $status results in exit status $ends",
+  ({ error, status, ends }) => {
+    expect(exitAfterWriteError(status, error)).toEqual({
+      status: ends,
+      message: "consortium: the output could not be written: ENOSPC: no space left on device, write\n",
+    });
+  },
+);
 
 test.each([0, 1, 2])("a closed pipe preserves exit status %d", (status) => {
   expect(exitAfterWriteError(status, noReader)).toEqual({ status });
@@ -60,7 +63,7 @@ test.each([
     onClosed: "1",
   },
 ])(
-  "$what exits with $onFull on a full disk and with $onClosed on a closed pipe",
+  "the command for $what exits with $onFull on a full disk and with $onClosed on a closed pipe",
   async ({ args, onFull, onClosed }) => {
     const [onDisk, unread] = await Promise.all([call(full, args), call(closed, args)]);
     expect(onDisk).toEqual({

@@ -11,7 +11,7 @@ test.each([
   { text: "2025-06-01", moment: "2025-06-01T00:00:00.000Z" },
   { text: "2025-06-01T08:30:00", moment: "2025-06-01T08:30:00.000Z" },
   { text: "2025-06-01T08:30:00+02:00", moment: "2025-06-01T06:30:00.000Z" },
-])("$text is $moment", ({ text, moment }) => {
+])("$text is parsed as $moment", ({ text, moment }) => {
   expect(parseSince(text, now)?.toISOString()).toBe(moment);
 });
 

@@ -14,7 +14,7 @@ describe("a size is formatted in the largest fitting unit", () => {
     [234.6 * KiB ** 3, "235 GiB"],
     [16 * KiB ** 3, "16 GiB"],
     [5000 * KiB ** 4, "5000 TiB"],
-  ])("%d bytes", (bytes, text) => {
+  ])("%d bytes are formatted as %s", (bytes, text) => {
     expect(sizeText(bytes)).toBe(text);
   });
 });

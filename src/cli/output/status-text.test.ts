@@ -105,7 +105,7 @@ dev is healthy: 1 service
 `);
 });
 
-test("a hibernated network shows the time, the user and the wake command", () => {
+test("the report of a hibernated network shows the time, the user and the wake command", () => {
   const hibernated: StatusReport = {
     stack: "dev",
     good: false,

@@ -6,7 +6,7 @@ import { table } from "./table.js";
 
 const MiB = 1024 ** 2;
 
-/** Returns the system memory reserve in MiB; 0 if the tier rows already include it. */
+/** Returns the memory reserved for the system, in MiB; 0 if the tier's sizes already include it. */
 function reserveOf(plan: Plan, server: string): number {
   return needsOf(plan, server).system === "besides" ? reserveFor(plan.tier).memoryMiB : 0;
 }

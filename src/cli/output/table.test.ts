@@ -35,7 +35,7 @@ test("a line starts with the indent, unless it is empty", () => {
   expect(table([["a"], [""]], { indent: "  " })).toEqual(["  a", ""]);
 });
 
-test("a style wraps the padded cell and does not count towards the width", () => {
+test("colour codes surround the padded cell and do not count towards its width", () => {
   const paint = (style: string, text: string) => `<${style}>${text}</${style}>`;
   expect(
     table(
@@ -48,6 +48,6 @@ test("a style wraps the padded cell and does not count towards the width", () =>
   ).toEqual(["<good>up    </good>  x", "exited  y"]);
 });
 
-test("output is not coloured unless it is a terminal", () => {
+test("output is coloured only on a terminal", () => {
   expect(paintFor(new PassThrough() as unknown as NodeJS.WriteStream)("bad", "down")).toBe("down");
 });

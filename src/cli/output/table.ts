@@ -24,7 +24,7 @@ const formats = { good: "green", warn: "yellow", bad: "red", dim: "dim", bold: "
 /** No colour: for files, pipes and tests. */
 export const plain: Paint = (_, text) => text;
 
-/** Returns a painter that colours only on a capable terminal. Honours `NO_COLOR` and `FORCE_COLOR`. */
+/** Returns a `Paint` that adds colours only if the terminal supports them. Honours `NO_COLOR` and `FORCE_COLOR`. */
 export function paintFor(stream: NodeJS.WriteStream): Paint {
   return (style, text) => styleText(formats[style], text, { stream });
 }

@@ -21,7 +21,7 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
     .filter((name) => !known.has(name))
     .map((name) => ({
       what: `server ${name}`,
-      reason: `no longer in the stack file; run pulumi up to remove it, or ./consortium forget ${name} if it is permanently lost`,
+      reason: `the server is no longer in the stack file; run pulumi up to remove it, or ./consortium forget ${name} if it is permanently lost`,
     }));
   return {
     drift: serverDrift(desired, seen),
@@ -36,7 +36,7 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
 /** Returns the reasons why stopped containers are not reported as drift. */
 function intentionalStops(observed: ActualServers): string[] {
   const reasons = {
-    hibernated: "the network is hibernated; ./consortium wake",
+    hibernated: "the network is hibernated; run ./consortium wake to start it",
     migrating: "a migration is in progress; ./consortium status shows the command that resumes it",
   };
   return (["hibernated", "migrating"] as const).flatMap((power) => {
@@ -47,7 +47,7 @@ function intentionalStops(observed: ActualServers): string[] {
   });
 }
 
-/** Returns the servers that have desired resources. */
+/** Returns the names of the servers that appear in the desired state. */
 function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
   const names = [...containers, ...images, ...volumes, ...hosts].map(({ server }) => server);
   return [...new Set(names)].sort(byName);

@@ -30,7 +30,7 @@ import { detectServerDrift } from "./drift.js";
 /** Returns the operations for a stack on servers. */
 export function serverOperations(plan: Plan): TargetOperations {
   const hostOf = (service: PlannedService) => asHost(serverOf(plan, service));
-  /** Runs a script on the servers of these services, and parses the output of each. */
+  /** Runs a script on the servers of these services, and parses each server's output. */
   const query = <T>(
     services: readonly PlannedService[],
     what: string,
@@ -47,14 +47,14 @@ export function serverOperations(plan: Plan): TargetOperations {
   return {
     summary: () => serverSummary(plan),
     async preflight(services, _settings, network) {
-      // Loaded on demand, because only one command needs them.
+      // These modules are loaded on demand, because only one command needs them.
       const { runPreflight } = await import("../../steps/preflight/run.js");
       const { preflightSpec } = await import("../../steps/preflight/specs.js");
       return Promise.all(
         serversOf(plan, services).map((server) => runPreflight(preflightSpec(plan, server, network))),
       );
     },
-    // Container names include the stack name, and a named volume outlives its container.
+    // Servers need no such checks: container names include the stack name, and a volume outlives its container.
     requireOwnership: async () => {},
     requireDurableVolumes: async () => {},
     findings: async () => [],
@@ -120,7 +120,7 @@ function serversOf(plan: Plan, services: readonly PlannedService[]): PlannedServ
   return plan.servers.filter(({ name }) => used.has(name));
 }
 
-/** Queries servers in parallel. Returns the results in the order of `servers`, and the errors, by server name. */
+/** Queries servers in parallel. Returns the results (in the order of `servers`) and the errors by server name. */
 async function queryEach<T>(servers: readonly PlannedServer[], query: (server: PlannedServer) => Promise<T>) {
   const away: Record<string, string> = {};
   const results = servers.map(async (server): Promise<[string, T][]> => {
@@ -144,7 +144,7 @@ async function findRetainedOnServers(place: StackRef, state: StateExport): Promi
     listStackBridges(place.label, servers),
   ]);
   return {
-    // Docker networks in the state are removed by `pulumi destroy`.
+    // Skip the Docker networks that are still in the state, because `pulumi destroy` removes them.
     decision: decidePurge(
       networkOf(state),
       containers,
@@ -159,7 +159,7 @@ async function findRetainedOnServers(place: StackRef, state: StateExport): Promi
   };
 }
 
-/** Returns the unused servers that still have volumes of the stack. Unreachable ones are skipped with a warning. */
+/** Returns the unused servers that still have volumes of the stack. Skips unreachable servers with a warning. */
 async function serversWithVolumes(stack: string, spare: readonly SshHost[]): Promise<SshHost[]> {
   const found = spare.map(async (server) => {
     const volumes = await listStackVolumes(stack, [server]).catch(() => undefined);

@@ -35,7 +35,7 @@ export class FakeServers {
   constructor(stack: StackInput = referenceStack()) {
     const plan = planNetwork(settingsOf(stack), { stack: "dev" });
     const connections = new ConnectionPool();
-    connections.to = async ({ name }) => this.#link(name);
+    connections.to = async ({ name }) => this.#connection(name);
     this.context = { plan, connections, runtime: dockerRuntime(connections), clients: {} };
     for (const { name } of plan.services) this.containers.set(name, { status: "running" });
   }
@@ -52,7 +52,7 @@ export class FakeServers {
   serve(): Promise<BrokerServer> {
     const connection = async ({ host }: SshTarget) => {
       const server = this.context.plan.servers.find(({ ssh }) => ssh.host === host);
-      const connection = this.#link(server?.name ?? "");
+      const connection = this.#connection(server?.name ?? "");
       const exec: Connection["exec"] = async (command, options = {}) => {
         const result = await connection.exec(command, options);
         options.onStdout?.(Buffer.from(result.stdout));
@@ -65,11 +65,11 @@ export class FakeServers {
     return serveBroker({ connection } as unknown as SshPool);
   }
 
-  #link(server: string): Connection {
+  #connection(server: string): Connection {
     return {
       exec: async (command, { stdin }: ExecOptions = {}) =>
         command === "sh -s" && stdin instanceof Readable
-          ? this.#kept(await text(stdin))
+          ? this.#runHibernationScript(await text(stdin))
           : this.#docker(command),
       connectUnix: async () => respondingSocket((request) => this.#inspect(request)),
       connectTcp: async () => {
@@ -91,14 +91,14 @@ export class FakeServers {
     const led = container.mode === "leader";
     delete container.mode;
     container.status = action === "stop" ? "exited" : "running";
-    if (led) this.#successor();
+    if (led) this.#electNewLeader();
     if (action !== "stop" && name.startsWith("zookeeper") && !this.broken.has(name))
       container.mode = "follower";
     return { code: 0, stdout: "", stderr: "" };
   }
 
   /** Simulates the hibernation scripts. */
-  #kept(script: string): ExecResult {
+  #runHibernationScript(script: string): ExecResult {
     const { stack } = this.context.plan;
     const ok = { code: 0, stdout: "", stderr: "" };
     if (script.includes("lease-")) return ok;
@@ -111,7 +111,7 @@ export class FakeServers {
     return ok;
   }
 
-  #successor(): void {
+  #electNewLeader(): void {
     for (const container of this.containers.values())
       if (container.mode === "follower") {
         container.mode = "leader";

@@ -11,7 +11,7 @@ import { packageRoot } from "../../topology/wefe/service.js";
 /** A service in the package. */
 export interface ReadService extends Pick<VendorService, "name" | "folder" | "image" | "ports"> {
   readonly data: readonly { readonly path: string; readonly source: string }[];
-  /** Architectures for which one of the archives has its image. */
+  /** The architectures for which an archive contains this service's image. */
   readonly archives: readonly string[];
 }
 
@@ -19,16 +19,16 @@ export interface ReadService extends Pick<VendorService, "name" | "folder" | "im
 export interface ReadArchiveRow {
   readonly path: string;
   readonly sha256: string;
-  /** Names of its images by architecture. */
+  /** Image names by architecture. */
   readonly images: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The contents of a package. */
 export interface PackageReport {
   readonly path: string;
-  /** Undefined when it cannot be read. */
+  /** Undefined if the package cannot be read. */
   readonly kind?: "tar" | "directory";
-  /** Checksum of the tar, or of the directory's listing. */
+  /** Checksum of the tar file, or of the directory listing. */
   readonly sha256?: string;
   readonly services: readonly ReadService[];
   readonly networks: readonly Pick<VendorNetwork, "name" | "subnet" | "owner" | "place">[];
@@ -37,9 +37,9 @@ export interface PackageReport {
   readonly pins: Pins;
 }
 
-/** The same checksums in both forms that a stack accepts. */
+/** The checksums in both supported forms: as a stack file setting and as a checksum file. */
 export interface Pins {
-  /** `package` of `consortium:wefe`. */
+  /** The value for the `package` key of `consortium:wefe`. */
   readonly package?: {
     readonly path: string;
     readonly sha256: string;
@@ -58,7 +58,7 @@ export interface PackagePaths {
   readonly inChecksums: (file: string) => string;
 }
 
-/** Reads a vendor's package and image archives, including all Compose files regardless of any stack's services. */
+/** Reads a vendor package and its image archives. Reads every Compose file, not only those that a stack uses. */
 export function readWefePackage(
   path: string,
   archives: readonly string[],

@@ -43,7 +43,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const digest = (name: string) => sha256(readFileSync(at(name)));
 
-test("the report lists services, networks, archives and both forms of pins", async () => {
+test("the report lists the services, networks and archives, and the checksums in both forms", async () => {
   const report = await readWefePackage(at("good"), [at("all.tar")], place());
   expect(report).toMatchObject({
     kind: "directory",
@@ -77,7 +77,7 @@ test("the report lists services, networks, archives and both forms of pins", asy
   });
 });
 
-test("the text report has tables, followed by lines to paste", async () => {
+test("the text report shows tables, followed by the checksum settings to copy", async () => {
   const text = packageText(await readWefePackage(at("good"), [at("all.tar")], place()));
   const listing = text.split("\n");
   expect(listing.slice(2, 4)).toEqual([
@@ -86,7 +86,7 @@ test("the text report has tables, followed by lines to paste", async () => {
   ]);
   expect(text).toMatch(/^default {2}172\.30\.0\.0\/16 {2}mysql\/docker-compose\.yml:7$/m);
   expect(listing.at(-2)).toBe(`${at("good")}: no findings`);
-  const pasted = text.slice(text.indexOf("consortium:wefe:"), text.indexOf("\nor omit"));
+  const pasted = text.slice(text.indexOf("consortium:wefe:"), text.indexOf("\nAlternatively, omit"));
   expect(parse(pasted)).toMatchObject({ "consortium:wefe": { package: { path: "vendor/good" } } });
 });
 

@@ -116,7 +116,7 @@ function pinLines({ package: pinned, checksums }: PackageReport["pins"]): string
     "",
     stringify({ "consortium:wefe": { package: pinned } }, { lineWidth: 0 }).trimEnd(),
     "",
-    "or omit `sha256` and put these lines in a file next to the package, referenced by package.checksums:",
+    "Alternatively, omit `sha256`, save these lines in a file next to the package, and set package.checksums to that file:",
     "",
     ...checksums,
   ];

@@ -27,10 +27,12 @@ export const revocation = z.strictObject({
   key: z
     .string()
     .regex(/^sha256:[0-9a-f]{64}$/, "sha256: and 64 hexadecimal digits")
-    .meta({ description: "Fingerprint of the public key. Every certificate of this key is revoked." }),
+    .meta({
+      description: "Fingerprint of the public key. Every certificate issued for this key is revoked.",
+    }),
   date: z
     .string()
-    // Pulumi passes an unquoted timestamp on in Go's format, and YAML tools drop the quotes.
+    // YAML tools drop the quotes around a timestamp, and Pulumi then converts it to Go's time format.
     .overwrite((text) => text.replace(/^(\S+) (\S+) \+0000 UTC$/, "$1T$2Z"))
     .check(z.iso.datetime())
     .meta({ description: "Revocation date in the CRL, UTC.", examples: ["2026-12-01T09:30:00Z"] }),

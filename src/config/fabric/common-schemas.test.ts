@@ -16,7 +16,7 @@ describe("log level", () => {
     { text: "gossip..state=info", ok: false },
     { text: "gossip=warn=info", ok: false },
     { text: "info:", ok: false },
-  ])("the log level $text is valid: $ok", ({ text, ok }) => {
+  ])("validation of $text returns $ok", ({ text, ok }) => {
     expect(logLevel.safeParse(text).success).toBe(ok);
   });
 });

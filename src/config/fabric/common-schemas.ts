@@ -14,7 +14,7 @@ export const logLevel = z
   .string()
   .regex(
     new RegExp(`^${segment}(:${segment})*$`),
-    `a level (${levels.replaceAll("|", ", ")}), or LOGGER=LEVEL and a level separated by a colon`,
+    `a level (${levels.replaceAll("|", ", ")}), or a colon-separated list such as gossip=warn:info`,
   )
   .meta({ description: "FABRIC_LOGGING_SPEC of the service.", examples: ["info", "gossip=warn:info"] });
 

@@ -20,5 +20,5 @@ export const index = z.strictObject({
     .meta({ description: "Private data collection to index. Default: the channel's public state." }),
 });
 
-/** An index as written in the stack. */
+/** An index as written in the stack file. */
 export type IndexSettings = z.output<typeof index>;

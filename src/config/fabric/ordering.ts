@@ -2,7 +2,7 @@ import { z } from "zod";
 import { bytes, domain, milliseconds, name } from "../server-schema.js";
 import { mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.js";
 
-/** Maximum of an unsigned 32-bit field, the type of the counts in a channel configuration. */
+/** The maximum unsigned 32-bit integer. A channel configuration stores counts in this type. */
 const uint32 = 4_294_967_295;
 
 /** Broker IDs range from 1 to 255, which limits the replication factor. */
@@ -23,7 +23,9 @@ const batch = z
     preferredMaxBytes: bytes.prefault("512KiB").meta({ description: "Size at which a block is cut." }),
   })
   .prefault({})
-  .meta({ description: "Block cutting parameters. Changing them updates every channel." });
+  .meta({
+    description: "Block cutting parameters. Changing them updates the configuration of every channel.",
+  });
 
 const organization = z
   .strictObject({
@@ -92,7 +94,7 @@ const consenterFields = {
   batch,
 };
 
-/** Defaults and limits as in Fabric's own configtx.yaml and `orderer/consensus/etcdraft`. */
+/** The defaults and limits are from Fabric's configtx.yaml and `orderer/consensus/etcdraft`. */
 const raftOptions = z
   .strictObject({
     tickInterval: milliseconds
@@ -128,7 +130,7 @@ const raft = z.strictObject({
   options: raftOptions,
 });
 
-/** Defaults of Fabric's sample configtx.yaml (profile SampleAppChannelSmartBft); limits of SmartBFT's `Configuration`. */
+/** The defaults are from Fabric's sample profile SampleAppChannelSmartBft, and the limits are from SmartBFT. */
 const bftOptions = z
   .strictObject({
     requestForwardTimeout: milliseconds
@@ -152,7 +154,7 @@ const bftOptions = z
     viewChangeTimeout: milliseconds
       .prefault("20s")
       .meta({ description: "Time before a view change times out and the next orderer is tried as leader." }),
-    // Fabric's default is one minute, but clients time out after 30 s.
+    // Fabric's default of one minute is too long, because clients time out after 30 s.
     leaderHeartbeatTimeout: milliseconds.prefault("10s").meta({
       description:
         "Time that an orderer waits for a message from the leader before it requests a view change.",

@@ -12,9 +12,9 @@ const int32 = 2_147_483_647;
 const policy = z.string().min(1);
 
 /**
- * A private data collection with the keys of Fabric's collections file (internal/peer/chaincode/common.go). The peer
- * CLI ignores misspelt keys. The key order matches that of the Pulumi engine, so that a definition always serialises to
- * the same text.
+ * A private data collection, with the keys of Fabric's collections file (internal/peer/chaincode/common.go). Unknown
+ * keys are rejected here, because the peer CLI ignores them. The keys are sorted as the Pulumi engine sorts them, so
+ * that a definition always serialises to the same text.
  */
 export const collection = z.strictObject({
   blockToLive: z
@@ -70,7 +70,7 @@ const organization = z.strictObject({
   peers: z.record(name, placedNodeSchema).default({}).meta({ description: "Peers by name." }),
   orderers: z.record(name, placedNodeSchema).default({}).meta({
     description:
-      "Orderers that this organisation runs, by name. They are added to the orderers of the ordering organisation.",
+      "Orderers that this organisation runs, by name. They run in addition to any orderers of the ordering organisation.",
   }),
   anchors: z
     .array(name)
@@ -101,14 +101,20 @@ const call = z.strictObject({
     .string()
     .min(1)
     .meta({ description: "Chaincode function to call.", examples: ["query"] }),
-  args: z.array(z.string()).default([]).meta({ description: "Arguments, as strings. Quote numbers." }),
+  args: z
+    .array(z.string())
+    .default([])
+    .meta({ description: "Function arguments, as strings. Put numbers in quotes." }),
 });
 
 /** A chaincode that runs as a service next to each peer of the channel's organisations. */
 export const chaincode = z.strictObject({
   image: z
     .union([name, imageReference], { error: "a name in `images`, or registry/name@sha256:digest" })
-    .meta({ description: "Name in `images`, or a reference by digest.", examples: ["mycc"] }),
+    .meta({
+      description: "Name of an image in `images`, or an image reference pinned by digest.",
+      examples: ["mycc"],
+    }),
   version: z
     .string()
     .regex(/^[A-Za-z0-9_.+-]+$/, "letters, digits and _.+-")
@@ -126,7 +132,10 @@ export const chaincode = z.strictObject({
     }),
   init: call
     .optional()
-    .meta({ description: "Function invoked once after the first commit, e.g. to set initial values." }),
+    .meta({
+      description:
+        "Function to invoke once, after the first definition is committed, e.g. to set initial values.",
+    }),
   check: call.optional().meta({
     description:
       "Health check query. It must be read-only and must return the same result on every organisation's peers after `pulumi up`.",
@@ -151,7 +160,8 @@ export const chaincode = z.strictObject({
     )
     .default({})
     .meta({
-      description: "Environment variables, as strings. They appear in plans, so do not include secrets.",
+      description:
+        "Environment variables, as strings. The values are shown in plans, so do not include secrets.",
       examples: [{ CORE_CHAINCODE_LOGGING_LEVEL: "info" }],
     }),
   memory: bytes
@@ -215,7 +225,7 @@ export const fabric = z.strictObject({
   }),
   revoked: z.array(revocation).default([]).meta({
     description:
-      "Revoked keys, written by `./consortium certs revoke`. Deleting an applied entry does not undo the revocation.",
+      "Revoked keys, written by `./consortium certs revoke`. Deleting an entry after `pulumi up` has applied it does not undo the revocation.",
   }),
   chaincodeSubnet: z
     .cidrv4()

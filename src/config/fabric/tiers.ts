@@ -4,12 +4,14 @@ const GiB = 1024;
 
 /*
  * Sources:
- * - deployment guide: Fabric docs, deployment_guide_overview.rst: orderer about 1 CPU and 2 GB, peer about 3 times an orderer.
- * - BCS: Huawei BCS user guide: 4 vCPUs and 8 GB for each peer in commercial use.
- * - kafka.rst: Fabric docs 1.4, kafka.rst: unlimited retention (log.retention.ms=-1); messages default to 10 MiB here.
- * - measured: resident memory of an idle service of the demo network (ZooKeeper 64 MB, Kafka 350 MB at -Xmx512m,
- *   orderer 35 MB, peer 71 MB, Go chaincode 13 MB).
- * - a year at 1 tx/s: 150 GiB at 5 KiB per transaction, with a quarter of the disk left free.
+ * - Fabric deployment guide (deployment_guide_overview.rst): an orderer needs about 1 CPU and 2 GB, and a peer needs
+ *   about three times as much.
+ * - Huawei BCS user guide: each peer needs 4 vCPUs and 8 GB in commercial use.
+ * - kafka.rst (Fabric 1.4 documentation): retention must be unlimited (log.retention.ms=-1). This project's default
+ *   maximum message size is 10 MiB.
+ * - Measured: the resident memory of each idle service in the demo network (ZooKeeper 64 MB, Kafka 350 MB at
+ *   -Xmx512m, orderer 35 MB, peer 71 MB, Go chaincode 13 MB).
+ * - Disk: one year at 1 tx/s and 5 KiB per transaction needs 150 GiB, which leaves a quarter of 200 GiB free.
  */
 
 const professional =
@@ -58,13 +60,13 @@ export const fabricTiers = {
       heapMiB: 1 * GiB,
       diskMiB: 50 * GiB,
       source:
-        "Fabric kafka.rst: -Xmx1G for 10 MiB messages; the same for page cache; a quarter of the production disk",
+        "Fabric kafka.rst: -Xmx1G for 10 MiB messages, plus 1 GiB for the page cache; the disk is a quarter of the production size",
     },
     orderer: {
       cpus: 0.5,
       memoryMiB: 1 * GiB,
       diskMiB: 50 * GiB,
-      source: "half the size in Fabric's deployment guide; a quarter of the production disk",
+      source: "half the size in Fabric's deployment guide; the disk is a quarter of the production size",
     },
     couchdb: {
       cpus: 0.5,
@@ -77,7 +79,8 @@ export const fabricTiers = {
       cpus: 1.5,
       memoryMiB: 3 * GiB,
       diskMiB: 50 * GiB,
-      source: "Fabric deployment guide: three times an orderer; a quarter of the production disk",
+      source:
+        "Fabric deployment guide: three times an orderer's resources; the disk is a quarter of the production size",
     },
     chaincode: {
       cpus: 0.25,
@@ -100,31 +103,33 @@ export const fabricTiers = {
       heapMiB: 2 * GiB,
       diskMiB: 200 * GiB,
       source:
-        "Fabric kafka.rst: -Xmx1G or more for 10 MiB messages; twice the heap for page cache; disk for one year at 1 tx/s",
+        "Fabric kafka.rst: -Xmx1G or more for 10 MiB messages, plus twice the heap size for the page cache; the disk holds one year at 1 tx/s",
     },
     orderer: {
       cpus: 1,
       memoryMiB: 2 * GiB,
       diskMiB: 200 * GiB,
-      source: "Fabric deployment guide: 1 CPU, 2 GB; disk for one year at 1 tx/s",
+      source: "Fabric deployment guide: 1 CPU, 2 GB; the disk holds one year at 1 tx/s",
     },
     couchdb: {
       cpus: 0.5,
       memoryMiB: 1 * GiB,
       diskMiB: 100 * GiB,
-      source: "Huawei BCS: 4 vCPUs and 8 GB minus peer, chaincode and system; half the ledger disk",
+      source:
+        "the part of a Huawei BCS peer (4 vCPUs, 8 GB) that the peer, chaincode and system do not use; the disk is half the size of the peer's",
     },
     peer: {
       cpus: 3,
       memoryMiB: 6 * GiB,
       diskMiB: 200 * GiB,
-      source: "Fabric deployment guide: three times an orderer; disk for one year at 1 tx/s",
+      source:
+        "Fabric deployment guide: three times an orderer's resources; the disk holds one year at 1 tx/s",
     },
     chaincode: {
       cpus: 0.5,
       memoryMiB: 512,
       diskMiB: 1 * GiB,
-      source: "Huawei BCS: 4 vCPUs and 8 GB minus peer, CouchDB and system",
+      source: "the part of a Huawei BCS peer (4 vCPUs, 8 GB) that the peer, CouchDB and system do not use",
     },
   },
   professional: {

@@ -6,7 +6,7 @@ const chain = { version: "2.9.1", agencies: { union: { nodes: { node0: "u1" } } 
 const load = (fisco: Readonly<Record<string, unknown>>) =>
   loadStack({ servers: {}, fisco }, { stack: "test", directory: "/" });
 
-test("a minimal chain gets all defaults", () => {
+test("defaults are applied to a minimal chain configuration", () => {
   const { settings, findings } = load(chain);
   expect(findings).toEqual([]);
   expect(settings?.fisco).toEqual({
@@ -22,7 +22,7 @@ test("a minimal chain gets all defaults", () => {
   });
 });
 
-test("a fully specified node is unchanged", () => {
+test("the explicit settings of a node are not overridden by defaults", () => {
   const node1 = { server: "u2", p2pPort: 30_300, channelPort: 20_200, rpcPort: 8545, logLevel: "warning" };
   const { settings, findings } = load({ ...chain, agencies: { union: { nodes: { node1 } } } });
   expect(findings).toEqual([]);
@@ -48,7 +48,7 @@ describe("the schema rejects", () => {
     { change: { genesis: { timeout: "3500ms" } }, path: "fisco.genesis.timeout" },
     { change: { genesis: { gasLimit: 1 } }, path: "fisco.genesis.gasLimit" },
     { change: { genesis: { timestamp: 1 } }, path: "fisco.genesis.timestamp" },
-  ])("$change", ({ change, path }) => {
+  ])("the setting $change at $path", ({ change, path }) => {
     expect(load({ ...chain, ...change }).findings.map((finding) => finding.path)).toEqual([path]);
   });
 });

@@ -3,7 +3,7 @@ import { bytes, milliseconds, name, port } from "../server-schema.js";
 
 const mebibyte = 1024 ** 2;
 
-/** Log levels of a 2.9 node. Each includes the levels after it (FISCO-BCOS libinitializer/BoostLogInitializer.cpp). */
+/** Log levels of FISCO BCOS 2.9, from most to least verbose (libinitializer/BoostLogInitializer.cpp). */
 const logLevel = z.enum(["trace", "debug", "info", "warning", "error", "fatal"]);
 
 const nodePort = (what: string, first: number) =>
@@ -37,9 +37,9 @@ const logs = z
   .strictObject({
     level: logLevel.default("info").meta({ description: "Default log level of all nodes." }),
     keep: milliseconds
-      .refine((time) => time >= 3_600_000, "1h or more: log files are deleted once an hour")
+      .refine((time) => time >= 3_600_000, "1h or more, because log files are deleted only once an hour")
       .prefault("168h")
-      .meta({ description: "Retention period of log files. The node does not delete them itself." }),
+      .meta({ description: "Retention period of log files. Older files are deleted once an hour." }),
     maxFileSize: bytes
       .refine((size) => size >= mebibyte && size % mebibyte === 0, "whole MiB, e.g. 200MiB")
       .prefault("200MiB")
@@ -94,7 +94,7 @@ export const fisco = z.strictObject({
   }),
   sdkCertificate: z.enum(["rsa", "ec"]).default("rsa").meta({
     description:
-      "Key type of the SDK channel: `rsa` or `ec`. `ec` (secp256k1) was the default before FISCO BCOS 2.9, and recent Java versions do not support it.",
+      "Key type of the SDK certificates: `rsa` or `ec`. `ec` (secp256k1) was the default before FISCO BCOS 2.9, and recent Java versions do not support it.",
   }),
   certificates: z
     .strictObject({

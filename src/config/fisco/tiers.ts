@@ -4,10 +4,10 @@ const GiB = 1024;
 
 /*
  * Sources:
- * - hardware_requirements.md: FISCO BCOS 2.x docs, for one node with one group: at least 1 core, 1 GB; recommended 8
- *   cores, 8 GB. It gives no figure for disk growth.
- * - WeFe's deployment defaults: union hosts, including the 2 nodes: 4 cores, 16 GB, 300 GB (trial); 8 cores, 16 GB,
- *   500 GB (economy); 16 cores, 32 GB, 500 GB (production).
+ * - hardware_requirements.md (FISCO BCOS 2.x documentation): a node with one group needs at least 1 core and 1 GB,
+ *   and 8 cores and 8 GB are recommended. The page gives no figure for disk growth.
+ * - WeFe's deployment defaults: a union server, including its 2 nodes, has 4 cores, 16 GB and a 300 GB disk (trial);
+ *   8 cores, 16 GB and 500 GB (economy); or 16 cores, 32 GB and 500 GB (production).
  */
 
 /** Resource limits of the FISCO BCOS roles by tier. */

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { host, name } from "../server-schema.js";
 
-/** The hardware tiers of WeFe's deployment defaults (section 1). */
+/** The hardware tiers in section 1 of the WeFe deployment manual. */
 export const sideTier = z.enum(["trial", "economy", "production"]);
 
 const sha256 = z
@@ -77,7 +77,7 @@ const wefePackage = z.strictObject({
     }),
 });
 
-/** External middleware, as in `init compose --mysql ADDRESS` (WeFe deployment manual, 6.1). */
+/** Returns the schema for the address of existing middleware (WeFe deployment manual, 6.1). */
 const existing = (what: string) =>
   host.optional().meta({ description: `Address of an existing ${what}. Default: a new one is deployed.` });
 
@@ -103,7 +103,10 @@ const union = z
     existing: z
       .strictObject({ mongodb: existing("MongoDB instance"), fisco: existing("FISCO BCOS node") })
       .prefault({})
-      .meta({ description: "Existing middleware to use instead of deploying it." }),
+      .meta({
+        description:
+          "Addresses of existing middleware services. The stack does not deploy the services listed here.",
+      }),
   })
   .meta({ description: "The WeFe union. Set `server` to deploy one, or `url` to use an existing union." });
 
@@ -122,7 +125,10 @@ const member = z.strictObject({
       clickhouse: existing("ClickHouse instance"),
     })
     .prefault({})
-    .meta({ description: "Existing middleware to use instead of deploying it." }),
+    .meta({
+      description:
+        "Addresses of existing middleware services. The stack does not deploy the services listed here.",
+    }),
   rootOrganization: z
     .string()
     .min(1)

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { wefeTierTable } from "./tier-table.js";
 
-test("each service has a row with its limit in every tier and the rationale", () => {
+test("the table has a row for each service, with the service's limit in every tier and a rationale", () => {
   const lines = wefeTierTable().split("\n");
   expect(lines[0]).toBe("| side | service | trial | economy | production | weight | rationale |");
   expect(lines).toContain(

@@ -6,7 +6,7 @@ import { chainNodeMiB, sharedServices, type WefeSide, wefeHardware, wefeLimits }
 const sides = ["union", "member"] as const satisfies readonly WefeSide[];
 const mebibyte = 1024 ** 2;
 
-/** Renders each service's share of its side as a Markdown table: memory limit by tier, CPU weight and rationale. */
+/** Renders a Markdown table with each WeFe service's memory limit by tier, its CPU weight and the rationale. */
 export function wefeTierTable(): string {
   const rows = sides.flatMap((side) =>
     [...sharedServices(side), ...(side === "member" ? ["each optional service"] : [])].map((service) => {
@@ -16,7 +16,7 @@ export function wefeTierTable(): string {
       return [side, service, ...memory, String(cpuWeight), why];
     }),
   );
-  // The nodes split the chain's share, capped at the standard limit of a node.
+  // The nodes share the memory reserved for the chain. No node gets more than a standalone node would.
   const nodes = [1, 2].map((count) => [
     "union",
     count === 1 ? "a single co-located chain node" : "each of two co-located chain nodes",
@@ -25,7 +25,7 @@ export function wefeTierTable(): string {
       return formatSize(memoryMiB * mebibyte);
     }),
     "-",
-    "estimate: WeFe's total includes two nodes",
+    "estimate: WeFe's hardware requirements for the union include two nodes",
   ]);
   const given = sides.map((side) => [
     side,

@@ -13,7 +13,7 @@ test.each([
   ["production", "union", 16, 32, 500],
   ["production", "member", 64, 128, 500],
 ] as const)(
-  "%s %s matches WeFe's hardware table: %i CPUs, %i GiB, %i GiB of disk",
+  "the %s %s matches WeFe's hardware table: %i CPUs, %i GiB of memory and %i GiB of disk",
   (tier, side, cpus, memory, disk) => {
     expect(wefeHardware(tier, side)).toMatchObject({ cpus, memoryMiB: memory * GiB, diskMiB: disk * GiB });
   },
@@ -22,12 +22,15 @@ test.each([
 test.each([
   ["economy", 10],
   ["production", 100],
-] as const)("%s requires %i Mbit/s and trial has no bandwidth requirement", (tier, bandwidthMbit) => {
-  expect(wefeHardware(tier, "union").bandwidthMbit).toBe(bandwidthMbit);
-  expect(wefeHardware("trial", "union").bandwidthMbit).toBeUndefined();
-});
+] as const)(
+  "the %s tier requires %i Mbit/s, and the trial tier has no bandwidth requirement",
+  (tier, bandwidthMbit) => {
+    expect(wefeHardware(tier, "union").bandwidthMbit).toBe(bandwidthMbit);
+    expect(wefeHardware("trial", "union").bandwidthMbit).toBeUndefined();
+  },
+);
 
-test("a single side requires its tier's hardware", () => {
+test("a server with only the union requires the union's hardware for that tier", () => {
   expect(wefeNeeds([{ side: "union", tier: "trial" }])).toEqual({
     cpus: 4,
     memoryMiB: 16 * GiB,
@@ -35,7 +38,7 @@ test("a single side requires its tier's hardware", () => {
   });
 });
 
-test("both sides on one server require the larger row and at least 32 GiB, not the sum", () => {
+test("a server with the union and a member needs the larger requirement (at least 32 GiB), not the sum", () => {
   const both = [
     { side: "union", tier: "trial" },
     { side: "member", tier: "trial" },
@@ -44,24 +47,27 @@ test("both sides on one server require the larger row and at least 32 GiB, not t
 });
 
 test.each(tiers.flatMap((tier) => sides.map((side) => [tier, side] as const)))(
-  "%s %s reserves 1/16 of the memory for the system",
+  "the %s %s reserves 1/16 of the memory for the system",
   (tier, side) => {
     const given = sharedServices(side).reduce(
       (sum, service) => sum + wefeLimits(tier, side, service).memoryMiB,
       0,
     );
     const { memoryMiB } = wefeHardware(tier, side);
-    // The union's chain has separate rows, which count against the union's share.
+    // The union's chain nodes are sized separately, but their memory also comes out of the union's total.
     expect(given).toBeLessThanOrEqual((memoryMiB * 15) / 16);
   },
 );
 
-test.each(sides)("the CPU weights of a %s do not exceed the whole server", (side) => {
-  const weights = sharedServices(side).map((service) => wefeLimits("trial", side, service).cpuWeight);
-  expect(weights.reduce((sum, weight) => sum + weight, 0)).toBeLessThanOrEqual(1024);
-});
+test.each(sides)(
+  "the CPU weights of a %s's services add up to at most the weight of the whole server",
+  (side) => {
+    const weights = sharedServices(side).map((service) => wefeLimits("trial", side, service).cpuWeight);
+    expect(weights.reduce((sum, weight) => sum + weight, 0)).toBeLessThanOrEqual(1024);
+  },
+);
 
-test("wefe-flow has the largest share of a member", () => {
+test("wefe-flow gets the largest share of a member's resources", () => {
   expect(wefeLimits("economy", "member", "wefe-flow")).toMatchObject({
     memoryMiB: 12288,
     cpus: 10,
@@ -69,6 +75,6 @@ test("wefe-flow has the largest share of a member", () => {
   });
 });
 
-test("an optional service gets a sixteenth of its member", () => {
+test("an optional service gets a sixteenth of its member's resources", () => {
   expect(wefeLimits("trial", "member", "wefe-serving-service")).toMatchObject({ memoryMiB: 2048, cpus: 0.5 });
 });

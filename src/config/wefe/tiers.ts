@@ -8,7 +8,7 @@ export interface WefeHardware {
   readonly cpus: number;
   readonly memoryMiB: number;
   readonly diskMiB: number;
-  /** Network bandwidth in Mbit/s. Displayed but not checked. Unspecified for trial. */
+  /** Network bandwidth in Mbit/s. It is displayed but not checked. The trial tier does not specify it. */
   readonly bandwidthMbit?: number;
 }
 
@@ -39,8 +39,8 @@ export function wefeHardware(tier: CommonTier, side: WefeSide): WefeHardware {
 }
 
 /**
- * Returns the hardware that one server needs for its sides. Unlike other requirements, those of two sides are not
- * added: WeFe runs both on a server with 32 GiB (deployment manual, 7.1), the minimum of the larger row.
+ * Returns the hardware that one server needs for the union, a member or both. For both, the larger requirement applies
+ * instead of the sum, because WeFe supports running both on a server with 32 GiB (deployment manual, 7.1).
  */
 export function wefeNeeds(
   sides: readonly { readonly side: WefeSide; readonly tier: CommonTier }[],
@@ -63,11 +63,11 @@ interface Share {
 }
 
 /*
- * WeFe specifies only totals, which these shares divide. One sixteenth of the memory is reserved for the system, Docker
- * and the page cache; the rest is divided by each service's working set. CPU shares are weights, not limits: as in the
- * vendor's installation, a service may use all idle CPUs and gets its share under contention.
+ * WeFe specifies only the total hardware of a server. One sixteenth of the memory is reserved for the system, and the
+ * rest is divided in proportion to each service's working set. CPU shares are weights, not limits: as in the vendor's
+ * installation, a service may use all idle CPUs, and is held to its share only under contention.
  */
-/** Sixteenths of a row's memory reserved for the system, Docker and the page cache. */
+/** The memory reserved for the system, Docker and the page cache, in sixteenths of the total. */
 const systemShare = 1;
 
 const shares: Readonly<Record<WefeSide, Readonly<Record<string, Share>>>> = {
@@ -79,8 +79,8 @@ const shares: Readonly<Record<WefeSide, Readonly<Record<string, Share>>>> = {
     "wefe-manager-website": { memory: 0.25, cpus: 0.25, why: "nginx with static files" },
   },
   member: {
-    mysql: { memory: 2, cpus: 1, why: "job and settings records, no bulk data" },
-    clickhouse: { memory: 3, cpus: 2.75, why: "data sets, read in bulk by column" },
+    mysql: { memory: 2, cpus: 1, why: "stores jobs and settings, but no bulk data" },
+    clickhouse: { memory: 3, cpus: 2.75, why: "stores data sets, which are read in bulk by column" },
     nacos: { memory: 1, cpus: 0.5, why: "JVM that stores configuration" },
     redis: { memory: 0.5, cpus: 0.25, why: "sessions" },
     "welab-gateway": { memory: 0.75, cpus: 0.75, why: "JVM that forwards requests" },
@@ -98,14 +98,14 @@ const shares: Readonly<Record<WefeSide, Readonly<Record<string, Share>>>> = {
   },
 };
 
-/** Share of an optional service. WeFe specifies none, so it is added to the member's row. */
+/** The share of an optional service. WeFe specifies no size, so this is added to the member's requirements. */
 const optionalShare: Share = {
   memory: 1,
   cpus: 1,
   why: "estimate: WeFe specifies no size for optional services",
 };
 
-/** Sixteenths of the union's memory for all nodes of its chain together, if they are on the union's server. */
+/** The memory for all chain nodes on the union's server, in sixteenths of the union's total. */
 const chainShare = 2.5;
 
 /** Minimum memory of a node in MiB (hardware_requirements.md of FISCO BCOS 2.x). */
@@ -118,9 +118,9 @@ export function unionSpareMemoryMiB(tier: CommonTier): number {
 }
 
 /**
- * Returns the memory limit in MiB of each node on the union's server, rounded down to a multiple of 64. WeFe's total
- * includes two nodes (deployment manual, section 3). The result is never below a node's minimum, so additional nodes
- * may not fit.
+ * Returns the memory limit in MiB of each node on the union's server, rounded down to a multiple of 64. WeFe's
+ * requirements for the union include two nodes (deployment manual, section 3). The result is never below a node's
+ * minimum, so more than two nodes may not fit.
  */
 export function chainNodeMiB(tier: CommonTier, nodes: number): number {
   const each = (hardware[tier].union.memoryMiB * chainShare) / 16 / nodes;
@@ -133,7 +133,7 @@ export interface WefeLimits {
   readonly memoryMiB: number;
   /** Planned CPUs. */
   readonly cpus: number;
-  /** Share under CPU contention, as in Docker's `--cpu-shares`. 1024 is the whole server. */
+  /** Relative CPU weight, as in Docker's `--cpu-shares`. A weight of 1024 corresponds to the whole server. */
   readonly cpuWeight: number;
   readonly why: string;
 }

@@ -5,16 +5,16 @@ export interface ContainerState {
    * A container in a pod can also be `waiting`.
    */
   readonly status: string;
-  /** How often Docker has restarted it since it was created. */
+  /** The number of times that Docker has restarted the container since its creation. */
   readonly restarts: number;
   readonly exitCode?: number;
-  /** Whether its process was OOM-killed. Docker may have restarted it since. */
+  /** Whether the process was OOM-killed. Docker may have restarted the container since then. */
   readonly outOfMemory?: true;
-  /** Result of its Docker health check, if it has one: `healthy`, `starting`, `unhealthy`. */
+  /** The status of the Docker health check, if there is one: `healthy`, `starting` or `unhealthy`. */
   readonly health?: string;
   /** The reason why a container in a pod is not running. */
   readonly obstacle?: WaitingReason;
-  /** Its label `consortium.spec`. */
+  /** The value of the container's `consortium.spec` label. */
   readonly spec?: string;
 }
 
@@ -27,8 +27,8 @@ export interface WaitingReason {
 
 /** A separate container that serves one service, such as a peer's chaincode. */
 export interface AuxiliaryContainer {
-  /** Whether it runs and passes its readiness probe, if it has one. */
+  /** Whether the container is running and passes its readiness probe, if it has one. */
   readonly ready: boolean;
-  /** `NAME=value`. May hold secrets. */
+  /** Environment variables as `NAME=value`. They may contain secrets. */
   readonly env: readonly string[];
 }

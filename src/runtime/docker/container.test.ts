@@ -21,7 +21,7 @@ test.each([
     checks: [{ ExitCode: 1, Output: "nc: invalid option -- 'z'\nBusyBox\n\nUsage: nc\n\t-l\tListen\n" }],
     shows: "nc: invalid option -- 'z'\nBusyBox\n",
   },
-])("the first lines of a health check's last failure are shown: $shows", ({ checks, shows }) => {
+])("the excerpt of the last failed health check is $shows", ({ checks, shows }) => {
   expect(lastFailure(checks)).toBe(shows);
 });
 
@@ -32,7 +32,7 @@ test.each([
   { Test: ["CMD", "mysqladmin", "ping"], command: ["mysqladmin", "ping"] },
   { Test: ["CMD-SHELL", "nc a b || exit 1"], command: ["/bin/sh", "-c", "nc a b || exit 1"] },
   { Test: ["CMD-SHELL", "true"], Shell: ["/bin/bash", "-ec"], command: ["/bin/bash", "-ec", "true"] },
-])("a health check $Test is run as $command", ({ Test, Shell, command }) => {
+])("the health check definition $Test results in the command $command", ({ Test, Shell, command }) => {
   const config = {
     Labels: null,
     ...(Test ? { Healthcheck: { Test } } : {}),

@@ -37,8 +37,8 @@ interface Inspected {
 }
 
 /**
- * Returns a container's state from the Docker API. It is polled several times a second, so starting the CLI for each
- * query would cost more than the container itself.
+ * Returns a container's state. Uses the Docker API, because the state is polled several times a second and starting
+ * the Docker CLI that often would use more CPU than the container does.
  * @throws Error if Docker does not respond.
  */
 export async function containerState(connection: Connection, name: string): Promise<ContainerState> {
@@ -71,12 +71,12 @@ export async function listAuxiliaryContainers(
   const { status, body } = await httpGet(await connection.connectUnix(dockerSocket), "docker", path);
   if (status !== 200) throw new Error(`Docker returned ${status}: ${body.trim()}`);
   const listed = JSON.parse(body) as { readonly Id: string; readonly Labels: typeof own }[];
-  const guests = await Promise.all(
+  const auxiliaries = await Promise.all(
     listed
       .filter(({ Labels }) => Labels[labelKey.service]?.endsWith(`-${own[labelKey.service]}`))
       .map(({ Id }) => inspect(connection, Id)),
   );
-  return guests.flatMap((one) =>
+  return auxiliaries.flatMap((one) =>
     one ? { ready: one.State.Status === "running", env: one.Config.Env ?? [] } : [],
   );
 }
@@ -100,9 +100,9 @@ export async function failedHealthCheck(connection: Connection, name: string): P
 }
 
 /**
- * Runs a container's health check immediately. Docker runs it only after the first interval, often 15 s or more after
- * the service is ready. Uses the Docker API, because the command may hold a password that a command line would expose
- * to all users of the server.
+ * Runs a container's health check immediately. Docker itself first runs the check after one interval, often 15 s or
+ * more after the service is ready. This function uses the Docker API, because the check may contain a password, which
+ * a command line would expose to all users of the server.
  * @returns whether it passed within the gate's response timeout; false if there is no health check
  */
 export async function runHealthCheck(connection: Connection, name: string): Promise<boolean> {

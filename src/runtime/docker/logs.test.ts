@@ -11,7 +11,7 @@ import { dockerLogs, LogReader, logPath } from "./logs.js";
 
 const head = "HTTP/1.0 200 OK\r\nContent-Type: application/vnd.docker.multiplexed-stream\r\n\r\n";
 
-/** A frame as Docker writes it: 1 is standard output, 2 is standard error. */
+/** Builds a frame of Docker's log stream. Stream 1 is standard output, and stream 2 is standard error. */
 function frame(stream: number, text: string): Buffer {
   const body = Buffer.from(text);
   const header = Buffer.from([stream, 0, 0, 0, 0, 0, 0, 0]);
@@ -42,7 +42,7 @@ describe("a container's log", () => {
     expect([...observed, ...reader.end()]).toEqual(lines);
   });
 
-  test("joins a line that spans two frames, and accepts a last line without a newline", () => {
+  test("is parsed if a line spans two frames or the last line has no newline", () => {
     const reader = new LogReader();
     const observed = reader.push(
       Buffer.concat([frame(1, "2025-06-01T10:00:00.000000000Z ha"), frame(1, "lf")]),

@@ -9,7 +9,7 @@ import { dockerSocket } from "./container.js";
 
 /** One line that a container wrote. */
 export interface LogLine {
-  /** When Docker received it: RFC 3339 in UTC with nanoseconds, so lines from several servers sort as text. */
+  /** The time at which Docker received the line, in RFC 3339 (UTC, nanoseconds). Sorting as text sorts by time. */
   readonly time: string;
   readonly stream: "stdout" | "stderr";
   readonly text: string;
@@ -25,7 +25,7 @@ export interface LogRange {
 
 /**
  * Streams a container's log from the Docker API over a dedicated channel, so nothing is left running on the server.
- * In `read` mode, it ends at the end of the log. In `follow` mode, it ends when the container stops.
+ * In `read` mode, the stream ends after the last existing line. In `follow` mode, it ends when the container stops.
  * @throws SshError if the connection is lost, Error if Docker rejects the request.
  */
 export async function* dockerLogs(
@@ -85,7 +85,7 @@ async function* readLogLines(socket: Duplex, path: string, mode: "read" | "follo
       left -= chunk.length;
       if (left < 0)
         throw new Error(
-          `the log is longer than ${limits.logBytes / 1024 / 1024} MiB; narrow it by time or lines`,
+          `the log is longer than ${limits.logBytes / 1024 / 1024} MiB; request a shorter time range or fewer lines`,
         );
     }
   } finally {
@@ -96,7 +96,7 @@ async function* readLogLines(socket: Duplex, path: string, mode: "read" | "follo
 
 const streams = { 1: "stdout", 2: "stderr" } as const;
 
-/** Maximum size of a frame. Docker's are at most 32 KiB. */
+/** Maximum size of a frame. Docker sends frames of at most 32 KiB. */
 const maxFrameBytes = 1024 * 1024;
 
 /**

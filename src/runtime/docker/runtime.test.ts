@@ -7,7 +7,7 @@ test.each([
   { action: "restart" as const, user: "root", command: "docker restart -t 60 dev-kafka1" },
   { action: "stop" as const, user: "deploy", command: "sudo -n docker stop -t 60 dev-kafka1" },
   { action: "start" as const, user: "root", command: "docker start dev-kafka1" },
-])("$action as $user runs $command", ({ action, user, command }) => {
+])("the action $action as user $user runs $command", ({ action, user, command }) => {
   expect(actionCommand(action, kafka1, user)).toBe(command);
 });
 

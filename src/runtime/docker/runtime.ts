@@ -44,7 +44,7 @@ export function dockerPlatform({ name, ssh }: Host): Platform {
       return commandLine(["ssh", ...login, "docker", "logs", "--tail", "200", container]);
     },
     logHint: (stack, service) =>
-      `see on server ${service.server}: docker logs --tail 50 ${stack}-${service.name}`,
+      `to see the log, run on server ${service.server}: docker logs --tail 50 ${stack}-${service.name}`,
     removalCommand: (container, volume) =>
       `run on ${name}: docker rm -f ${container} && docker volume rm ${volume}`,
     volumeName: (volume) => volume,
@@ -53,7 +53,7 @@ export function dockerPlatform({ name, ssh }: Host): Platform {
   };
 }
 
-/** Seconds that Docker may take in addition to the service's own stop time. */
+/** Extra time in seconds that a Docker command may take beyond the service's stop timeout. */
 const dockerSeconds = 60;
 
 /** Returns the Docker command for an action, with the service's stop timeout where it applies. */
@@ -72,32 +72,32 @@ export function execCommand(user: string, container: string, words: readonly str
 }
 
 class DockerService implements ServiceHandle {
-  readonly #link: Connection;
+  readonly #connection: Connection;
   readonly #container: string;
   readonly #user: string;
   readonly #server: string;
 
   constructor(connection: Connection, container: string, server: Host) {
-    this.#link = connection;
+    this.#connection = connection;
     this.#container = container;
     this.#user = server.ssh.user;
     this.#server = server.name;
   }
 
   state(): Promise<ContainerState> {
-    return containerState(this.#link, this.#container);
+    return containerState(this.#connection, this.#container);
   }
 
   checkPasses(): Promise<boolean> {
-    return runHealthCheck(this.#link, this.#container);
+    return runHealthCheck(this.#connection, this.#container);
   }
 
   failedCheck(): Promise<string | undefined> {
-    return failedHealthCheck(this.#link, this.#container);
+    return failedHealthCheck(this.#connection, this.#container);
   }
 
   dial(host: string, port: number): Promise<Duplex> {
-    return this.#link.connectTcp(host, port);
+    return this.#connection.connectTcp(host, port);
   }
 
   async listens(port: number): Promise<boolean> {
@@ -112,7 +112,10 @@ class DockerService implements ServiceHandle {
       `timeout ${limits.answerSeconds} nsenter --target "$pid" --net bash -c 'exec 3<>"/dev/tcp/$1/$2"' dial ${quote(host)} ${port}`,
       "",
     ].join("\n");
-    return this.#link.exec(rootShell(this.#user), { stdin: script, timeoutSeconds: limits.programSeconds });
+    return this.#connection.exec(rootShell(this.#user), {
+      stdin: script,
+      timeoutSeconds: limits.programSeconds,
+    });
   }
 
   run(
@@ -120,43 +123,43 @@ class DockerService implements ServiceHandle {
     { stdin, timeoutSeconds = limits.programSeconds }: Pick<ExecOptions, "stdin" | "timeoutSeconds"> = {},
   ): Promise<ExecResult> {
     const open = stdin === undefined ? [] : ["-i"];
-    return this.#link.exec(commandLine(["docker", "exec", ...open, this.#container, ...words]), {
+    return this.#connection.exec(commandLine(["docker", "exec", ...open, this.#container, ...words]), {
       timeoutSeconds,
       ...(stdin === undefined ? {} : { stdin }),
     });
   }
 
   exec(words: readonly string[], streams: Omit<ExecOptions, "env">): Promise<ExecResult> {
-    return this.#link.exec(execCommand(this.#user, this.#container, words), streams);
+    return this.#connection.exec(execCommand(this.#user, this.#container, words), streams);
   }
 
   async perform(action: Action, { name, stopSeconds }: Omit<ActionTarget, "container">): Promise<void> {
     const command = actionCommand(action, { name, container: this.#container, stopSeconds }, this.#user);
-    const result = await this.#link.exec(command, { timeoutSeconds: stopSeconds + dockerSeconds });
+    const result = await this.#connection.exec(command, { timeoutSeconds: stopSeconds + dockerSeconds });
     outputOf(this.#server, `${action} of ${name}`, result);
   }
 
   async remove(name: string): Promise<void> {
-    const result = await this.#link.exec(`${dockerOf(this.#user)} rm -f -v ${quote(this.#container)}`);
+    const result = await this.#connection.exec(`${dockerOf(this.#user)} rm -f -v ${quote(this.#container)}`);
     if (!result.stderr.includes("No such container")) outputOf(this.#server, `removing ${name}`, result);
   }
 
   logs(range: LogRange, mode: "read" | "follow", signal?: AbortSignal): AsyncIterable<LogLine> {
-    return dockerLogs(this.#link, this.#container, range, mode, signal);
+    return dockerLogs(this.#connection, this.#container, range, mode, signal);
   }
 
   auxiliaryContainers(role: string): Promise<AuxiliaryContainer[]> {
-    return listAuxiliaryContainers(this.#link, this.#container, role);
+    return listAuxiliaryContainers(this.#connection, this.#container, role);
   }
 
   lastLines(): Promise<string> {
-    return lastLogLines(this.#link, this.#container);
+    return lastLogLines(this.#connection, this.#container);
   }
 
   async searchLog(words: string): Promise<string> {
     const name = quote(this.#container);
     const since = `"$(docker inspect --format '{{.State.StartedAt}}' ${name})"`;
-    const { stdout } = await this.#link.exec(
+    const { stdout } = await this.#connection.exec(
       `docker logs --since ${since} ${name} 2>&1 | grep -F ${quote(words)} || true`,
       { timeoutSeconds: limits.logSeconds },
     );

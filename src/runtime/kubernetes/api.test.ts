@@ -20,10 +20,10 @@ const withUser = (name: string, user: object) =>
     "current-context": name,
   });
 
-test("a missing context never falls back to the current one", async () => {
+test("the current context is never used in place of a context that does not exist", async () => {
   useKubeconfig(withUser("prod", {}));
   await expect(connectApi({ context: "staging" })).rejects.toThrow(
-    /no context staging in .*, which has prod/,
+    /no context staging in .* \(available contexts: prod/,
   );
 });
 
@@ -34,7 +34,7 @@ test("the error for an invalid kubeconfig does not quote its content", async () 
   expect(output).not.toContain("s3cret");
 });
 
-test("concurrent requests start one credential plugin, and their errors name the unreachable server", async () => {
+test("concurrent requests run the credential plugin once, and their errors name the unreachable server", async () => {
   const credential = JSON.stringify({ status: { token: "t", expirationTimestamp: "2999-01-01T00:00:00Z" } });
   useKubeconfig(
     withUser("cloud", {

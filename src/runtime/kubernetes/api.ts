@@ -30,14 +30,14 @@ async function loadConfig(context: string): Promise<KubeConfig> {
   try {
     config.loadFromDefault();
   } catch (error) {
-    // The remaining lines of a YAML error quote the file, which contains credentials.
+    // Show only the first line. The rest of a YAML error quotes the file, which contains credentials.
     throw new ClusterError(`${file} cannot be read: ${messageOf(error).split("\n")[0]}`);
   }
   // The SDK generates a "loaded-context" when it finds no file.
   const known = config.contexts.map(({ name }) => name).filter((name) => name !== "loaded-context");
   if (!known.includes(context))
     throw new ClusterError(
-      `no context ${context} in ${file}, which has ${known.join(", ") || "none"}. Set KUBECONFIG, or correct cluster.context`,
+      `no context ${context} in ${file} (available contexts: ${known.join(", ") || "none"}). Set KUBECONFIG, or correct cluster.context`,
     );
   config.setCurrentContext(context);
   return config;
@@ -86,7 +86,7 @@ export class Api {
     const server = this.config.getCurrentCluster()?.server.replace(/\/$/, "");
     const options = { ...given };
     try {
-      // Serialised, because each request without a token would start its own credential plugin.
+      // Authenticate one request at a time. Otherwise each request without a token would start the credential plugin.
       this.#login = this.#login.catch(() => {}).then(() => this.config.applyToHTTPSOptions(options));
       await this.#login;
       this.#agent ??= Object.assign(options.agent as Agent, { keepAlive: true });

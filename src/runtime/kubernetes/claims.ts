@@ -52,7 +52,7 @@ export async function terminatingClaims(
 
 /** Describes the problem and its remedy on one line. */
 export function describeTerminating({ name, pod, remedy }: TerminatingClaim): string {
-  return `PersistentVolumeClaim ${name} is being deleted, and its data will be lost when pod ${pod}-0 terminates. To keep the data: ${remedy}`;
+  return `PersistentVolumeClaim ${name} is being deleted, and its data will be lost when pod ${pod}-0 terminates. To keep the data, run: ${remedy}`;
 }
 
 /** @throws ClusterError with the remedy if deleting one of these workloads' pods would also delete a PVC */

@@ -1,6 +1,6 @@
 /** A failed cluster request. The message names the context and, if there is one, a remedy. */
 export class ClusterError extends Error {
-  /** HTTP status from the API server. Undefined if it was unreachable. */
+  /** HTTP status from the API server. Undefined if the server was unreachable. */
   readonly status: number | undefined;
 
   constructor(message: string, status?: number) {

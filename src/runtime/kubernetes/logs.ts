@@ -43,7 +43,7 @@ export async function podLogText(
   return all;
 }
 
-/** Parses a log line. Converts its time from the node's zone to UTC, so that lines from several nodes sort as text. */
+/** Parses a log line. Converts the timestamp from the node's time zone to UTC, so that text order is time order. */
 export function lineOf(line: string): LogLine {
   const [, seconds = "1970-01-01T00:00:00", fraction = "", zone = "Z", text = line] =
     /^(\d{4}-[\dT:-]{14})\.(\d+)(\S+) (.*)$/s.exec(line) ?? [];

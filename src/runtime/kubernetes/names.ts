@@ -7,7 +7,7 @@ export function objectName(name: string): string {
   return name.toLowerCase().replaceAll(/[^a-z0-9]/g, "-");
 }
 
-/** Annotation of a pod: the hash of everything that defines it. */
+/** The pod annotation that holds the hash of the pod's specification. */
 export const specAnnotation = labelKey.spec;
 
 /** The ConfigMap that holds the ownership record, volume markers and leases. Pulumi does not manage it. */
@@ -19,5 +19,5 @@ export const filledKey = (claim: string): string => `filled.${claim}`;
 /** Returns the name of the init container that prepares a container's directories. */
 export const initContainerName = (container: string): string => `prepare-${container}`;
 
-/** The init container's exit status when a volume that has held data is empty. */
+/** The init container's exit status when a volume that previously held data is now empty. */
 export const emptiedStatus = 3;

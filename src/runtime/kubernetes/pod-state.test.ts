@@ -57,12 +57,12 @@ test.each<[string, V1Pod | undefined, string]>([
     ),
     "running",
   ],
-])("the state is correct for a pod that %s", (_, pod, expected) => {
+])("the state is reported correctly for a pod that %s", (_, pod, expected) => {
   const { status, obstacle } = stateIn({ workload, pod }, "peer");
   expect([status, obstacle?.kind].join(" ").trim()).toBe(expected);
 });
 
-test("an outdated pod counts as running with its old hash in a StatefulSet, and as waiting in a Deployment", () => {
+test("an outdated pod is reported as running (with its old hash) in a StatefulSet, but as waiting in a Deployment", () => {
   const pod = podWith(running);
   expect(stateIn({ workload, pod }, "peer")).toMatchObject({ status: "running", spec: "old" });
   expect(stateIn({ workload: workloadOf("Deployment"), pod }, "peer").status).toBe("waiting");

@@ -41,7 +41,7 @@ export async function scale(of: Pod, replicas: 0 | 1): Promise<void> {
   await (await connectApi(of.cluster)).send("PATCH", `${workloadPath(of)}/scale`, { spec: { replicas } });
 }
 
-/** Deletes exactly this pod (by UID) with its grace period, and waits for the deletion. */
+/** Deletes a pod by UID, so that its replacement is not affected, and waits until the pod has terminated. */
 export async function deletePodAndWait(
   { name, cluster }: Pod,
   { metadata = {}, spec }: V1Pod,
@@ -59,7 +59,7 @@ export async function deleteAndWait(api: Api, path: string): Promise<void> {
   await waitForDeletion(api, path, limits.dockerSeconds);
 }
 
-/** Waits for an object's deletion. A new object with the same name ends the wait. */
+/** Waits until an object is deleted, or replaced by a new object with the same name. */
 async function waitForDeletion(api: Api, path: string, seconds: number): Promise<void> {
   const terminating = await poll(
     { pauseMs: 300 },
@@ -68,6 +68,6 @@ async function waitForDeletion(api: Api, path: string, seconds: number): Promise
   );
   if (terminating)
     throw new ClusterError(
-      `${path.split("/").slice(-2).join("/")} still exists after ${seconds} s. If its node is down, restore it. If the node is permanently lost: kubectl delete node NAME`,
+      `${path.split("/").slice(-2).join("/")} still exists after ${seconds} s. If its node is down, restore the node. If the node is permanently lost, run: kubectl delete node NAME`,
     );
 }

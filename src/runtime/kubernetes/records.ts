@@ -10,7 +10,7 @@ export type Records = Readonly<Record<string, string | undefined>>;
 
 /** Returns the error message for a namespace without records of this network. */
 export function noRecords({ namespace, context }: ClusterTarget): string {
-  return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} for this network. The first pulumi up creates it; if it was deleted, see "Lost records" in docs/networks/kubernetes.md`;
+  return `namespace ${namespace} of ${context} has no ConfigMap ${recordsName} for this network. The first pulumi up creates the ConfigMap. If it was deleted, see "Lost records" in docs/networks/kubernetes.md`;
 }
 
 /** Returns the records, or undefined if no network owns the namespace. @throws ClusterError */

@@ -19,7 +19,7 @@ export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
     state: async () => stateIn(await findPod(pod), container),
     checkPasses: isReady,
     failedCheck: async () => undefined,
-    // A port forward targets one pod, so another pod's address needs a forward to that pod.
+    // A port forward reaches only one pod. If the host is another pod's address, forward to that pod instead.
     dial: (host, port) =>
       forwardPort(host.endsWith(suffix) ? { ...pod, name: host.slice(0, -suffix.length) } : pod, port),
     listens: isReady,
@@ -47,7 +47,7 @@ export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
     async lastLines() {
       const found = await findPod(pod);
       if (stateIn(found, container).status === "waiting")
-        return `(it has not started: ${(await lastFailureEvent(pod.cluster, found)) ?? "the cluster gives no reason"})`;
+        return `(the container has not started: ${(await lastFailureEvent(pod.cluster, found)) ?? "the cluster gives no reason"})`;
       return withoutStacks(await podLogText(pod, container, { tail: readLines }));
     },
     searchLog: async (words) =>

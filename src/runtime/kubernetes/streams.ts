@@ -23,7 +23,7 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
   ]);
   const sent = new PassThrough();
   const stream = new Duplex({ read() {}, write: (chunk, _encoding, done) => sent.write(chunk, done) });
-  // It may fail before the caller adds a listener.
+  // The stream may fail before the caller adds an error listener.
   stream.on("error", () => {});
   const received = sink((chunk) => stream.push(chunk));
   const failed = sink((output) =>
@@ -61,7 +61,7 @@ export async function runInPod(
   let bytes = 0;
   const into = (chunks: Buffer[]) => (chunk: Buffer) => {
     bytes += chunk.length;
-    if (bytes > limits.outputBytes) stop.abort("its output exceeded the limit");
+    if (bytes > limits.outputBytes) stop.abort("the command's output exceeded the limit");
     else chunks.push(chunk);
   };
   const input =
@@ -86,9 +86,12 @@ export async function runInPod(
     ),
   );
   socket.once("close", () => stop.abort("the connection was closed"));
-  const unwatch = onAbort(signal, () => stop.abort("it was interrupted"));
+  const unwatch = onAbort(signal, () => stop.abort("the command was interrupted"));
   const timer = Number.isFinite(timeoutSeconds)
-    ? setTimeout(() => stop.abort(`it did not finish within ${timeoutSeconds} s`), timeoutSeconds * 1000)
+    ? setTimeout(
+        () => stop.abort(`the command did not finish within ${timeoutSeconds} s`),
+        timeoutSeconds * 1000,
+      )
     : undefined;
   await new Promise<void>((resolve) => onAbort(stop.signal, resolve));
   clearTimeout(timer);
@@ -123,7 +126,7 @@ function openWithTimeout(pod: string, opening: Promise<WebSocket>): Promise<WebS
       opening.then((late) => late.terminate()).catch(() => {});
     }, limits.openSeconds * 1000);
     opening
-      // The SDK rejects with an event, which also holds the request and its credentials.
+      // Keep only the message. The SDK rejects with an event that also holds the request and its credentials.
       .then(resolve, ({ message }: Error) => reject(new ClusterError(`no connection to ${pod}: ${message}`)))
       .finally(() => clearTimeout(timer));
   });

@@ -26,16 +26,16 @@ interface MountedClaim {
   readonly template?: PodTemplate | undefined;
 }
 
-/** Attaching a cloud disk can take minutes. */
+/** Start timeout of a helper pod. Attaching a cloud disk can take minutes. */
 const startSeconds = 180;
 const obstacleSeconds = 30;
-/** Maximum lifetime of a helper pod. If a killed command leaves the pod behind, it then releases its volume. */
+/** Maximum lifetime of a helper pod. A pod left behind by a killed command releases its volume after this time. */
 const lifetimeSeconds = { read: 900, write: 86_400 };
 const resources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "1", memory: "128Mi" } };
 
 /**
- * Returns a function that runs scripts with a PVC mounted: in the running container that uses it, or else in a helper
- * pod. Returns undefined if the PVC has no volume.
+ * Returns a function that runs scripts on a PVC. The scripts run in the container that mounts the PVC if it is running,
+ * and otherwise in a helper pod. Returns undefined if the PVC has no volume.
  * @param defer registers the deletion of the helper pod
  * @throws ClusterError
  */
@@ -107,14 +107,14 @@ export async function openClaim(
   return execIn({ ...server, name });
 }
 
-/** Returns the pod template of another StatefulSet, preferably of the same role, if a PVC's StatefulSet is missing. */
+/** Returns a substitute pod template for a PVC whose StatefulSet is missing. Prefers a template of the same role. */
 async function siblingTemplate({ server, container }: MountedClaim): Promise<PodTemplate> {
   const api = await connectApi(server.cluster);
-  const ours = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(
+  const templates = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(
     ({ spec }) => (spec?.template.metadata?.labels?.[labelKey.stack] ? spec.template : []),
   );
-  const sibling = ours.find(({ spec }) => spec?.containers[0]?.name === container);
+  const sibling = templates.find(({ spec }) => spec?.containers[0]?.name === container);
   if (sibling) return sibling;
-  if (ours[0]?.spec) return { spec: { ...ours[0].spec, affinity: {} } };
+  if (templates[0]?.spec) return { spec: { ...templates[0].spec, affinity: {} } };
   throw new ClusterError(`StatefulSet ${server.name} is missing. Run pulumi up --refresh`);
 }

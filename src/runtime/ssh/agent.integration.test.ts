@@ -31,7 +31,7 @@ test("a certificate in the agent is reported as unsupported", async () => {
 
 test("an agent that holds only a security key is not reported as empty", async () => {
   const agent = await startSshAgent();
-  // A security key cannot be added without the device.
+  // The test cannot add a real security key to the agent, because that requires the hardware device.
   const list = "#!/bin/sh\necho 'sk-ssh-ed25519@openssh.com AAAA ann'\n";
   writeFileSync(join(folder, "ssh-add"), list, { mode: 0o755 });
   vi.stubEnv("PATH", `${folder}:${process.env.PATH}`);

@@ -20,7 +20,7 @@ export async function connectViaBroker(path: string, target: SshTarget): Promise
   };
 }
 
-/** Sends the request. Returns the socket, paused after the response line. */
+/** Sends a request to the broker and reads the response line. Returns the socket with the remaining data unread. */
 async function sendBrokerRequest(path: string, request: BrokerRequest): Promise<Socket> {
   const server = describeTarget(request.target);
   const socket = connect({ path, allowHalfOpen: true });

@@ -23,7 +23,7 @@ export type BrokerRequest = { readonly target: SshTarget } & (
   | { readonly kind: "unix"; readonly path: string }
 );
 
-/** The response line. `ok` is followed by frames (exec) or the raw stream (tcp, unix). */
+/** The broker's response line. On success, it is followed by frames (exec) or by the raw stream (tcp, unix). */
 export type BrokerResponse =
   | { readonly ok: true }
   | { readonly ok: false; readonly failure: SshFailure; readonly message: string };
@@ -35,8 +35,8 @@ export interface BrokerServer {
 }
 
 /**
- * Starts the SSH broker, which shares a pool's connections with other processes of the same user. Logins use the pool's
- * agent. A client specifies the server and its pinned key, as for a direct connection.
+ * Starts the SSH broker, which shares a pool's connections with other processes of the same user. Logins use the SSH
+ * agent of this process. A client specifies the server and its pinned host key, as it would for a direct connection.
  */
 export async function serveBroker(pool: SshPool): Promise<BrokerServer> {
   const directory = await mkdtemp(join(tmpdir(), "consortium-ssh-"));

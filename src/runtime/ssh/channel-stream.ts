@@ -2,8 +2,8 @@ import { Duplex } from "node:stream";
 import type { ClientChannel } from "ssh2";
 
 /**
- * A forwarding channel that behaves like a local socket: destroying it closes it immediately. ssh2's stream closes only
- * when the server confirms, which a hung server never does.
+ * Wraps a forwarding channel so that it closes immediately when destroyed, like a local socket. ssh2's own stream
+ * closes only after the server confirms, and a hung server never confirms.
  */
 export class ChannelStream extends Duplex {
   readonly #channel: ClientChannel;

@@ -10,7 +10,7 @@ describe("explain", () => {
     {
       error: { message: "Too many authentication failures", code: 2 },
       failure: "authentication",
-      says: /^ops@k1:2222: the server disconnected after the first few keys .*available: KEYS\).* agent that holds only this login's key/,
+      says: /^ops@k1:2222: the server disconnected before all keys were tried .*available: KEYS\).* agent that holds only this login's key/,
     },
     {
       error: { message: "All configured authentication methods failed", level: "client-authentication" },
@@ -30,7 +30,7 @@ describe("explain", () => {
     {
       error: { message: "Timed out while waiting for handshake", level: "client-timeout" },
       failure: "unreachable",
-      says: /no SSH session within 15 s/,
+      says: /no SSH session was established within 15 s/,
     },
     {
       error: { message: "Connection lost before handshake" },
@@ -43,7 +43,7 @@ describe("explain", () => {
       tried: "KEYS",
     });
     expect(explained).toMatchObject({ failure, message: expect.stringMatching(says) });
-    // A rejected login is never transient, and retries incur sshd's per-source penalties.
+    // A rejected login is never transient, and sshd penalises a source address that keeps retrying.
     expect(isRetryable(explained)).toBe(failure !== "authentication");
   });
 });

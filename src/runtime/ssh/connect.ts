@@ -28,7 +28,7 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   const credentials = options.credentials ?? {};
   const timeoutSeconds = options.timeoutSeconds ?? limits.dialSeconds;
   const login = await loginMethods(target, credentials);
-  // Loaded on demand: a step that goes through a broker never needs it.
+  // ssh2 is loaded on demand, because a step that connects through the broker never needs it.
   const { default: ssh2 } = await import("ssh2");
   const client = new ssh2.Client();
   let observed: Buffer | undefined;
@@ -93,7 +93,7 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
     throw new SshError(
       "authentication",
       `${describeTarget(target)}: the ssh agent at ${agent} does not respond (${messageOf(error)}). ` +
-        `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   For a demo: eval "$(./consortium env)"`,
+        `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   For a demo, run: eval "$(./consortium env)"`,
     );
   });
   if (keys.length === 0)
@@ -127,8 +127,8 @@ async function agentKeys(socket: string): Promise<ParsedKey[]> {
 }
 
 /**
- * Describes the agent's keys that the client silently skips, for error messages: ` (not …)`. Returns an empty string if
- * there are none, or if `ssh-add` is unavailable.
+ * Returns a note for error messages that lists the agent's unsupported key types, which the client silently skips.
+ * Returns an empty string if there are no such keys, or if `ssh-add` is unavailable.
  */
 export async function describeSkippedKeys(socket: string): Promise<string> {
   const { stdout } = await tryRun(["ssh-add", "-L"], { env: { SSH_AUTH_SOCK: socket }, timeoutSeconds: 5 });
@@ -160,7 +160,7 @@ export function explain(
   if (tooMany.test(text))
     return because(
       "authentication",
-      `the server disconnected after the first few keys (MaxAuthTries, 6 by default; available: ${tried}). ` +
+      `the server disconnected before all keys were tried (MaxAuthTries is 6 by default; available: ${tried}). ` +
         `Use an agent that holds only this login's key: eval "$(ssh-agent)" && ssh-add <key file>`,
     );
   if (loginRefused(error))
@@ -172,7 +172,7 @@ export function explain(
   if (level === "client-timeout" || /timed out while waiting for handshake/i.test(text))
     return because(
       "unreachable",
-      `no SSH session within ${timeoutSeconds} s. Check that the server is running, the address and port are correct, and no firewall drops the packets`,
+      `no SSH session was established within ${timeoutSeconds} s. Check that the server is running, the address and port are correct, and no firewall drops the packets`,
     );
   if (code === "ENOTFOUND" || code === "EAI_AGAIN")
     return because(

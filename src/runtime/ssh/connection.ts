@@ -12,7 +12,7 @@ import { Semaphore } from "./semaphore.js";
 import { attach, type Streams } from "./streams.js";
 import type { ExecOptions, ExecResult } from "./types.js";
 
-/** Concurrent sessions per connection. sshd allows 10 (MaxSessions) and frees them with a short delay. */
+/** Maximum concurrent commands per connection. sshd allows 10 sessions (MaxSessions) and frees each after a delay. */
 const execChannels = 8;
 
 /** Sessions reserved for killing commands. */
@@ -22,8 +22,8 @@ const killChannels = 2;
 type Open = (done: (error: Error | undefined, channel: ClientChannel) => void) => void;
 
 /**
- * One live SSH connection to one server. A call always fails at its deadline, and any processes that it leaves on the
- * server are killed afterwards.
+ * One live SSH connection to one server. A call fails as soon as its timeout expires, even if the server hangs. Any
+ * processes that the call started on the server are then killed.
  */
 export class SshConnection {
   readonly server: string;
@@ -54,7 +54,7 @@ export class SshConnection {
     const seconds = options.timeoutSeconds ?? limits.commandSeconds;
     const stop = new AbortController();
     const late = () =>
-      stop.abort(this.#late(`the command did not finish within ${seconds} s and was stopped`));
+      stop.abort(this.#timeoutError(`the command did not finish within ${seconds} s and was stopped`));
     const timer = seconds === noLimit ? undefined : setTimeout(late, seconds * 1000);
     const unwatch = onAbort(options.signal, () =>
       stop.abort(new SshError("aborted", `${this.server}: the command was cancelled`)),
@@ -104,11 +104,11 @@ export class SshConnection {
     this.#lost.abort();
   }
 
-  #late(what: string): SshError {
+  #timeoutError(what: string): SshError {
     return new SshError("timeout", `${this.server}: ${what}`);
   }
 
-  #broken(error?: unknown): SshError {
+  #lostError(error?: unknown): SshError {
     return new SshError(
       "lost",
       `${this.server}: the connection was lost${error === undefined ? "" : ` (${messageOf(error)})`}; running commands may or may not have completed`,
@@ -131,7 +131,7 @@ export class SshConnection {
       watches.push(onAbort(this.#lost.signal, end));
       watches.push(onAbort(stop.signal, () => void this.#terminate(mark, ended).finally(end)));
       const silent = () =>
-        stop.abort(this.#late(`the server did not start a command within ${limits.openSeconds} s`));
+        stop.abort(this.#timeoutError(`the server did not start a command within ${limits.openSeconds} s`));
       const timer = setTimeout(silent, limits.openSeconds * 1000);
       watches.push(() => clearTimeout(timer));
       const line = `exec env ${mark} sh -c ${quote(command)}`;
@@ -141,12 +141,12 @@ export class SshConnection {
         opened.once("close", end);
         streams = attach(opened, options, stop, this.server);
       });
-      // The exit may be seen before the start, because all events of a short command can arrive in one packet.
+      // The command may exit before `starting` resolves, because one packet can carry all of its events.
       await Promise.race([starting, ended]);
       await ended;
       stop.signal.throwIfAborted();
       const code = streams?.code();
-      if (streams === undefined || code === undefined) throw this.#broken();
+      if (streams === undefined || code === undefined) throw this.#lostError();
       return { code, ...streams.text() };
     } finally {
       for (const unwatch of watches) unwatch();
@@ -185,7 +185,8 @@ export class SshConnection {
   async #channel(what: string, option: string, open: Open): Promise<Duplex> {
     let late = () => {};
     const silence = new Promise<never>((_, reject) => {
-      late = () => reject(this.#late(`cannot open ${what}: no response within ${limits.openSeconds} s`));
+      late = () =>
+        reject(this.#timeoutError(`cannot open ${what}: no response within ${limits.openSeconds} s`));
     });
     const timer = setTimeout(late, limits.openSeconds * 1000);
     const opening = this.#openWith(open, (channel) => new ChannelStream(channel));
@@ -196,8 +197,8 @@ export class SshConnection {
       if (error instanceof SshError) throw error;
       const prohibited = (error as { reason?: number | string }).reason === 1;
       const remedy = prohibited
-        ? `set ${option} yes in its sshd_config`
-        : "check that the service listens there";
+        ? `set ${option} yes in the server's sshd_config`
+        : "check that the service is listening on that address";
       throw new SshError("channel", `${this.server}: cannot open ${what} (${messageOf(error)}); ${remedy}`);
     } finally {
       clearTimeout(timer);
@@ -207,8 +208,8 @@ export class SshConnection {
   /** Requests a channel. Fails if the connection is lost before the response. */
   #openWith<T>(open: Open, opened: (channel: ClientChannel) => T): Promise<T> {
     return new Promise<T>((resolve, reject) => {
-      if (!this.open) return reject(this.#broken());
-      const unwatch = onAbort(this.#lost.signal, () => reject(this.#broken()));
+      if (!this.open) return reject(this.#lostError());
+      const unwatch = onAbort(this.#lost.signal, () => reject(this.#lostError()));
       try {
         open((error, channel) => {
           unwatch();
@@ -217,14 +218,14 @@ export class SshConnection {
         });
       } catch (error) {
         unwatch();
-        reject(this.#broken(error));
+        reject(this.#lostError(error));
       }
     });
   }
 
   /**
-   * Kills a remote command: TERM, then KILL. sshd forwards no signals for root's sessions, so the processes are found
-   * by a marker in their environment. If that times out, the server is considered hung and the connection is dropped.
+   * Kills a remote command with TERM, then KILL. sshd does not forward signals in root's sessions, so the processes are
+   * found by a marker in their environment. If the kill times out, the server counts as hung and is disconnected.
    */
   async #terminate(mark: string, ended: Promise<unknown>): Promise<void> {
     const removed = ended.then(() => true);

@@ -11,7 +11,7 @@ export const brokerVariable = "CONSORTIUM_SSH_BROKER";
  * Connects to a server: through the broker if `CONSORTIUM_SSH_BROKER` is set, or else directly, with a pinned host key
  * and the keys of the agent at `SSH_AUTH_SOCK`. Resolves once the server has responded. The policy applies only to
  * direct connections. Close the connection when done, or the process stays alive.
- * @param signal closes the connection, or cancels the attempt
+ * @param signal closes the connection or cancels the connection attempt when aborted
  * @throws SshError that names the server and the remedy.
  */
 export async function dial(

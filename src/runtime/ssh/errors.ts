@@ -4,7 +4,7 @@ export type SshFailure =
   | "unreachable"
   /** The server's host key differs from the pinned one. */
   | "host-key"
-  /** The server rejected all keys, or there is no agent. */
+  /** The server rejected all keys, or no SSH agent is available. */
   | "authentication"
   /** The connection was lost during the handshake (often sshd's MaxStartups). */
   | "handshake"
@@ -36,7 +36,7 @@ export function isRetryable(error: unknown): boolean {
   return error instanceof SshError && (error.failure === "unreachable" || error.failure === "handshake");
 }
 
-/** Returns the message of any thrown value. JSON parse errors are replaced, because they can quote a secret. */
+/** Returns the message of any thrown value. A JSON parse error gets a fixed text, because it may quote a secret. */
 export function messageOf(error: unknown): string {
   if (error instanceof SyntaxError && error.message.includes("JSON")) return "invalid JSON";
   return error instanceof Error ? error.message : String(error);

@@ -38,23 +38,23 @@ function newPool(): SshPool {
 }
 
 describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, { fault: "stuck" }])(
-  "a server that is $fault",
+  "on a server with the fault $fault",
   ({ fault }) => {
-    test("fails a command at its timeout, although the command cannot be killed", async () => {
+    test("a command fails at its timeout, even though the remote process cannot be killed", async () => {
       const connection = newPool().link((await serverWith(fault)).target);
       await expect(connection.exec("true", { timeoutSeconds: 0.2 })).rejects.toMatchObject({
         failure: "timeout",
       });
     });
 
-    test("fails the commands that wait for a session behind the stuck ones", async () => {
+    test("commands that are queued behind stuck commands also fail", async () => {
       const connection = newPool().link((await serverWith(fault)).target);
       const all = Array.from({ length: 20 }, () => connection.exec("true", { timeoutSeconds: 0.2 }));
       const failures = (await Promise.allSettled(all)).map((end) => end.status);
       expect(new Set(failures)).toEqual(new Set(["rejected"]));
     });
 
-    test("has its connection dropped, and the next command reconnects", async () => {
+    test("the connection is dropped, and the next command reconnects", async () => {
       const server = await serverWith(fault);
       const pool = newPool();
       const connection = await pool.connection(server.target);
@@ -64,7 +64,7 @@ describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, {
       expect(server.logins()).toBe(2);
     });
 
-    test("fails a cancelled command immediately", async () => {
+    test("a cancelled command fails immediately", async () => {
       const connection = newPool().link((await serverWith(fault)).target);
       const stop = new AbortController();
       const running = connection.exec("true", { signal: stop.signal, timeoutSeconds: 3600 });
@@ -74,11 +74,11 @@ describe.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }, {
   },
 );
 
-describe("connections to sockets behind a server", () => {
+describe("forwarded connections", () => {
   useLimits({ openSeconds: 0.5 });
 
   test.each<{ fault: Fault }>([{ fault: "frozen" }, { fault: "no-channel" }])(
-    "fail when it is $fault",
+    "fail if the server has the fault $fault",
     async ({ fault }) => {
       const connection = newPool().link((await serverWith(fault)).target);
       await expect(connection.connectTcp("127.0.0.1", 2181)).rejects.toMatchObject({ failure: "timeout" });
@@ -89,7 +89,7 @@ describe("connections to sockets behind a server", () => {
   );
 });
 
-test("a connection to an unresponsive socket closes as soon as it is destroyed", async () => {
+test("close as soon as they are destroyed, even if the remote socket is unresponsive", async () => {
   const connection = newPool().link((await serverWith("stuck")).target);
   const socket = await connection.connectUnix("/var/run/docker.sock");
   const reading = socket.toArray();
@@ -98,8 +98,8 @@ test("a connection to an unresponsive socket closes as soon as it is destroyed",
   expect(socket.closed).toBe(true);
 });
 
-describe("a server that sends endless output", () => {
-  test("fails the command that collects its output", async () => {
+describe("when a server sends endless output", () => {
+  test("a command that buffers the output fails", async () => {
     const connection = newPool().link((await serverWith("flood")).target);
     await expect(connection.exec("true")).rejects.toMatchObject({
       failure: "output",
@@ -107,7 +107,7 @@ describe("a server that sends endless output", () => {
     });
   });
 
-  test("fails the command through a broker, too", async () => {
+  test("the command also fails if it runs through the broker", async () => {
     const { target } = await serverWith("flood");
     const broker = await serveBroker(newPool());
     ends.push(() => broker.close());
@@ -116,7 +116,7 @@ describe("a server that sends endless output", () => {
     });
   });
 
-  test("is throttled by a busy reader", async () => {
+  test("a busy reader applies backpressure", async () => {
     const { target } = await serverWith("flood");
     const broker = await serveBroker(newPool());
     ends.push(() => broker.close());
@@ -132,7 +132,7 @@ describe("a server that sends endless output", () => {
     await expect.poll(() => taken, { timeout: 20_000 }).toBeGreaterThan(0);
     stop.abort();
     await expect(running).rejects.toMatchObject({ failure: "aborted" });
-    // One frame: nothing more arrived while the reader was busy.
+    // Only one frame was received, so no data arrived while the reader was busy.
     expect(taken).toBeLessThanOrEqual(64 * 1024);
   });
 });

@@ -14,7 +14,7 @@ export const frame = {
   stdout: 3,
   /** server → client: bytes of standard error */
   stderr: 4,
-  /** server → client: the end, JSON `{code}` or `{failure, message}` */
+  /** server → client: the final frame, with JSON `{code}` or `{failure, message}` */
   exit: 5,
 } as const;
 
@@ -55,8 +55,8 @@ export class FrameReader {
 }
 
 /**
- * Waits for the first line of a stream and leaves everything after it unread. Afterwards the stream is in its initial
- * state, neither flowing nor paused: an HTTP client starts to read only such a stream.
+ * Reads the first line of a stream and leaves the rest unread. Afterwards the stream is neither flowing nor paused,
+ * because Node's HTTP client does not read from a stream that was explicitly paused.
  * @throws Error if the stream ends first.
  */
 export function readLine(from: import("node:net").Socket): Promise<string> {

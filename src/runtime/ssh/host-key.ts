@@ -55,14 +55,15 @@ export function readPastedKey(text: string): string {
   const type = types.find((one) => [...keys].some((key) => key.startsWith(`${one} `)));
   const [key, ...others] = [...keys].filter((one) => one.startsWith(`${type} `));
   if (key === undefined) throw new Error(withoutKey(text));
-  if (others.length > 0) throw new Error(`the key of one server; found ${others.length + 1} of type ${type}`);
+  if (others.length > 0)
+    throw new Error(`the key of one server; found ${others.length + 1} keys of type ${type}`);
   return key;
 }
 
 /** Extracts the key from a line: `[names] type base64 [comment]`. Returns undefined for unsupported types. */
 function keyIn(line: string): string | undefined {
   const words = line.trim().split(/\s+/);
-  // A line with a marker holds a CA or a revoked key.
+  // In known_hosts, a line that starts with @ holds a CA key or a revoked key.
   if (words[0]?.startsWith("@")) return undefined;
   const at = words.findIndex((word) => Object.hasOwn(signatureAlgorithms, word));
   if (at < 0) return undefined;
@@ -107,7 +108,7 @@ export function pinnedKey(target: SshTarget): HostKey {
     throw new SshError(
       "target",
       `${describeTarget(target)}: the host key ${messageOf(error)}. ` +
-        `Get it from the server itself: cat /etc/ssh/ssh_host_ed25519_key.pub`,
+        `To get the key, run on the server: cat /etc/ssh/ssh_host_ed25519_key.pub`,
     );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Calls `act` once when the signal is aborted, or immediately if it is already aborted: a signal does not report an
- * abort that happened before the listener was added. Returns a function that stops watching.
+ * Calls `act` once when the signal is aborted. If the signal is already aborted, calls `act` immediately, which
+ * `addEventListener` would not do. Returns a function that removes the listener.
  */
 export function onAbort(signal: AbortSignal | undefined, act: () => void): () => void {
   if (signal?.aborted) act();

@@ -17,10 +17,10 @@ export interface DialPolicy {
   readonly deadlineSeconds?: number;
 }
 
-/** Options of a pool for one login. */
+/** The retry policy and credentials for one connection. */
 export interface ConnectionOptions extends DialPolicy {
   readonly credentials?: SshCredentials;
-  /** Login on the jump host, if it differs from the login on the server. */
+  /** Credentials for the jump host, if they differ from those for the server. */
   readonly jumpCredentials?: SshCredentials;
 }
 
@@ -125,7 +125,7 @@ function jumpOptions({ credentials, jumpCredentials, ...policy }: ConnectionOpti
   return login === undefined ? policy : { ...policy, credentials: login };
 }
 
-/** A refused forwarding on the jump host means that the server behind it cannot be reached. */
+/** Returns a `catch` handler that reports a failed forward on the jump host as an unreachable target server. */
 function viaJump(target: SshTarget): (error: unknown) => never {
   return (error) => {
     if (error instanceof SshError && (error.failure === "channel" || error.failure === "timeout"))

@@ -72,14 +72,14 @@ describe.each(servers)("on $server", ({ start }) => {
       });
     });
 
-    test("forwards stdin and sends EOF", async () => {
+    test("stdin is forwarded to the command, followed by EOF", async () => {
       expect((await connection.exec("cat; echo END", { stdin: "grüße\n" })).stdout).toBe("grüße\nEND\n");
       expect((await connection.exec("wc -c", { stdin: new Uint8Array(3) })).stdout.trim()).toBe("3");
       expect((await connection.exec("cat", { stdin: Readable.from(["a", "b"]) })).stdout).toBe("ab");
       expect((await connection.exec("cat")).stdout).toBe("");
     });
 
-    test("round-trips 4 MiB through stdin and stdout", async () => {
+    test("4 MiB sent to stdin come back unchanged on stdout", async () => {
       const { code, stdout } = await connection.exec("cat", { stdin: "0123456789abcdef".repeat(256 * 1024) });
       expect(code).toBe(0);
       expect(stdout.length).toBe(4 * 1024 * 1024);
@@ -99,7 +99,7 @@ describe.each(servers)("on $server", ({ start }) => {
       await nothingRuns(connection, "slee[p] 61");
     });
 
-    test("an aborted command is stopped, whether it is requested, starting or running", async () => {
+    test("an aborted command is stopped, whether it was only requested, is starting or is running", async () => {
       const ends = [0, 1, 2, 4, 8, 16, 200].map(async (milliseconds) => {
         const abort = new AbortController();
         setTimeout(() => abort.abort(), milliseconds);
@@ -179,7 +179,7 @@ describe.each(servers)("on $server", ({ start }) => {
     await jump.close();
   });
 
-  test("a different host key of the same type is rejected before login, with both fingerprints", async () => {
+  test("a different host key of the same type is rejected before login, and the error shows both fingerprints", async () => {
     const before = server.logins();
     const wrong = {
       ...server.target,
@@ -192,7 +192,7 @@ describe.each(servers)("on $server", ({ start }) => {
     expect(server.logins()).toBe(before);
   });
 
-  test("a server without a key of the pinned type is a host key mismatch", async () => {
+  test("a host key mismatch is reported if the server has no key of the pinned type", async () => {
     const ecdsa =
       "ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTYAAAAIbmlzdHAyNTYAAABBBEmKSENjQEezOmxkZMy7opKgwFB9nkt5YRrYMjNuG5N87uRgg6CLrbo5wAdT/y6v0mKV0U2w0WZ2YB/++Tpockg=";
     process.env.SSH_AUTH_SOCK = agent.socket;
@@ -230,7 +230,7 @@ describe.each(servers)("on $server", ({ start }) => {
 });
 
 describe("a server that allows only 3 sessions", () => {
-  test("refused sessions are retried until they succeed", async () => {
+  test("runs all commands, because the client retries refused sessions", async () => {
     const server = await startServer({ authorized: agent.publicKey, maxSessions: 3 });
     const pool = new SshPool();
     const connection = pool.link(server.target, { credentials: { agentSocket: agent.socket } });
@@ -256,7 +256,7 @@ describe("the error explains the cause", () => {
     await expect(dial(nowhere)).rejects.toThrow(/the ssh agent at \/nonexistent\/agent does not respond/);
   });
 
-  test("when the port is closed, after the configured number of attempts", async () => {
+  test("when the port is still closed after the configured number of attempts", async () => {
     const pool = new SshPool();
     await expect(
       pool.connection(nowhere, { attempts: 3, credentials: { agentSocket: agent.socket } }),
@@ -272,7 +272,7 @@ describe("the error explains the cause", () => {
     );
   });
 
-  test("when the server sends nothing, after the timeout of one attempt", async () => {
+  test("when the server sends nothing until the attempt times out", async () => {
     const silent = createServer(() => {});
     const port = await listening(silent, { host: "127.0.0.1", port: 0 });
     await expect(
@@ -280,7 +280,7 @@ describe("the error explains the cause", () => {
         { ...nowhere, port },
         { attempts: 1, perDialSeconds: 0.3, credentials: { agentSocket: agent.socket } },
       ),
-    ).rejects.toThrow(/no SSH session within 0\.3 s/);
+    ).rejects.toThrow(/no SSH session was established within 0\.3 s/);
     silent.close();
   });
 
@@ -290,7 +290,7 @@ describe("the error explains the cause", () => {
   });
 });
 
-/** Waits until no process matches. A stopped command fails immediately, but exits on the server a moment later. */
+/** Waits until no process matches. A stopped command fails immediately, but its remote process exits later. */
 async function nothingRuns(connection: Connection, pattern: string): Promise<void> {
   const count = async () => (await connection.exec(`ps ax -o args= | grep -c '^${pattern}$'`)).stdout.trim();
   await expect.poll(count, { timeout: 20_000 }).toBe("0");

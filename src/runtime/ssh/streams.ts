@@ -6,7 +6,7 @@ import type { ExecOptions, ExecResult } from "./types.js";
 
 /** The output and status of a started command. */
 export interface Streams {
-  /** Returns its exit status, or undefined until the server reports it. */
+  /** Returns the command's exit status, or undefined until the server reports it. */
   code(): number | undefined;
   /** Returns the collected output. */
   text(): Pick<ExecResult, "stdout" | "stderr">;

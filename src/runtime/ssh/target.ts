@@ -1,19 +1,19 @@
 import { endpoint } from "../endpoint.js";
 
-/** An SSH endpoint and user. All fields are stack data; none comes from the operator's machine. */
+/** An SSH endpoint and user. All fields come from the stack file, never from the operator's SSH configuration. */
 export interface SshTarget {
   /** Name or address of the machine's SSH server. */
   readonly host: string;
   /** TCP port of the SSH server. */
   readonly port: number;
   readonly user: string;
-  /** The server's public key in authorized_keys format, e.g. `ssh-ed25519 AAAA…`. Nothing else is accepted. */
+  /** The server's public key in authorized_keys format, e.g. `ssh-ed25519 AAAA…`. Any other key is rejected. */
   readonly hostKey: string;
-  /** Log in through this machine (direct-tcpip), which has its own pinned key. */
+  /** The jump host to connect through (direct-tcpip). It has its own pinned host key. */
   readonly jump?: SshTarget;
 }
 
-/** SSH credentials; by default the agent behind `SSH_AUTH_SOCK`. Never part of a stack's plain data. */
+/** SSH credentials. The default is the agent at `SSH_AUTH_SOCK`. A stack never stores them unencrypted. */
 export interface SshCredentials {
   /** Socket of an ssh agent. Default: `SSH_AUTH_SOCK`. */
   readonly agentSocket?: string;

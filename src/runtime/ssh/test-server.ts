@@ -10,7 +10,7 @@ import type { SshTarget } from "./target.js";
 /** An SSH server, for tests. */
 export interface TestServer {
   readonly target: SshTarget;
-  /** Logins so far. */
+  /** Returns the number of logins so far. */
   readonly logins: () => number;
   /** Breaks every connection, as a network failure would. */
   readonly breakConnections: () => void;
@@ -27,7 +27,7 @@ export interface TestAgent {
   close(): Promise<void>;
 }
 
-/** Generates an Ed25519 key pair in OpenSSH formats. Retries, because ssh2 1.17 cannot parse 1 in 256 of its keys. */
+/** Generates an Ed25519 key pair in OpenSSH format. Retries, because ssh2 1.17 cannot parse 1 in 256 of its keys. */
 export function newKey(): { readonly private: string; readonly public: string } {
   for (;;) {
     const pair = ssh2.utils.generateKeyPairSync("ed25519");
@@ -67,9 +67,9 @@ export async function startAgent(): Promise<TestAgent> {
   };
 }
 
-/** An in-process SSH server that records more about its clients. */
+/** An in-process SSH server that also counts agent forwarding requests. */
 export interface RecordingServer extends TestServer {
-  /** Sessions so far that offered the client's ssh agent. */
+  /** Returns the number of sessions in which the client requested agent forwarding. */
   readonly agentsOffered: () => number;
 }
 
@@ -111,8 +111,9 @@ export async function startServer(options: TestServerOptions): Promise<Recording
     let sessions = 0;
     client.on("error", () => {});
     client.on("authentication", (context) => {
-      const ours = context.method === "publickey" && context.key.data.equals(authorized.getPublicSSH());
-      if (!ours) return context.reject(["publickey"]);
+      const isAuthorizedKey =
+        context.method === "publickey" && context.key.data.equals(authorized.getPublicSSH());
+      if (!isAuthorizedKey) return context.reject(["publickey"]);
       if (context.signature !== undefined && context.blob !== undefined) {
         if (authorized.verify(context.blob, context.signature) !== true) return context.reject();
         logins += 1;
@@ -199,7 +200,7 @@ function misbehave(client: Connection, fault: Fault): void {
   if (fault === "frozen") (client as unknown as { _sock: Socket })._sock.pause();
 }
 
-/** One chunk of the flood. It stands for both Docker log frames and text without a line break. */
+/** One chunk of the `flood` fault's output. Tests read it both as Docker log frames and as text without line breaks. */
 const floodChunk = Buffer.alloc(64 * 1024, "x");
 
 function flood(channel: Duplex): void {

@@ -91,7 +91,7 @@ function signal(pid: number): void {
   }
 }
 
-/** Starts OpenSSH's agent with these private keys. The OpenSSH client is fully compatible only with that agent. */
+/** Starts a real `ssh-agent` with these private keys. The OpenSSH client does not fully work with ssh2's agent. */
 export async function startSshAgent(
   ...keys: readonly string[]
 ): Promise<{ readonly socket: string; close(): Promise<void> }> {

@@ -18,8 +18,8 @@ export interface ExecOptions {
    */
   readonly env?: Readonly<Record<string, string>>;
   /**
-   * The call always fails after this time, and the command is killed (TERM, then KILL). Includes the wait for a free
-   * session. Default: `limits.commandSeconds`. Use `noLimit` to disable it.
+   * Time after which the call fails and the command is killed (TERM, then KILL). It includes the wait for a free
+   * session. Default: `limits.commandSeconds`. Use `noLimit` to disable the timeout.
    */
   readonly timeoutSeconds?: number;
   /** Kills the command (TERM, then KILL) when aborted. */

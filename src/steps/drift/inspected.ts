@@ -8,7 +8,7 @@ interface PortBinding {
   readonly HostPort: string;
 }
 
-/** The part of `docker container inspect` that is compared. */
+/** The fields of `docker container inspect` that drift detection compares. */
 export interface InspectedContainer {
   readonly Id: string;
   readonly Name: string;

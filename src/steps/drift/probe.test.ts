@@ -69,7 +69,7 @@ function withDocker(): void {
     '"version --format") echo 20.10.24 ;;',
     '"ps -a") echo prod-kafka1; echo prod-gone ;;',
     `"container inspect") [ "$5" = prod-kafka1 ] && cat ${root}/inspected ;;`,
-    // docker cp writes a tar of the one file.
+    // docker cp writes a tar archive that contains the requested file.
     `"cp prod-kafka1:/etc/key") tar -C ${root}/up/etc -cf - key ;;`,
     '"network ls") echo prod-old ;;',
     '"network inspect") [ "$5" = prod-old ] && echo "bridge prod-old 172.31.0.0/16 3f9a" ;;',
@@ -198,10 +198,10 @@ describe("the server probe", () => {
   });
 });
 
-test("an unrecognised line is an error and is not treated as absence of drift", () =>
+test("fails on an unrecognised output line, instead of reporting no drift", () =>
   expect(() => parseProbe("Welcome to k1\n")).toThrow("unexpected probe output: Welcome to k1"));
 
-test("a container in a Docker network is reported with its networks, published ports and binds", () => {
+test("reports the networks, published ports and bind mounts of a container in a Docker network", () => {
   const bridged = {
     ...inspected,
     HostConfig: {
@@ -226,7 +226,7 @@ test("a container in a Docker network is reported with its networks, published p
   });
 });
 
-test("a container is reported with its user, entrypoint and privileges", () => {
+test("reports a container's user, entrypoint and privileges", () => {
   const free = {
     ...inspected,
     Config: { ...inspected.Config, Entrypoint: ["/bin/sh"], User: "root" },

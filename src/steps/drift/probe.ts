@@ -6,7 +6,7 @@ import { hibernationFile } from "../gates/hibernation.js";
 import { isMigrating } from "../gates/migration.js";
 import { type InspectedContainer, toActualContainer } from "./inspected.js";
 
-/** sha256 of empty input, which is the hash of a file that cannot be read. Uploaded files are never empty. */
+/** The SHA-256 hash of empty input. It indicates an unreadable file, because uploaded files are never empty. */
 const emptyInputHash = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
 /**

@@ -6,9 +6,12 @@ test.each([
   { ledger: undefined, action: "join" },
   { ledger: "aa", action: "nothing" },
   { ledger: "bb", action: "refuse" },
-])("a peer with genesis hash $ledger in a channel with hash aa: $action", ({ ledger, action }) => {
-  expect(joinAction({ ledger, orderers: "aa" }).action).toBe(action);
-});
+])(
+  "if a peer's genesis hash is $ledger and the channel's is aa, the action is $action",
+  ({ ledger, action }) => {
+    expect(joinAction({ ledger, orderers: "aa" }).action).toBe(action);
+  },
+);
 
 const definition = (sequence: number, version = "1.0"): Definition => ({
   sequence,
@@ -57,7 +60,7 @@ test.each([
     wanted: approval(2, "q", "2.0"),
     action: "approve",
   },
-])("the existing approval is $now: $action", ({ committed, approved, wanted, action }) => {
+])("if the existing approval is $now, the action is $action", ({ committed, approved, wanted, action }) => {
   expect(approveAction(wanted, { committed, approved })).toEqual({ action });
 });
 
@@ -65,7 +68,7 @@ test.each([
   {
     committed: definition(3),
     wanted: definition(2),
-    reason: "sequence 2 is lower than the committed 3; raise sequence to 4",
+    reason: "sequence 2 is lower than the committed sequence 3; raise sequence to 4",
   },
   {
     committed: definition(3),
@@ -82,7 +85,7 @@ test.each([
     wanted: definition(2),
     reason: "sequence 2 leaves a gap: the committed sequence is none; set sequence to 1",
   },
-])("approval and commit are both rejected: $reason", ({ committed, wanted, reason }) => {
+])("approval and commit are both rejected with the reason $reason", ({ committed, wanted, reason }) => {
   const refusal = { action: "refuse", reason };
   expect(approveAction({ ...wanted, packageId: "p" }, { committed, approved: undefined })).toEqual(refusal);
   expect(commitAction(wanted, committed, { Org1MSP: true })).toEqual(refusal);
@@ -96,6 +99,9 @@ test.each([
     result: { action: "wait", waiting: ["Org5MSP"] },
   },
   { committed: definition(1), approvals: {}, result: { action: "nothing" } },
-])("a commit with approvals $approvals: $result.action", ({ committed, approvals, result }) => {
-  expect(commitAction(definition(1), committed, approvals)).toEqual(result);
-});
+])(
+  "with the approvals $approvals, the commit step's action is $result.action",
+  ({ committed, approvals, result }) => {
+    expect(commitAction(definition(1), committed, approvals)).toEqual(result);
+  },
+);

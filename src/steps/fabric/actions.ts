@@ -1,6 +1,6 @@
 import { cannotFollow, type Definition } from "../../topology/fabric/definition.js";
 
-/** Decides the action of an operation from observed state. Other files execute it. */
+/** Pure functions that decide, from the observed state, which action a step takes. The steps perform the action. */
 
 /** The reason why an operation is rejected, with a remedy. */
 export interface Refusal {
@@ -8,13 +8,13 @@ export interface Refusal {
   readonly reason: string;
 }
 
-/** The genesis block hashes before a peer joins: that of its own ledger, if any, and that of the orderers. */
+/** The genesis block hashes that are compared before a join: the peer's (if it has a ledger) and the orderers'. */
 export interface ObservedMember {
   readonly ledger: string | undefined;
   readonly orderers: string;
 }
 
-/** Decides whether a peer must join. Never modifies a ledger of another network. */
+/** Decides whether a peer must join the channel. Refuses if the peer's ledger belongs to another network. */
 export function joinAction({
   ledger,
   orderers,
@@ -25,12 +25,12 @@ export function joinAction({
     action: "refuse",
     reason:
       `the peer's genesis block is ${ledger.slice(0, 16)}…, but the channel's is ${orderers.slice(0, 16)}…: ` +
-      "the peer holds data of another network. Give it an empty volume, or restore its original network",
+      "the peer holds data of another network. Give the peer an empty volume, or restore the network that the data belongs to",
   };
 }
 
 export interface ObservedChaincode {
-  /** The channel's definition. */
+  /** The definition that is committed in the channel. */
   readonly committed: Definition | undefined;
   /** The organisation's approval at the desired sequence, with its package. */
   readonly approved: (Definition & { readonly packageId: string }) | undefined;

@@ -13,7 +13,7 @@ test.each([
   { when: "they were edited", last: '{"revision":1}', revision: 2, sets: true },
   { when: "only another input changed", last: '{"revision":1}', revision: 1, sets: false },
   { when: "an earlier release set them", last: '{"changed":true}', revision: 0, sets: false },
-])("anchor peers are set when $when: $sets", async ({ last, revision, sets }) => {
+])("when $when, the decision to set the anchor peers is $sets", async ({ last, revision, sets }) => {
   vi.stubEnv("PULUMI_COMMAND_STDOUT", last);
   const use = vi.spyOn(OrganizationClient, "use").mockResolvedValue({});
   await anchors.run({ revision } as AnchorsSpec, {} as Secrets);

@@ -19,10 +19,10 @@ export const anchors: Step<AnchorsSpec, Secrets> = {
         if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
         const update = anchorUpdate(block, place.organization.mspId, anchors);
         if (!update) return { done: true };
-        // Resending is safe: Fabric rejects a duplicate update because of its version.
+        // Resending is safe, because Fabric rejects a duplicate update as a version conflict.
         const refused = await client.change(channel, update);
         if (refused && refused.failure !== "outdated")
-          throw client.error(`the anchor peers in channel ${channel}`, refused.reason);
+          throw client.error(`cannot set the anchor peers in channel ${channel}`, refused.reason);
         changed ||= refused === undefined;
         return {
           instead: refused ? "the channel was updated concurrently" : "the update is not ordered yet",

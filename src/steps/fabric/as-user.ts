@@ -1,7 +1,7 @@
 import { OrganizationClient } from "./organization-client.js";
 import type { OperatedOrganization, Operations, Secrets } from "./specs.js";
 
-/** Runs `work` as one of an organisation's users, through the organisation's server. */
+/** Runs `work` as one of an organisation's users, connecting through that organisation's server. */
 export function asUser<T>(
   { operations, deadlineSeconds }: { readonly operations: Operations; readonly deadlineSeconds: number },
   organization: OperatedOrganization,

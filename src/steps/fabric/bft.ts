@@ -14,8 +14,8 @@ function queryBftConsenter(service: ServiceHandle, member: GateMember): Promise<
 }
 
 /**
- * Parses an orderer's metrics for the channels in which it is a consenter. `consensus_BFT` reports the leader at the
- * time of the last block, `consensus_smartbft` the current leader.
+ * Parses an orderer's metrics and returns its view of each channel in which it is a consenter. The `consensus_BFT`
+ * metrics report the leader at the time of the last block, and the `consensus_smartbft` metrics the current leader.
  */
 function readBftConsents(metrics: string): Record<string, BftView> {
   const of = (name: string) => byLabel(metrics, `consensus_${name}`, "channel");

@@ -32,7 +32,7 @@ test.each([
     reason: `${undefinedHere}it has not yet been approved by this org`,
     says: `cannot be called at peer0.org1: ${undefinedHere}it has not yet been approved by this org`,
   },
-])("$reason: $says", ({ reason, says, ...own }) => {
+])("for the error $reason, the reported problem is $says", ({ reason, says, ...own }) => {
   const refused = { failure: classify(reason), reason };
   expect(problemOf({ ...called, ...("check" in own ? {} : { check }) }, refused)).toBe(says);
 });

@@ -7,7 +7,7 @@ import { targetsIn } from "./targets.js";
 
 /** A chaincode service and the peer through which it is called. */
 export interface CalledChaincode {
-  /** Name of its service. */
+  /** Name of the chaincode's service. */
   readonly service: string;
   readonly peer: string;
   readonly channel: string;
@@ -50,7 +50,7 @@ export function callChaincodes(
   });
 }
 
-/** Returns the problem that a rejected call indicates, or undefined if transactions would still work. */
+/** Returns the problem that a rejected call indicates, or undefined if the rejection shows a working chaincode. */
 export function problemOf(
   { peer, channel, check }: Pick<CalledChaincode, "peer" | "channel" | "check">,
   { failure, reason }: RequestFailure,

@@ -59,7 +59,7 @@ test.each([
   { first: "lacks the channel", answer: { status: "BAD_REQUEST", info: "channel does not exist" } },
   { first: "accepts the update and drops it", answer: undefined },
 ])(
-  "on Raft the next orderer gets an update when the first $first",
+  "on Raft, an update is sent to the next orderer if the first orderer $first",
   { timeout: 20_000 },
   async ({ answer }) => {
     vi.spyOn(OrdererClient.prototype, "update").mockImplementation(async function (this: OrdererClient) {
@@ -80,7 +80,7 @@ test("an update fails once every orderer has rejected it", async () => {
   );
 });
 
-test("join does not wait for a new orderer, which gets no blocks until its organisation is a member", async () => {
+test("join does not wait for a new orderer, which receives no blocks until its organisation is in the channel", async () => {
   let requested = 0;
   vi.spyOn(Participation.prototype, "channel").mockImplementation(async () => {
     requested += 1;

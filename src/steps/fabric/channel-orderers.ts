@@ -24,10 +24,10 @@ import { adminPortOf, type ChannelAtOrderer, type Participation } from "./partic
 import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 import { isTransientRejection } from "./through-orderers.js";
 
-/** Time allowed for an accepted update to reach a block before it is sent to the next orderer. */
+/** How long to wait for an accepted update to appear in a block before resending it to the next orderer. */
 const resendMs = 5000;
 
-/** The orderers of one channel. Every update is built on a verified configuration and authorised before signing. */
+/** A client for a channel's orderers. It builds each update on a verified configuration, and authorises it first. */
 export class ChannelOrderers {
   readonly #channel: string;
   readonly #orderers: readonly ChannelOrderer[];
@@ -37,7 +37,7 @@ export class ChannelOrderers {
   readonly #reader: ChannelReader;
   /** `host:port` of the orderers that this instance added as consenters. */
   readonly #added: string[] = [];
-  /** The channel's consenters. A follower replicates blocks but does not serve them. */
+  /** The channel's consenters. Followers are excluded, because they replicate blocks but do not serve them. */
   #consenters: readonly ChannelOrderer[];
 
   constructor(
@@ -61,11 +61,11 @@ export class ChannelOrderers {
   }
 
   /**
-   * Joins missing orderers to the channel and waits until its consenters serve it. Orderers without an admin port get
-   * their channels from a system channel.
+   * Joins all orderers that are not yet in the channel, and waits until the consenters serve the channel. Does nothing
+   * for orderers without an admin port, because they get their channels from a system channel.
    * @param firstBlock the channel's genesis block, base64
-   * @param wanted the desired channel configuration
-   * @throws Error for a consenter that has lost the channel
+   * @param desired the desired channel configuration
+   * @throws Error if a consenter has lost the channel's ledger
    */
   async join(
     firstBlock: string | undefined,
@@ -75,10 +75,10 @@ export class ChannelOrderers {
     if (firstBlock === undefined) return;
     await pollUntil(this.#deadline, `the orderers to serve ${this.#channel}`, async () => {
       const observed = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
-      const silent = observed.flatMap(({ problem }) => problem ?? []);
-      const canSpare = channel === "founded" && silent.length < observed.length / 2;
-      if (silent.length > 0 && !(canSpare && (await this.#hasConsentersOf(desired))))
-        return { instead: silent.join("; ") };
+      const problems = observed.flatMap(({ problem }) => problem ?? []);
+      const majorityResponds = channel === "founded" && problems.length < observed.length / 2;
+      if (problems.length > 0 && !(majorityResponds && (await this.#hasConsentersOf(desired))))
+        return { instead: problems.join("; ") };
       const missing = observed.filter(({ state, problem }) => state === undefined && problem === undefined);
       const heights = observed.map(({ state }) => state?.height ?? 0);
       const consenters = observed.filter(({ state }) => state?.consensusRelation === "consenter");
@@ -144,7 +144,7 @@ export class ChannelOrderers {
     };
   }
 
-  /** Returns the update for a change and its signers. @throws Error on a lockout or missing signatures */
+  /** Returns the update for a change, and its signers. @throws Error if it would lock admins out or lacks a signer */
   authorize(present: common.ConfigGroup, { what, to }: ChannelChange) {
     const decision = authorizeUpdate(this.#channel, present, to, this.#secrets);
     if ("refused" in decision) throw new Error(`${this.#channel}: ${what}. ${decision.refused}`);
@@ -165,8 +165,8 @@ export class ChannelOrderers {
   }
 
   /**
-   * Sends an update to each orderer in turn until it is in a block: an orderer may lack the channel, or accept the
-   * update and drop it. A duplicate is harmless, because its read and write sets no longer match the configuration.
+   * Sends an update to each orderer in turn until it appears in a block, because an orderer may lack the channel or may
+   * drop an accepted update. A duplicate is harmless, because its read set no longer matches the configuration.
    */
   async #submit(config: common.Config, what: string, envelope: common.ConfigUpdateEnvelope): Promise<void> {
     const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
@@ -189,10 +189,10 @@ export class ChannelOrderers {
         status: "SERVICE_UNAVAILABLE",
         info: shortReason(error),
       }));
-      // "Currently at version": a concurrent update came first, and the caller rereads the configuration.
+      // "Currently at version" means that a concurrent update was applied first. The caller rereads the configuration.
       if (!refusal || /currently at version/.test(refusal.info)) {
         responses.set(client, "accepted, but not in a block yet");
-        // On BFT even a correct orderer that has just restarted may not forward it.
+        // On BFT, send the update to all orderers: even an honest orderer may not forward it just after a restart.
         if (root && isByzantine({ type: consensusTypeIn(root).getType() }))
           await Promise.allSettled(clients.map(send));
         acceptedAt = Date.now();
@@ -216,7 +216,7 @@ export class ChannelOrderers {
       const { state, problem } = await this.#stateAt(orderer);
       if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
       // The orderer can deadlock here: hyperledger/fabric#4201.
-      const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock here: run 2.5.3 or later";
+      const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock while catching up, so use 2.5.3 or later";
       return { instead: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
     });
   }
@@ -259,17 +259,18 @@ export class ChannelOrderers {
 /** An orderer that has not joined a channel, and the channel's state on the other orderers. */
 export interface MissingOrderer {
   readonly name: string;
-  /** Whether the channel configuration lists it as a consenter with its current keys. */
+  /** Whether the channel configuration lists the orderer as a consenter with its current keys. */
   readonly listed: boolean;
-  /** The channel's height on each orderer; 0 for those that have not joined. */
+  /** The channel's height on each orderer, or 0 if the orderer has not joined. */
   readonly heights: readonly number[];
-  /** `founded`: all of the channel's original orderers have served it. */
+  /** `founded` means that all of the channel's original orderers have served the channel before. */
   readonly channel: "new" | "founded";
 }
 
 /**
- * Decides whether an orderer may join a channel and replicate its blocks. A consenter that lost its ledger must not:
- * the other consenters rely on its acknowledgements (hyperledger/fabric#3639). With new keys it is a new consenter.
+ * Decides whether an orderer may join a channel and replicate its blocks. A consenter that lost its ledger must not
+ * rejoin with the same keys, because the other consenters rely on the blocks that it has acknowledged
+ * (hyperledger/fabric#3639). With new keys, it joins as a new consenter.
  */
 export function ordererJoin({
   name,

@@ -58,16 +58,19 @@ test.each([
   ["other", "refused", "refused"],
   ["absent down down", "refused", "refused"],
   ["absent absent absent", "absent", "absent"],
-])("orderers return %s: the genesis block is %s, the configuration %s", async (orderers, genesis, config) => {
-  const reader = readerOf(orderers, readBlock(real).hash);
-  expect(await Promise.all([outcome(reader.genesisBlock()), outcome(reader.configBlock())])).toEqual([
-    genesis,
-    config,
-  ]);
-});
+])(
+  "if the orderers return [%s], the genesis block is %s and the configuration is %s",
+  async (orderers, genesis, config) => {
+    const reader = readerOf(orderers, readBlock(real).hash);
+    expect(await Promise.all([outcome(reader.genesisBlock()), outcome(reader.configBlock())])).toEqual([
+      genesis,
+      config,
+    ]);
+  },
+);
 
 test.each(["real", "real real real"])(
-  "a channel that is re-added to the stack file keeps its genesis block: %s",
+  "a channel that is re-added to the stack file keeps its genesis block if the orderers return [%s]",
   async (orderers) => {
     expect(await outcome(readerOf(orderers).genesisBlock(readBlock(other).hash))).toBe("real");
   },

@@ -14,7 +14,7 @@ import {
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
 
-/** An orderer's configuration block, whose data matches its hash. */
+/** A configuration block that an orderer delivered. Its data hash has been verified. */
 interface DeliveredBlock {
   readonly client: OrdererClient;
   readonly block: Uint8Array;
@@ -35,13 +35,14 @@ interface OrdererResponses {
 const serverCount = (clients: readonly OrdererClient[]) =>
   new Set(clients.map(({ orderer }) => orderer.host)).size;
 
-/** Grace period for the remaining orderers once enough agree. */
+/** How long to wait for the remaining orderers after enough orderers agree. */
 const graceMs = 1000;
 
 /**
- * Reads a channel's configuration without trusting any single orderer. A block's signature proves nothing here: on
- * Raft and Kafka each orderer signs alone. So f+1 orderers (at least two) on different servers must deliver the same
- * block. If the channel has too few orderers, its configuration history is verified from the genesis block.
+ * Reads a channel's configuration without trusting any single orderer. A block's signature is not sufficient, because
+ * on Raft and Kafka each orderer signs blocks alone. To tolerate f faulty orderers, f+1 orderers (at least two) on
+ * different servers must deliver the same block. If the channel has too few orderers, the reader instead verifies
+ * the configuration history from the genesis block.
  */
 export class ChannelReader {
   readonly #channel: string;
@@ -72,7 +73,7 @@ export class ChannelReader {
    */
   genesisBlock(expected = this.#genesisHash): Promise<Uint8Array | undefined> {
     return this.#until("genesis block", async () => {
-      const responses = await this.#askAll((client) => client.block(this.#channel, 0));
+      const responses = await this.#queryAll((client) => client.block(this.#channel, 0));
       const { delivered, agreed, notFound } = responses;
       const sole = this.#clients.length <= 2 && delivered.length === 1 && notFound === 0;
       const known = delivered.find(({ hash }) => hash === expected);
@@ -80,7 +81,7 @@ export class ChannelReader {
         this.#genesisHash === undefined ? (agreed ?? known ?? (sole ? delivered[0] : undefined)) : known;
       if (found?.number === 0) return { done: found.block };
       if (delivered.length === this.#clients.length && this.#genesisHash !== undefined)
-        throw new Error(`${responses.summary}: ${this.#otherGenesis()}`);
+        throw new Error(`${responses.summary}: ${this.#genesisMismatch()}`);
       const absent = delivered.length === 0 && notFound >= (this.#clients.length <= 2 ? 1 : this.#witnesses);
       return absent ? { done: undefined } : { instead: responses.summary };
     });
@@ -96,7 +97,7 @@ export class ChannelReader {
       this.#deadline,
       `the orderers to agree on the genesis block of ${this.#channel}`,
       async () => {
-        const { agreed, summary } = await this.#askAll((client) => client.block(this.#channel, 0));
+        const { agreed, summary } = await this.#queryAll((client) => client.block(this.#channel, 0));
         return agreed?.number === 0 ? { done: agreed.hash } : { instead: summary };
       },
     );
@@ -108,7 +109,7 @@ export class ChannelReader {
    */
   configBlock(): Promise<Uint8Array | undefined> {
     return this.#until("configuration", async () => {
-      const responses = await this.#askAll((client) => client.configBlock(this.#channel));
+      const responses = await this.#queryAll((client) => client.configBlock(this.#channel));
       const found = responses.agreed ?? this.#withoutWitnesses(responses.delivered);
       if (responses.notFound === this.#clients.length) return { done: undefined };
       if (!found || found.number < (this.#newest?.number ?? 0)) return { instead: responses.summary };
@@ -118,7 +119,7 @@ export class ChannelReader {
       for (const { client, number, hash } of responses.delivered)
         if (number === found.number && hash !== found.hash)
           process.stderr.write(
-            `warning: ${client.orderer.name} delivers a block ${number} of ${this.#channel} that differs from the other orderers'. It is forked or compromised\n`,
+            `warning: ${client.orderer.name} delivers a block ${number} of ${this.#channel} that differs from the other orderers'. This orderer has forked or is compromised\n`,
           );
       this.#newest = found;
       return { done: found.block };
@@ -126,8 +127,8 @@ export class ChannelReader {
   }
 
   /**
-   * Returns the CRLs that an organisation had when it was last in the channel, before block `number`. They are signed
-   * by its CA, so the responses of all orderers can be combined. @throws TimeoutError
+   * Returns the CRLs that an organisation had when it was last in the channel, before block `number`. The CRLs are
+   * signed by the organisation's CA, so it is safe to merge the responses of all orderers. @throws TimeoutError
    */
   formerCrls({ mspId, caCertificate }: PublicOrganization, number: number): Promise<string[]> {
     const search = async (client: OrdererClient, below: number): Promise<string[]> => {
@@ -160,7 +161,7 @@ export class ChannelReader {
     return delivered.length >= Math.min(this.#witnesses, serving.length - 1) ? first : undefined;
   }
 
-  /** Verifies the updates back to a trusted block. @returns the reason for a failure that a retry may resolve */
+  /** Verifies each update back to a trusted block. @returns the reason if it fails and a retry may succeed */
   async #verifyHistory(newest: DeliveredBlock): Promise<string | undefined> {
     const { client } = newest;
     const forged = (why: string) => {
@@ -171,7 +172,7 @@ export class ChannelReader {
     let at = newest;
     while (at.hash !== this.#newest?.hash) {
       if (at.number === 0)
-        return (this.#genesisHash ?? at.hash) === at.hash ? undefined : forged(this.#otherGenesis());
+        return (this.#genesisHash ?? at.hash) === at.hash ? undefined : forged(this.#genesisMismatch());
       if (this.#deadline.left === 0) return `${client.orderer.name}: verified back to block ${at.number}`;
       let before: DeliveredBlock;
       try {
@@ -200,9 +201,9 @@ export class ChannelReader {
     return before;
   }
 
-  #otherGenesis(): string {
+  #genesisMismatch(): string {
     return (
-      `its genesis block is not the one in the stack's state. Only if you recreated the channel, run: ` +
+      `the delivered genesis block is not the one in the stack's state. If you recreated the channel (and only then), run: ` +
       `pulumi up --replace '**::${this.#channel}-genesis-hash'`
     );
   }
@@ -214,7 +215,7 @@ export class ChannelReader {
     return { client, block, ...readBlock(block) };
   }
 
-  async #askAll(
+  async #queryAll(
     query: (client: OrdererClient) => Promise<Uint8Array | OrdererRefusal>,
   ): Promise<OrdererResponses> {
     const delivered: DeliveredBlock[] = [];

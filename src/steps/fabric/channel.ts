@@ -15,10 +15,10 @@ export const channel: Step<ChannelSpec, Secrets> = {
         const block = await client.reader({ channel }).genesisBlock();
         if (block) return { done: readBlock(block).hash };
         const refused = await client.change(channel, channelCreation({ version, channel, mspIds }));
-        // Resent until the channel exists; the orderers create it once. "outdated" means it was created concurrently.
+        // Resend until the channel exists. The orderers create it only once; "outdated" means that another run did so.
         if (refused && refused.failure !== "outdated")
           throw client.error(`creating channel ${channel}`, refused.reason);
-        return { instead: "the orderers do not have it yet" };
+        return { instead: "the orderers do not have the channel yet" };
       });
       return { channel, hash };
     });

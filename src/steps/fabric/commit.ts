@@ -76,8 +76,8 @@ async function waitForCommittedSequence(
 }
 
 /**
- * Derives the state of `init` from a query's failure. Fabric checks that `init` was called before it forwards any
- * other call, so every response except Fabric's own rejection proves that it was.
+ * Determines from a query's failure whether `init` has been called. Until then, Fabric rejects every other call as
+ * not initialised, so any response from the chaincode itself proves that `init` was called.
  */
 export function initState(failure: Failure | undefined): "needed" | "done" | "unknown" {
   if (failure === "not-initialized") return "needed";
@@ -92,7 +92,7 @@ export function afterInit(failure: Failure): "done" | "again" | "failed" {
   return again.includes(failure) ? "again" : "failed";
 }
 
-/** Calls `init` if Fabric reports that it was never called. Waits for the chaincode, and queries before each try. */
+/** Calls `init` unless it was already called. Retries until the chaincode is up, and rechecks before each attempt. */
 async function initializeOnce(
   client: OrganizationClient,
   { channel, chaincode }: CommitSpec,

@@ -52,7 +52,7 @@ describe("against real orderers", () => {
   const mspValue = (root: common.ConfigGroup) =>
     groupAt(root, "Application/Org1MSP").getValuesMap().get("MSP");
 
-  test("revocations survive unrelated updates, further CRLs, a revert, a reset, and leaving the channel", async () => {
+  test("revocations persist after unrelated updates, new CRLs, a revert, a reset and an organisation's removal", async () => {
     const channel = await created();
     const readers = () => Promise.all(["User1", "User2"].map((name) => channel.canRead(org1(name))));
     await channel.updateManually(addCrl(network.crl("User1")));
@@ -131,7 +131,11 @@ describe("against real orderers", () => {
       edit: () => addCrl(network.openssl(org1("User1"), "ca -revoke own.pem", "ca -gencrl")),
       reason: "no Authority Key Identifier",
     },
-    { title: "a CRL with the admin", edit: () => addCrl(network.crl("Admin")), reason: "it is revoked" },
+    {
+      title: "a CRL that revokes the admin",
+      edit: () => addCrl(network.crl("Admin")),
+      reason: "it is revoked",
+    },
     {
       title: "an intermediate CA below the issuing root",
       edit() {
@@ -142,10 +146,10 @@ describe("against real orderers", () => {
         );
         return editMsp((msp) => msp.addIntermediateCerts(Buffer.from(ca)));
       },
-      reason: "intermediate CA below it",
+      reason: "not a leaf of the MSP's CA hierarchy",
     },
     {
-      title: "a root reissued with a later start",
+      title: "a root certificate reissued with a later start date",
       edit() {
         const ca = network.openssl(org1("User1"), "x509 -in ca.pem -signkey ca.key -days 9");
         return editMsp((msp) => msp.setRootCertsList([Buffer.from(ca)]));
@@ -167,7 +171,7 @@ describe("against real orderers", () => {
       reason: "admins could not satisfy",
     })),
   ])(
-    "$title is rejected, because Fabric would accept it and then reject the undo",
+    "$title is rejected, because Fabric would accept the update but reject any update that reverts it",
     async ({ edit, reason }) => {
       const channel = await created();
       const { root } = await channel.config();
@@ -195,7 +199,7 @@ describe("against real orderers", () => {
     expect((await channel.config()).number).toBe(0);
   });
 
-  /** Makes the first orderer tamper with every block that it delivers. */
+  /** Causes the first orderer to tamper with every block that it delivers. */
   function lie(
     change: (root: common.ConfigGroup, number: number, content: common.ConfigEnvelope) => unknown,
   ) {
@@ -240,7 +244,7 @@ describe("against real orderers", () => {
     };
     for (const [change, reason] of [
       [(root, number) => number > 0 && takeOver(root), "it is not the result of its update"],
-      [takeOver, "its genesis block is not the one in the stack's state"],
+      [takeOver, "the delivered genesis block is not the one in the stack's state"],
       [ownUpdate, "its signatures do not satisfy /Channel/Application/Org1MSP/Admins"],
     ] satisfies [typeof ownUpdate, string][]) {
       const liar = lie(change);
@@ -262,7 +266,7 @@ describe("against real orderers", () => {
     ).rejects.toThrow("not satisfied");
   });
 
-  test("the history verifies after the certificates that signed it have expired", async () => {
+  test("the configuration history can still be verified after the signing certificates have expired", async () => {
     const channel = await created();
     const end = Date.now() + 4000;
     const enddate = new Date(end).toISOString().replace(/[-:T]|\.\d+/g, "");

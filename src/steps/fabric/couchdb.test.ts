@@ -6,7 +6,7 @@ describe("unknown databases", () => {
   const note = { "/fabric__internal/dataformatVersion": { status: 200, body: '{"Version":"2.0"}' } };
 
   test.each([
-    { what: "empty", answers: listed("_replicator", "_users"), unfit: undefined },
+    { what: "without databases", answers: listed("_replicator", "_users"), unfit: undefined },
     {
       what: "partly initialised by a peer",
       answers: listed("_users", "fabric__internal"),
@@ -34,7 +34,7 @@ describe("unknown databases", () => {
       answers: { "/_all_dbs": { status: 401, body: "{}" } },
       unfit: "rejects the password that its peer will use",
     },
-  ])("a peer can start only on an empty CouchDB or its own: $what", async ({ answers, unfit }) => {
+  ])("the check of a CouchDB instance $what returns $unfit", async ({ answers, unfit }) => {
     const known: Readonly<Record<string, { status: number; body: string }>> = answers;
     expect(await findCouchDBProblem(async (path) => known[path] ?? { status: 404, body: "{}" })).toBe(unfit);
   });

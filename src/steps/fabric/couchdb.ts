@@ -7,7 +7,7 @@ import type { Step } from "../step.js";
 import { couchdbCheck } from "./couchdb-checks.js";
 import type { CouchDBReadySpec, CouchDBSecrets } from "./specs.js";
 
-/** Waits until CouchDB responds, and checks that its peer can start on it. See {@link CouchDBReadySpec}. */
+/** Waits until CouchDB responds, and checks that its peer can use it. See {@link CouchDBReadySpec}. */
 export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
   run: ({ port, user, volume, ...spec }, { password }) =>
     ConnectionPool.during(async (connections) => {
@@ -41,8 +41,8 @@ export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
 const formatDatabase = "fabric__internal";
 
 /**
- * Returns the reason why a peer would not start on this CouchDB. A peer accepts an empty instance or one with its
- * format record. Otherwise it exits with "unexpected format" and recommends `upgrade-dbs`, which does not help.
+ * Returns the reason why a peer would not start with this CouchDB. The instance must be empty or contain the peer's
+ * format record. Otherwise the peer exits with "unexpected format" and recommends `upgrade-dbs`, which does not help.
  * @param get requests a CouchDB path with the peer's credentials
  */
 export async function findCouchDBProblem(

@@ -27,7 +27,7 @@ const chaincode = {
   ],
 };
 
-/** The bytes that Fabric 2.5 peers stored after `peer lifecycle chaincode approveformyorg` of `chaincode`, base64. */
+/** The bytes (base64) that Fabric 2.5 peers stored when the `peer` CLI approved the `chaincode` fixture. */
 const approved = {
   policy: "CkUSFhIUCAESAggCEgwSCggCEgIIABICCAEaDRILCgdPcmc1TVNQEAMaDRILCgdPcmcxTVNQEAEaDRILCgdPcmcxTVNQEAM=",
   collections:
@@ -36,7 +36,7 @@ const approved = {
     "EiAvQ2hhbm5lbC9BcHBsaWNhdGlvbi9FbmRvcnNlbWVudA==",
 };
 
-test("the encoding matches the Fabric CLI's, so that both can approve the same definition", () => {
+test("the encoding matches that of the Fabric CLI, so that both tools approve identical definitions", () => {
   const message = writeDefinition(new peer.lifecycle.ApproveChaincodeDefinitionForMyOrgArgs(), chaincode);
   const collections = message.getCollections()?.serializeBinary() ?? [];
   expect(message.getValidationParameter_asB64()).toBe(approved.policy);
@@ -64,7 +64,7 @@ test.each([
   { change: { policy: "/Channel/Application/Endorsement" } },
   { change: { collections: [] } },
   { change: { collections: chaincode.collections.map((one) => ({ ...one, blockToLive: 7 })) } },
-])("a changed definition is detected: $change", ({ change }) => {
+])("the change $change is detected as a different definition", ({ change }) => {
   expect(readDefinition(given(chaincode)).content).not.toBe(
     desiredDefinition({ ...chaincode, ...change }).content,
   );
@@ -74,7 +74,7 @@ test.each([
   { sequence: 1, init: chaincode.init, required: true },
   { sequence: 2, init: chaincode.init, required: false },
   { sequence: 1, init: undefined, required: false },
-])("sequence $sequence with init $init: initRequired is $required", ({ sequence, init, required }) => {
+])("with sequence $sequence and init $init, initRequired is $required", ({ sequence, init, required }) => {
   expect(initRequired({ sequence, ...(init ? { init } : {}) })).toBe(required);
 });
 

@@ -1,7 +1,7 @@
 import { platformOf } from "../../runtime/create-runtime.js";
 import type { AdminContext, FabricNode } from "./specs.js";
 
-/** A failed admin operation: the organisation, server, operation, observed state and remedy. */
+/** A failed admin operation. The message names the organisation, server, operation, observed state and remedy. */
 export class AdminError extends Error {
   constructor(
     place: Pick<AdminContext, "organization" | "server">,

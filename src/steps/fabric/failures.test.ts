@@ -46,7 +46,9 @@ test.each([
   ],
   ["Error: transaction invalidated with status (MVCC_READ_CONFLICT)", "conflict"],
   [`"no account Z"`, "other"],
-] as const)("%s: %s", (text, failure) => expect(classify(`${text}\n`)).toBe(failure));
+] as const)("the error %j is classified as %s", (text, failure) =>
+  expect(classify(`${text}\n`)).toBe(failure),
+);
 
 test.each([
   [undefined, "done"],
@@ -55,7 +57,7 @@ test.each([
   ["not-initialized", "needed"],
   ["unreachable", "unknown"],
   ["no-definition", "unknown"],
-] as const)("a query that fails with %s: init is %s", (failure, state) =>
+] as const)("if a query's failure is %s, the init state is %s", (failure, state) =>
   expect(initState(failure)).toBe(state),
 );
 
@@ -65,4 +67,6 @@ test.each([
   ["unknown-outcome", "again"],
   ["conflict", "again"],
   ["other", "failed"],
-] as const)("an init that fails with %s: %s", (failure, next) => expect(afterInit(failure)).toBe(next));
+] as const)("if init fails with %s, the result is %j", (failure, next) =>
+  expect(afterInit(failure)).toBe(next),
+);

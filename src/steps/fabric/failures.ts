@@ -6,7 +6,7 @@ export type Failure =
   | "no-channel"
   /** A concurrent update changed the configuration first. */
   | "outdated"
-  /** The chaincode has no such definition. */
+  /** The requested chaincode definition does not exist. */
   | "no-definition"
   /** The peer has only the hash of some private data. */
   | "no-private-data"

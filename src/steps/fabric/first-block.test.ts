@@ -7,9 +7,13 @@ const silent = { status: "SERVICE_UNAVAILABLE", info: "" };
 
 test.each([
   { title: "a block from one orderer suffices", answers: [unknown, silent, block], attempt: { done: block } },
-  { title: "a channel that no orderer has is new", answers: [unknown, unknown], attempt: { done: "none" } },
   {
-    title: "an unavailable orderer may still have the channel",
+    title: "a channel counts as new if no orderer has it",
+    answers: [unknown, unknown],
+    attempt: { done: "none" },
+  },
+  {
+    title: "a channel does not count as new while an orderer is unavailable",
     answers: [unknown, silent],
     attempt: { instead: "SERVICE_UNAVAILABLE" },
   },

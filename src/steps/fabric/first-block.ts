@@ -35,10 +35,10 @@ export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sen
     }),
 };
 
-/** `genesis-hash`: finds the hash of a channel's block 0, which the state stores as trust anchor. Result `{ hash }`. */
+/** `genesis-hash`: finds the hash of a channel's block 0, which the state pins as a trust anchor. Result `{ hash }`. */
 export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
   readonly channel: string;
-  /** Hash of the block that the stack created. A channel that is re-added to the stack file keeps its original. */
+  /** Hash of the block that the stack created. A channel that is re-added to the stack file keeps its older block. */
   readonly created?: string;
   /** The hash in the state before this run. Overridden only if independent orderers agree on another hash. */
   readonly recorded?: string;
@@ -54,7 +54,8 @@ export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "s
       const block = await reader.genesisBlock(recorded ?? created);
       const hash = block ? readBlock(block).hash : created;
       if (block && recorded !== undefined) {
-        // The channel update then rejects the block. Its remedy is to replace this step, so the step must exist.
+        // Do not fail on a mismatch. The channel update rejects the block and tells the user to replace this step,
+        // which is possible only if the step is in the state.
         if (hash === recorded || hash !== (await reader.witnessedGenesisHash())) return { hash: recorded };
       }
       if (hash === undefined) throw new Error(`channel ${channel} does not exist on the orderers`);

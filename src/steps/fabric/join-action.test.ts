@@ -33,12 +33,12 @@ test.each([
     says: "orderer2 is a consenter a",
   },
   {
-    title: "all orderers lost their ledgers",
+    title: "a channel whose orderers all lost their ledgers",
     channel: "founded",
     listed: false,
     heights: [0, 0, 0],
     says: "no orderer has the channe",
   },
-] as const)("$title: $says", ({ says, channel, listed, heights }) => {
+] as const)("for $title, the decision is $says", ({ says, channel, listed, heights }) => {
   expect(joinDecision({ channel, listed, heights })).toBe(says);
 });

@@ -9,7 +9,7 @@ import type { JoinSpec, Secrets } from "./specs.js";
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Joins one peer with a deadline of 1 s. The functions return its height and that of the orderers. */
+/** Joins one peer with a deadline of 1 s. The callbacks return the peer's height and the orderers' height. */
 function joinPeer(height: () => number, orderedHeight: () => number) {
   const client = {
     deadline: new Deadline(1),
@@ -28,7 +28,7 @@ function joinPeer(height: () => number, orderedHeight: () => number) {
   return join.run(spec as unknown as JoinSpec, {} as Secrets);
 }
 
-test("join waits for a sole peer to reach the orderers' height, past the deadline if it makes progress", async () => {
+test("join waits for a peer to reach the orderers' height, and extends the deadline while it makes progress", async () => {
   const heights = [1, 400, 400, 777];
   expect(
     await joinPeer(
@@ -38,7 +38,7 @@ test("join waits for a sole peer to reach the orderers' height, past the deadlin
   ).toEqual({ heights: { peer0: 777 } });
 });
 
-test("join times out for a peer that is cut off while the orderers' height rises", async () => {
+test("join times out if the peer receives no blocks while the orderers' height rises", async () => {
   let ordered = 777;
   await expect(
     joinPeer(

@@ -27,7 +27,7 @@ export const join: Step<JoinSpec, Secrets> = {
   },
 };
 
-/** Waits for the peer to catch up, as later steps query it. This can take hours, so each block resets the deadline. */
+/** Waits for the peer to catch up, because later steps query it. Each new block resets the deadline. */
 async function catchUp(
   client: OrganizationClient,
   target: Target,

@@ -14,9 +14,9 @@ const resources = { topic: 2, cluster: 4 } as const;
 const operations = { read: 3, write: 4, create: 5, describe: 8 } as const;
 
 /**
- * The ACLs of every certificate holder: the operations that an orderer needs. Once a resource has an ACL, Kafka denies
- * all unlisted operations, such as deleting or truncating a channel's topic and changing settings or ACLs. Brokers and
- * the operator are unrestricted (`super.users`).
+ * The ACLs for every client with a certificate. They allow only the operations that an orderer needs. Once a resource
+ * has an ACL, Kafka denies all unlisted operations, such as deleting or truncating a channel's topic and changing
+ * settings or ACLs. Brokers and the operator are unrestricted (`super.users`).
  */
 const clientAcls = [
   ...(["read", "write", "create", "describe"] as const).map((may) => ({

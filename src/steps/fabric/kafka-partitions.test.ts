@@ -15,7 +15,7 @@ describe("kafka reassignments", () => {
     { length: -1, hex: "00" },
     { length: 126, hex: "7f" },
     { length: 249, hex: "fa01" },
-  ])("the compact length $length is $hex", ({ length, hex }) => {
+  ])("the compact length $length is encoded as $hex", ({ length, hex }) => {
     expect(compactLength(length).toString("hex")).toBe(hex);
     expect(new Reader(bytesOf(hex)).compactLength()).toBe(length);
   });

@@ -53,7 +53,7 @@ async function waitForStableReplicas(quorum: WatchedQuorum, runtime: Runtime): P
     const before = cluster;
     const busy = await findOngoingReassignment(controller, runtime);
     cluster = busy === undefined ? { controller, partitions: agreedPartitions(quorum, health) } : undefined;
-    // Brokers learn of a completed reassignment after the controller does, so only a later probe counts.
+    // Require two consecutive probes, because brokers learn of a completed reassignment later than the controller.
     return before && cluster ? [] : [{ member: controller.name, condition: busy ?? "awaits a second probe" }];
   };
   await waitOrExplain(
@@ -89,7 +89,7 @@ async function findOngoingReassignment(
 const alterPartitionReassignments = { key: 45, version: 0 };
 const listPartitionReassignments = { key: 46, version: 0 };
 
-/** Terminates the header and every structure of a request: no tagged fields. */
+/** An empty list of tagged fields, which terminates the header and every structure of a request. */
 const end = Buffer.from([0]);
 const timeoutMs = int32(30_000);
 
@@ -129,7 +129,7 @@ function listReassignmentsRequest(correlation: number): Buffer {
   );
 }
 
-/** Returns the number of topics with an ongoing reassignment. @throws Error as {@link readReassigned} */
+/** Returns the number of topics with an ongoing reassignment. @throws Error like {@link readReassigned} */
 export function readReassignmentCount(bytes: Buffer, correlation: number): number {
   return topicsIn(bytes, correlation).compactLength();
 }

@@ -1,6 +1,6 @@
 /*
- * The Kafka protocol requests that gates need, in versions supported by Kafka 1.0 to 3.9. A client library picks any
- * broker and follows advertised names, whereas a gate needs each broker's own view.
+ * Encodes the Kafka protocol requests that gates need, in versions that Kafka 1.0 to 3.9 support. A client library is
+ * unsuitable, because it chooses the broker itself, whereas a gate must query each broker for its own view.
  */
 
 const clientId = "consortium-gate";

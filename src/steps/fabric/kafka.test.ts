@@ -16,7 +16,7 @@ describe("kafka metadata", () => {
   });
 
   describe("a broker's response", () => {
-    test("lists the advertised brokers, the controller, and replicas with their ISR", () => {
+    test("lists the advertised brokers, the controller, and each partition's replicas and in-sync replicas", () => {
       expect(readMetadata(response, 7)).toEqual({
         controller: 3,
         brokers: [
@@ -32,13 +32,13 @@ describe("kafka metadata", () => {
       });
     });
 
-    test("is complete only with its last byte", () => {
+    test("counts as complete only after its last byte has arrived", () => {
       expect(responseLength(response)).toBe(response.length);
       expect(responseLength(response.subarray(0, 4))).toBe(response.length);
       expect(responseLength(response.subarray(0, 3))).toBeUndefined();
     });
 
-    test("is an error when truncated, not an empty cluster", () => {
+    test("causes an error if it is truncated, instead of being read as an empty cluster", () => {
       expect(() => readMetadata(response.subarray(0, 100), 7)).toThrow("before its response was complete");
       expect(() => readMetadata(Buffer.alloc(0), 7)).toThrow("before its response was complete");
     });
@@ -63,7 +63,7 @@ describe("kafka metadata", () => {
       ],
     };
 
-    test("is requested for a broker's out-of-sync replicas, with version 0", () => {
+    test("is requested for a broker's out-of-sync replicas, with version 0 of DescribeLogDirs", () => {
       expect(outOfSyncReplicas(view, 2)).toEqual([{ topic: "syschannel", partition: 0 }]);
       expect(outOfSyncReplicas(view, 1)).toEqual([]);
       expect(logDirsRequest(2, outOfSyncReplicas(view, 2)).toString("hex")).toBe(
@@ -71,7 +71,7 @@ describe("kafka metadata", () => {
       );
     });
 
-    test("is the replica's size in bytes", () => {
+    test("is measured as the replica's size in bytes", () => {
       expect(readLogDirs(sizes, 2)).toEqual({ "syschannel-0": 71 });
     });
   });

@@ -55,7 +55,7 @@ export interface TopicPartition {
   readonly partition: number;
 }
 
-/** Returns the replicas on this broker that it reports as out of sync. */
+/** Returns this broker's own replicas that are out of sync according to its metadata. */
 export function outOfSyncReplicas({ partitions }: BrokerView, broker: number): TopicPartition[] {
   return partitions
     .filter(({ replicas, isr }) => replicas.includes(broker) && !isr.includes(broker))
@@ -99,8 +99,8 @@ export function readLogDirs(bytes: Buffer, correlation: number): Record<string, 
 }
 
 /**
- * Queries a broker for its own view, over a connection from its own server. Never throws: an unresponsive broker is
- * reported as a finding.
+ * Queries a broker for its view of the cluster, connecting from the broker's own server. Never throws: an unresponsive
+ * broker is reported as a finding.
  */
 async function queryBroker(
   service: ServiceHandle,

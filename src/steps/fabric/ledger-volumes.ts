@@ -10,7 +10,7 @@ export interface LedgerVolumes {
   readonly orderers: readonly ServiceVolume[];
   readonly peers: readonly ServiceVolume[];
   readonly brokers: readonly ServiceVolume[];
-  /** `host:port` by orderer, as consenters are listed in channel configurations. */
+  /** Each orderer's `host:port`, in the form in which channel configurations list consenters. */
   readonly endpoints: Readonly<Record<string, string>>;
 }
 

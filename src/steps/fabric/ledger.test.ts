@@ -30,7 +30,7 @@ function connection(response?: string): Duplex {
   });
 }
 
-/** Returns a peer that reports height 310, with `client` on its client port. */
+/** Returns a fake peer that reports height 310 and serves the `client` connection on its client port. */
 function peer(client: () => Promise<Duplex>): ServiceHandle {
   const metrics = 'HTTP/1.0 200 OK\r\n\r\nledger_blockchain_height{channel="mychannel"} 310\n';
   const dial = (_host: string, port: number) =>

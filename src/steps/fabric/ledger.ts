@@ -31,8 +31,8 @@ function queryOrderer(service: ServiceHandle, member: GateMember): Promise<Membe
 }
 
 /**
- * Returns a peer's readiness, block heights and gossip membership count. A peer listens, reports heights and
- * responds to `/healthz` while it is still rebuilding its state database. It completes TLS handshakes only afterwards.
+ * Returns a peer's readiness, block heights and gossip membership count. Readiness is tested with a TLS handshake,
+ * because a peer already listens, reports heights and responds to `/healthz` while it rebuilds its state database.
  */
 export async function queryPeer(
   service: ServiceHandle,
@@ -55,7 +55,8 @@ export async function queryFabricNode<Read extends Pick<LedgerResponse, "heights
   member: GateMember,
   read: (metrics: string) => Promise<Read>,
 ): Promise<MemberResponse<LedgerResponse> | (Read & Pick<LedgerResponse, "serves">)> {
-  if (!member.operations) throw new Error(`${member.name}: its gate needs the operations endpoint`);
+  if (!member.operations)
+    throw new Error(`${member.name} has no operations endpoint, which its gate requires`);
   const { host, port } = member.operations;
   try {
     (await service.dial(member.server.address, member.port)).destroy();
@@ -78,19 +79,19 @@ export function readHeights(metrics: string): Record<string, number> {
 }
 
 /**
- * Returns the Kafka channels to which an orderer has sent nothing since it started. A chain first posts a CONNECT
- * message. The Kafka client counts messages by topic, and the topic has the channel's name. The result is empty for
- * other consensus types.
+ * Returns the Kafka channels to which an orderer has sent nothing since it started. An orderer posts a CONNECT message
+ * as soon as it connects a channel to Kafka, and its metrics count messages per topic (named after the channel). The
+ * result is empty for other consensus types.
  */
 export function channelsNotConnected(metrics: string): string[] {
   const posted = byLabel(metrics, "consensus_kafka_records_per_request", "topic");
   return Object.keys(byLabel(metrics, "consensus_kafka_last_offset_persisted", "channel")).filter(
-    // In metric names the client writes the dots of a topic as underscores.
+    // In metrics, the Kafka client replaces the dots in a topic name with underscores.
     (channel) => !(channel.replaceAll(".", "_") in posted),
   );
 }
 
-/** The orderer's log message when a chain has started. Not logged when the log level is above info. */
+/** The message that an orderer logs when a channel has started. It is omitted at levels less verbose than info. */
 const started = "Start phase completed successfully";
 
 /** Parses the started channels from an orderer's log. */

@@ -36,8 +36,8 @@ export async function queryCommitted(
 }
 
 /**
- * Queries the approval of the peer's organisation at a sequence. The package ID is empty if none was approved.
- * `lost`: an approval is private data, which a rebuilt peer recovers only from another peer of its organisation.
+ * Queries the approval of the peer's organisation at a sequence. The package ID is empty if no package was approved.
+ * Returns `lost` if a rebuilt peer lacks the approval, which is private data that only peers of its organisation hold.
  */
 export async function queryApproved(
   client: OrganizationClient,
@@ -102,7 +102,7 @@ export function commit(
   return client.order(endorsers, lifecycleCall(channel, "CommitChaincodeDefinition", args));
 }
 
-/** Checks whether a peer runs a committed chaincode from this package, based on the approval's public hashes. */
+/** Checks whether a peer runs a committed chaincode from this package. This works even if the approval is `lost`. */
 export async function usesPackage(
   client: OrganizationClient,
   target: Target,

@@ -16,7 +16,7 @@ test("everything that the stack ever added to a channel stays recorded as manage
   expect(mergeManaged(JSON.stringify(managed), spec)).toEqual(managed);
 });
 
-test("an upgrade from a release without revisions applies only the settings edited at the same time", () => {
+test("after an upgrade from a release that recorded no revisions, only newly edited settings are applied", () => {
   const baseline = baselineRevisions(settingsOf(channelRoot(raftChannel)));
   const desired = { ...raftChannel, agreement: { policies: { Admins: "ANY Admins" } } };
   const { revisions } = mergeManaged(earlier, { ...spec, wanted: desired, baseline });

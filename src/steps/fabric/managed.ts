@@ -4,8 +4,8 @@ import type { Step } from "../step.js";
 import type { ManagedSpec } from "./specs.js";
 
 /**
- * Records the stack's changes to a channel before they are applied, so that the run after a killed or failed one can
- * distinguish them from manual changes.
+ * Records the stack's changes to a channel before they are applied. If the run is killed or fails, the next run can
+ * then distinguish these changes from manual changes.
  */
 export const managed: Step<ManagedSpec> = {
   run: async (spec) => mergeManaged(process.env.PULUMI_COMMAND_STDOUT, spec),

@@ -15,7 +15,7 @@ export const migrated: Step<MigratedSpec> = {
           .replicas<MigrationRecord>(migrationRecord)
           .map((replica) => replica.read()),
       );
-      // A server that joins in this run belongs to no network yet.
+      // Skip servers that are added in this run, because they have no ownership record yet.
       const own = found.flatMap(({ network, record }, index) =>
         network === undefined
           ? []

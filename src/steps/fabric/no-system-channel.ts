@@ -23,28 +23,28 @@ interface OrdererChannels {
 }
 
 /**
- * Removes the system channel of a network that was created on Kafka, one orderer at a time: each restarts all its
- * channels while the other orderers serve them. The next run resumes after an interruption at any point.
+ * Removes the system channel of a network that was created on Kafka. Orderers leave it one at a time, because an
+ * orderer restarts all its channels when it leaves. If the step is interrupted at any point, the next run resumes it.
  */
 export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     ConnectionPool.during(async (connections) => {
       const runtime = createRuntime(connections);
-      const requested: OrdererChannels[] = [];
+      const reported: OrdererChannels[] = [];
       for (const orderer of spec.orderers) {
         const admin = adminPortOf(orderer, secrets.clients, runtime);
-        requested.push({ orderer, admin, ...(await admin.channels()) });
+        reported.push({ orderer, admin, ...(await admin.channels()) });
       }
-      const having = requested.flatMap((one) =>
+      const withSystemChannel = reported.flatMap((one) =>
         one.system === undefined ? [] : [{ ...one, system: one.system }],
       );
-      for (const one of having) await requireConsenterInAllChannels(one);
-      const [first] = having;
-      // If an orderer has already left, the channel is in maintenance mode and may have lost its quorum.
-      if (first && having.length === requested.length)
+      for (const one of withSystemChannel) await requireConsenterInAllChannels(one);
+      const [first] = withSystemChannel;
+      // Skip this if an orderer has already left: the channel is then in maintenance mode and may have lost its quorum.
+      if (first && withSystemChannel.length === reported.length)
         await enterMaintenance(first.system, spec, secrets, runtime);
       const { quorum, deadlineSeconds } = spec;
-      const whole = () =>
+      const waitUntilHealthy = () =>
         waitForHealth(
           {
             title: "the orderers are not healthy",
@@ -53,11 +53,11 @@ export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets>
             evaluate: (health) => unmetQuorumConditions(quorum, health),
             again: "run pulumi up again to resume",
           },
-          () => observeMembers(raftProbeWithout(having[0]?.system), quorum.members, runtime),
+          () => observeMembers(raftProbeWithout(withSystemChannel[0]?.system), quorum.members, runtime),
           runtime,
         );
-      for (const { orderer, admin, system } of having) {
-        await whole();
+      for (const { orderer, admin, system } of withSystemChannel) {
+        await waitUntilHealthy();
         process.stderr.write(`removing ${orderer.name} from ${system}\n`);
         // The orderer responds only after its channels have restarted, which can exceed the request timeout.
         await pollUntil(new Deadline(deadlineSeconds), `${orderer.name} to leave ${system}`, async () => {
@@ -69,7 +69,7 @@ export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets>
           }
         });
       }
-      if (having.length > 0) await whole();
+      if (withSystemChannel.length > 0) await waitUntilHealthy();
       return { orderers: quorum.members.map(({ name }) => name) };
     }),
 };
@@ -93,21 +93,22 @@ async function enterMaintenance(
   secrets: ConfigureChannelSecrets,
   runtime: Runtime,
 ): Promise<void> {
-  const requested = new ChannelOrderers({ channel: system, orderers, deadlineSeconds }, secrets, runtime);
-  const { config, root } = configOf(await requested.configBlock());
+  const systemChannel = new ChannelOrderers({ channel: system, orderers, deadlineSeconds }, secrets, runtime);
+  const { config, root } = configOf(await systemChannel.configBlock());
   const change = stateChange(root, "maintenance");
-  if (change) await requested.change(config, change);
+  if (change) await systemChannel.change(config, change);
 }
 
 /**
- * An orderer that drops the system channel deletes every channel in which it is not a consenter.
- * @throws Error when such a channel exists
+ * Checks that the orderer is a consenter in all its channels. It deletes other channels when it leaves the system
+ * channel.
+ * @throws Error if the orderer has a channel in which it is not a consenter
  */
 async function requireConsenterInAllChannels({ orderer, admin, others }: OrdererChannels): Promise<void> {
   for (const channel of others)
     if ((await admin.channel(channel))?.consensusRelation !== "consenter")
       throw new Error(
         `${orderer.name} is not a consenter of ${channel}, and would lose that channel's blocks when the system channel is removed. ` +
-          "Add it as a consenter manually, or remove the orderer from the stack",
+          "Add the orderer to that channel's consenters manually, or remove it from the stack file",
       );
 }

@@ -26,7 +26,7 @@ export class OrdererClient {
     this.#runtime = runtime;
   }
 
-  /** Fetches a channel's latest configuration block, unverified. Use `ChannelReader` as the basis for an update. */
+  /** Fetches a channel's latest configuration block without verifying it. To build an update, use `ChannelReader`. */
   async configBlock(channel: string): Promise<Uint8Array | OrdererRefusal> {
     const newest = await this.block(channel, "newest");
     return newest instanceof Uint8Array ? this.block(channel, lastConfigIn(newest)) : newest;
@@ -54,12 +54,12 @@ export class OrdererClient {
     return block ? block.serializeBinary() : refusal(first?.getStatus(), "");
   }
 
-  /** Sends a channel configuration update. @returns undefined when accepted; it takes effect shortly afterwards */
+  /** Sends a channel configuration update. @returns the rejection, or undefined if accepted (but not yet applied) */
   update(channel: string, update: common.ConfigUpdateEnvelope): Promise<OrdererRefusal | undefined> {
     return this.broadcast(signedEnvelope("CONFIG_UPDATE", channel, origin(), this.#identity, update));
   }
 
-  /** Submits a signed envelope for ordering. @returns undefined when accepted; it is in a block shortly afterwards */
+  /** Submits a signed envelope for ordering. @returns the rejection, or undefined if accepted (but not yet ordered) */
   async broadcast(envelope: Uint8Array): Promise<OrdererRefusal | undefined> {
     const [reply] = await this.#call("Broadcast", envelope);
     if (!reply) return refusal(undefined, "no response");

@@ -53,7 +53,7 @@ export class OrganizationClient {
   readonly deadline: Deadline;
   readonly #identity: SigningIdentity;
   readonly #runtime: Runtime;
-  /** Number of messages sent. Each starts at the next orderer, because a BFT orderer may not forward a message. */
+  /** Number of messages sent. It rotates the first orderer to try, because a BFT orderer may not forward a message. */
   #turn = 0;
 
   private constructor(place: AdminContext, { adminCert, adminKey }: Secrets, runtime: Runtime) {
@@ -138,7 +138,8 @@ export class OrganizationClient {
     for (const one of evaluated) {
       if (typeof one === "object")
         return { failure: "unknown-outcome", reason: `submitted, but not in a block yet (${one.unseen})` };
-      if (one !== "VALID") return { failure: classify(one), reason: `the peers marked it invalid: ${one}` };
+      if (one !== "VALID")
+        return { failure: classify(one), reason: `the peers marked the transaction invalid: ${one}` };
     }
     return undefined;
   }
@@ -154,7 +155,7 @@ export class OrganizationClient {
     return new ChannelReader(channel, this.#orderers(), this.deadline);
   }
 
-  /** Returns a channel's height: the median of the responding orderers, so that one of three cannot inflate it. */
+  /** Returns a channel's height. Uses the median, so that one faulty orderer out of three cannot inflate it. */
   orderedHeight(channel: string): Promise<number> {
     return pollUntil(this.deadline, `an orderer to report the height of ${channel}`, async () => {
       const responses = await Promise.allSettled(this.#orderers().map((one) => one.block(channel, "newest")));

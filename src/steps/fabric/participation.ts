@@ -50,7 +50,7 @@ export class Participation {
   readonly #client: TlsClient;
   readonly #runtime: Runtime;
 
-  /** @param orderer with the host and port of its admin endpoint */
+  /** @param orderer the orderer, with `host` and `port` set to its admin endpoint */
   constructor(orderer: Omit<DialledOrderer, "tlsCaCertificate">, client: TlsClient, runtime: Runtime) {
     this.#orderer = orderer;
     this.#client = client;
@@ -60,7 +60,9 @@ export class Participation {
   /** Lists the orderer's channels. Only a network that was created on Kafka has a system channel. */
   async channels(): Promise<{ readonly system: string | undefined; readonly others: readonly string[] }> {
     const response = await this.#query((socket) => httpGet(socket, this.#orderer.name, base));
-    const found = channelList.parse(JSON.parse(this.#good(response, [200], "list its channels").body));
+    const found = channelList.parse(
+      JSON.parse(this.#expectStatus(response, [200], "list its channels").body),
+    );
     return { system: found.systemChannel?.name, others: (found.channels ?? []).map(({ name }) => name) };
   }
 
@@ -68,7 +70,9 @@ export class Participation {
   async channel(name: string): Promise<ChannelAtOrderer | undefined> {
     const response = await this.#query((socket) => httpGet(socket, this.#orderer.name, `${base}/${name}`));
     if (response.status === 404) return undefined;
-    return channelInfo.parse(JSON.parse(this.#good(response, [200], `describe channel ${name}`).body));
+    return channelInfo.parse(
+      JSON.parse(this.#expectStatus(response, [200], `describe channel ${name}`).body),
+    );
   }
 
   /**
@@ -89,13 +93,13 @@ export class Participation {
       httpPost(socket, this.#orderer.name, base, body, `multipart/form-data; boundary=${boundary}`),
     );
     // 405: already joined.
-    this.#good(response, [201, 405], "join the channel");
+    this.#expectStatus(response, [201, 405], "join the channel");
   }
 
-  /** Leaves a channel and deletes the orderer's ledger of it. */
+  /** Leaves a channel. The orderer deletes its ledger for that channel. */
   async leave(name: string): Promise<void> {
     const response = await this.#query((socket) => httpDelete(socket, this.#orderer.name, `${base}/${name}`));
-    this.#good(response, [204, 404], `leave channel ${name}`);
+    this.#expectStatus(response, [204, 404], `leave channel ${name}`);
   }
 
   async #query(request: (socket: Duplex) => Promise<HttpResponse>): Promise<HttpResponse> {
@@ -104,7 +108,7 @@ export class Participation {
     return request(await tlsOver(await service.dial(host, port), name, this.#client));
   }
 
-  #good(response: HttpResponse, expected: readonly number[], what: string): HttpResponse {
+  #expectStatus(response: HttpResponse, expected: readonly number[], what: string): HttpResponse {
     if (expected.includes(response.status)) return response;
     throw new Error(`${this.#orderer.name} failed to ${what}: ${response.status} ${response.body.trim()}`);
   }

@@ -4,7 +4,7 @@ import { logsHint } from "./errors.js";
 import type { ChaincodeResponse, OrganizationClient } from "./organization-client.js";
 import type { Target } from "./targets.js";
 
-/** Builds a call to a system chaincode, about the peer itself or about a channel. */
+/** Builds a call to a system chaincode. Without a channel, the call applies to the peer itself. */
 export const systemCall = (
   chaincode: "cscc" | "qscc" | "_lifecycle",
   name: string,
@@ -21,7 +21,11 @@ export function payloadOf(
 ): Buffer {
   if ("payload" in response) return response.payload;
   const { name } = target.node;
-  throw client.error(`${what} at ${name}`, response.reason, logsHint(client.place, target.node));
+  throw client.error(
+    `the request to ${name} failed (${what})`,
+    response.reason,
+    logsHint(client.place, target.node),
+  );
 }
 
 /** Returns the names of the channels that a peer has joined. */

@@ -24,7 +24,7 @@ const secrets = {} as ConfigureChannelSecrets;
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Returns orderers on separate servers. @param answers the block that each delivers */
+/** Returns fake orderers on separate servers. @param answers the block that each orderer delivers */
 function orderersWith(responses: string): ChannelOrderer[] {
   const blocks: Record<string, Uint8Array> = { real, other };
   const names = responses.split(" ");
@@ -45,18 +45,21 @@ test.each([
   { channel: "unknown", orderers: "other real real", outcome: "signed" },
   { channel: "unknown", orderers: "absent absent real", outcome: "may still accept revoked certificates" },
   { channel: "unknown", orderers: "other", outcome: "its genesis block is not in the state" },
-])("CRLs for a $channel channel on $orderers: $outcome", async ({ channel, orderers, outcome }) => {
-  vi.spyOn(ChannelOrderers.prototype, "change").mockRejectedValue(new Error("signed"));
-  const spec = {
-    orderers: orderersWith(orderers),
-    managed: channel === "managed" ? ["mychannel"] : [],
-    genesisHashes: channel === "unknown" ? {} : { mychannel: hashes.real },
-    organizations: [{ ...org1, crls }],
-    deadlineSeconds: 0,
-  };
-  const result = await publishTo(["mychannel"], spec, secrets, {} as Runtime).then(() => "skipped", String);
-  expect(result).toMatch(outcome === "signed" ? /certificates: signed/ : outcome);
-});
+])(
+  "publishing CRLs to a $channel channel whose orderers return $orderers gives $outcome",
+  async ({ channel, orderers, outcome }) => {
+    vi.spyOn(ChannelOrderers.prototype, "change").mockRejectedValue(new Error("signed"));
+    const spec = {
+      orderers: orderersWith(orderers),
+      managed: channel === "managed" ? ["mychannel"] : [],
+      genesisHashes: channel === "unknown" ? {} : { mychannel: hashes.real },
+      organizations: [{ ...org1, crls }],
+      deadlineSeconds: 0,
+    };
+    const result = await publishTo(["mychannel"], spec, secrets, {} as Runtime).then(() => "skipped", String);
+    expect(result).toMatch(outcome === "signed" ? /certificates: signed/ : outcome);
+  },
+);
 
 test.each([
   { orderers: "other", recorded: { recorded: hashes.real }, pinned: "real" },

@@ -17,9 +17,9 @@ import { OrdererClient } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
-  /** The same orderers as gate members, used to list their channels. */
+  /** The same orderers as a quorum. The step probes them to list their channels. */
   readonly quorum: WatchedQuorum;
-  /** Channels in the stack file. Their own updates cover only the organisations listed for them. */
+  /** The channels in the stack file. `configure-channel` adds CRLs only for the organisations listed for a channel. */
   readonly managed: readonly string[];
   /** Hashes of block 0 by channel, including channels that were removed from the stack file. */
   readonly genesisHashes: Readonly<Record<string, string | undefined>>;
@@ -52,7 +52,7 @@ export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
     }),
 };
 
-/** @throws Error listing the channels that failed, after all others have been updated */
+/** Adds the CRLs to each channel. @throws Error that lists the failed channels, after all channels have been tried */
 export async function publishTo(
   reported: readonly string[],
   spec: Omit<PublishCrlsSpec, "quorum" | "serials">,
@@ -76,7 +76,7 @@ export async function publishTo(
         new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, runtime),
         spec.organizations,
       );
-      process.stderr.write(`${channel}: its CRLs are up to date\n`);
+      process.stderr.write(`${channel}: the CRLs are up to date\n`);
     } catch (error) {
       failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
     }
@@ -87,7 +87,7 @@ export async function publishTo(
     );
 }
 
-/** Checks whether a channel was removed. An orderer's metrics list a removed channel until it restarts. */
+/** Checks whether a channel was removed. An orderer's metrics list a removed channel until the orderer restarts. */
 async function isRemoved(channel: string, clients: readonly OrdererClient[]): Promise<boolean> {
   const responses = await Promise.all(
     clients.map((client) => client.block(channel, 0).catch(() => undefined)),

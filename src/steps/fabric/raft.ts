@@ -20,11 +20,11 @@ function queryRaftConsenter(
   }));
 }
 
-/** Parses an orderer's metrics for the channels in which it is a consenter. Omits channels that it has left. */
+/** Parses an orderer's metrics and returns its view of each channel in which it is currently a consenter. */
 export function readConsents(metrics: string): Record<string, ConsenterView> {
   const of = (name: string) => byLabel(metrics, `consensus_etcdraft_${name}`, "channel");
   const [leads, active, sizes] = [of("is_leader"), of("active_nodes"), of("cluster_size")];
-  // Reset at each start, and absent until the first leader change.
+  // This counter is reset when the orderer starts, and is absent until the first leader change.
   const leaders = of("leader_changes");
   return Object.fromEntries(
     Object.entries(sizes)

@@ -25,7 +25,7 @@ test.each([
   { answers: { a: "10", b: "10" }, differ: false },
   { answers: { a: "10", b: "11" }, differ: true },
   { answers: {}, differ: false },
-])("responses $answers differ: $differ", ({ answers, differ }) =>
+])("responsesDiffer returns $differ for $answers", ({ answers, differ }) =>
   expect(responsesDiffer(answers)).toBe(differ),
 );
 

@@ -46,7 +46,9 @@ async function waitForSameHeight(
     goal ||= Math.max(...Object.values(heights));
     const behind = Object.entries(heights).filter(([, height]) => height < goal);
     if (behind.length === 0 && goal > 0) return { done: goal };
-    return { instead: behind.map(([name, height]) => `${name} at ${height} of ${goal}`).join(", ") };
+    return {
+      instead: behind.map(([name, height]) => `${name} is at height ${height} of ${goal}`).join(", "),
+    };
   });
 }
 
@@ -62,7 +64,7 @@ async function requireDefinition(
     if (known?.sequence !== sequence)
       throw client.error(
         `${peer} has ${name} at sequence ${known?.sequence ?? "none"}, but the stack file specifies ${sequence}`,
-        "run pulumi up; if a newer definition was committed outside this stack, set that sequence",
+        "run pulumi up; if a newer definition was committed outside this stack, set that sequence in the stack file",
       );
 }
 

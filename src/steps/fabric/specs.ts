@@ -1,6 +1,6 @@
 /**
- * The inputs of a Fabric network's admin operations. Specs are public and appear in previews. Keys are passed
- * separately as `Secrets` on stdin, for one organisation only.
+ * The inputs of a Fabric network's admin operations. Specs contain no secrets and appear in previews. A step receives
+ * private keys separately on stdin (`Secrets`), and only the keys of the organisation that it acts for.
  */
 
 import type { Host } from "../../runtime/host.js";
@@ -24,16 +24,16 @@ import type { TlsClient } from "../tls-over.js";
 
 /** A peer or an orderer, with its connection details. */
 export interface FabricNode {
-  /** Name in its certificate; also its service name: the container is `<stack>-<name>`. */
+  /** The name in the node's certificate, which is also its service name. The container is `<stack>-<name>`. */
   readonly name: string;
   readonly port: number;
   /** Address to which the name resolves. */
   readonly address: string;
-  /** Name of the server it runs on, for messages. */
+  /** Name of the node's server, for messages. */
   readonly server: string;
 }
 
-/** The acting identity: certificate and key in PEM. */
+/** The certificate and private key (PEM) of the identity that performs the operation. */
 export interface Secrets {
   readonly adminCert: string;
   readonly adminKey: string;
@@ -45,13 +45,13 @@ export interface AdminContext {
   readonly organization: {
     readonly name: string;
     readonly mspId: string;
-    /** Certificate of its identity CA, PEM. Unused, like `image`. */
+    /** Certificate of the organisation's identity CA, PEM. Unused, and retained for the same reason as `image`. */
     readonly caCertificate: string;
     /** Certificate of its TLS CA, PEM. */
     readonly tlsCaCertificate: string;
   };
   readonly server: HostOrPod;
-  /** Unused. Retained so that networks of earlier releases show no diff. */
+  /** Unused. It is retained so that stacks deployed by earlier releases show no diff. */
   readonly image: string;
   readonly orderers: {
     /** Certificate of the ordering organisation's TLS CA, PEM. */
@@ -112,11 +112,11 @@ export interface DialledOrderer extends ServiceLocation {
   readonly tlsCaCertificate: string;
 }
 
-/** An orderer, as needed by steps that update a channel. */
+/** An orderer, with the details that channel updates need. */
 export interface ChannelOrderer extends DialledOrderer {
   /** The organisation that runs it. */
   readonly organization: string;
-  /** Its admin port, reachable only from its own server. Absent for orderers that use a system channel. */
+  /** The admin port, reachable only from the orderer's own server. Absent for orderers that use a system channel. */
   readonly admin?: { readonly host: string; readonly port: number };
 }
 
@@ -131,9 +131,9 @@ export interface ManagedSpec {
   readonly kind: "system" | "application";
   /** The desired channel configuration, derived from the current stack file. */
   readonly wanted: Genesis;
-  /** The settings applied by a release that recorded no revisions. */
+  /** The settings that an earlier release applied. Used if that release recorded no revisions. */
   readonly baseline?: Revisions | undefined;
-  /** Unused by the step. The next run reads it from the state, even if the `anchors` step did not finish. */
+  /** The step ignores this input. It is stored in the state for the next run, even if the `anchors` step fails. */
   readonly anchors?: AnchorRevisions;
 }
 
@@ -148,7 +148,7 @@ export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "
 
 /** The stdin input of `configure-channel`. */
 export interface ConfigureChannelSecrets {
-  /** The genesis block, base64, if orderers join with it. May exceed the size limit of an environment variable. */
+  /** The genesis block (base64), if orderers join with it. It may be too large for an environment variable. */
   readonly firstBlock?: string;
   /** Administrator of an ordering organisation, used to read blocks and submit updates. */
   readonly sender: SigningIdentity;
@@ -156,7 +156,7 @@ export interface ConfigureChannelSecrets {
   readonly admins: readonly SigningIdentity[];
   /** Enrollment certificates of peers and orderers. An update must not invalidate them. */
   readonly nodes?: readonly Identity[];
-  /** Clients for the admin ports by organisation. */
+  /** TLS client credentials for the orderers' admin ports, by organisation. */
   readonly clients: Readonly<Record<string, TlsClient>>;
 }
 
@@ -188,7 +188,7 @@ export interface GenesisSpec {
   readonly genesis: Genesis;
 }
 
-/** `first-block`: the genesis block of a channel that may predate the migration to Raft. Result as for `genesis`. */
+/** `first-block`: fetches a channel's genesis block, or creates it if the channel is new. Result as for `genesis`. */
 export interface FirstBlockSpec extends GenesisSpec {
   readonly orderers: readonly DialledOrderer[];
   /** Timeout of the whole step. */
@@ -217,7 +217,7 @@ export interface JoinSpec extends PinnedChannel {
   readonly refilled?: RebuiltPeers;
 }
 
-/** `anchors`: the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
+/** `anchors`: sets the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
 export interface AnchorsSpec extends PinnedChannel {
   readonly place: AdminContext;
   readonly anchors: readonly Anchor[];
@@ -225,7 +225,7 @@ export interface AnchorsSpec extends PinnedChannel {
   readonly revision?: number;
 }
 
-/** `install-chaincode`: installs on the organisation's peers that lack it. Result `{ packageId, installed }`. */
+/** `install-chaincode`: installs a package on the organisation's peers. Result `{ packageId, installed }`. */
 export interface InstallSpec {
   readonly place: AdminContext;
   readonly peers: readonly FabricNode[];
@@ -259,7 +259,7 @@ export interface CommitSpec {
   readonly organizations: readonly OrganizationPeers[];
 }
 
-/** `smoke`: read-only check. Result `{ height, answers }`: chaincode → peer → response. */
+/** `smoke`: runs a read-only check. Result `{ height, answers }`, with the responses by chaincode and peer. */
 export interface SmokeSpec {
   readonly place: AdminContext;
   readonly channel: string;
@@ -267,7 +267,7 @@ export interface SmokeSpec {
   readonly chaincodes: readonly {
     readonly name: string;
     readonly sequence: number;
-    /** Unused. Makes the step run again when the package changes under the same definition. */
+    /** The step ignores this input. It triggers a rerun if the package changes but the definition does not. */
     readonly packageId: string;
     readonly check?: Call;
   }[];
@@ -291,7 +291,7 @@ export interface Operations {
     readonly genesisHash?: string;
     /** Names of its organisations. */
     readonly organizations: readonly string[];
-    /** Names of the peers that join it. Absent in outputs of earlier releases, where all peers join. */
+    /** Names of the channel's peers. Absent in outputs of earlier releases, in which all peers joined every channel. */
     readonly peers?: readonly string[];
     readonly chaincodes: readonly OperatedChaincode[];
   }[];
@@ -302,8 +302,8 @@ export interface OperatedChaincode {
   readonly name: string;
   readonly sequence: number;
   /**
-   * Its endorsement policy. A reference to a channel policy that the stack manages is replaced by that policy's text.
-   * Default: a transfer is endorsed by the first organisation alone.
+   * The endorsement policy. A reference to a channel policy that the stack manages is replaced by that policy's text.
+   * If it is absent, `verify` asks only the first organisation to endorse its test transaction.
    */
   readonly policy?: string;
   readonly check?: Call;
@@ -315,14 +315,14 @@ export interface OperatedOrganization {
   readonly mspId: string;
   readonly caCertificate: string;
   readonly tlsCaCertificate: string;
-  /** The server through which its admin connects: that of its first peer. */
+  /** The server through which the organisation's admin connects, which is the server of its first peer. */
   readonly server: HostOrPod;
   readonly peers: readonly FabricNode[];
   /** Identities by name: `Admin`, `User1`. */
   readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: string }>>;
 }
 
-/** `couchdb-ready`: waits until CouchDB responds on its own server, and checks that its peer can start on it. */
+/** `couchdb-ready`: waits until CouchDB responds on its own server, and checks that its peer can use it. */
 export interface CouchDBReadySpec {
   readonly step: "couchdb-ready";
   readonly name: string;
@@ -330,9 +330,9 @@ export interface CouchDBReadySpec {
   readonly server: HostOrPod;
   /** HTTP port on the server's loopback address. */
   readonly port: number;
-  /** Login name of its peer. */
+  /** The user name with which the peer logs in to CouchDB. */
   readonly user: string;
-  /** Its data volume, by physical name. */
+  /** The name of CouchDB's Docker volume or PersistentVolumeClaim. */
   readonly volume: string;
   readonly deadlineSeconds: number;
 }

@@ -30,7 +30,7 @@ test.each<[string, Stored[], Stored[], string]>([
   ["one restored, one unreadable and one lost", [old, "unreachable", "lost"], [current], "o1 cannot be read"],
   ["two of four restored on BFT", [bftOld, bftOld, bft, bft], [bft], "allowed"],
   ["three of four restored on BFT", [bftOld, bftOld, bftOld, bft], [bft], "restore a newer backup"],
-])("a start with %s", async (_, orderers, peers, outcome) => {
+])("the start check decides correctly with %s", async (_, orderers, peers, outcome) => {
   const { spec, open } = storedNetwork(orderers, peers);
   expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
 });
@@ -63,26 +63,29 @@ test.each(["old", "empty"])(
 test.each([
   { restored: 1, outcome: "allowed" },
   { restored: 2, outcome: "would fork" },
-])("old orderers on Kafka with $restored of 3 replicas restored: $outcome", async ({ restored, outcome }) => {
-  const before = extended(newChain("kafka"), 1);
-  const after = extended(before, 1);
-  const { spec, open, write } = storedNetwork([before], [after], [[], [], []]);
-  for (const broker of [0, 1, 2])
-    write(
-      `k${broker}/mychannel-0/0.log`,
-      Buffer.concat([Buffer.alloc(23), blockFile(broker < restored ? before : after)]),
-    );
-  expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
-});
+])(
+  "if $restored of 3 Kafka replicas were restored, the result for stale orderers is $outcome",
+  async ({ restored, outcome }) => {
+    const before = extended(newChain("kafka"), 1);
+    const after = extended(before, 1);
+    const { spec, open, write } = storedNetwork([before], [after], [[], [], []]);
+    for (const broker of [0, 1, 2])
+      write(
+        `k${broker}/mychannel-0/0.log`,
+        Buffer.concat([Buffer.alloc(23), blockFile(broker < restored ? before : after)]),
+      );
+    expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
+  },
+);
 
 test("wake requires --force if the data predates the hibernation", async () => {
   const { spec, open } = storedNetwork([old, old, old], [old]);
   expect(await startRefusal({ ...spec, recorded: { o0: { mychannel: 6 } } }, open)).toMatch(
-    /height 3, and 6 .*wake --force/s,
+    /height is 3, but the height at hibernation was 6.*wake --force/s,
   );
 });
 
-test("every block is found across files, with large blocks and a partly written last one", async () => {
+test("every block is found across several block files, even if blocks are large or the last is incomplete", async () => {
   const chain = extended(extended(current, 2, { bytes: 100_000 }), 8, { bytes: 20_000 });
   const { write, shellOf } = storedNetwork([old], []);
   write("o0/chains/mychannel/blockfile_000001", blockFile(chain.slice(3, 8)));

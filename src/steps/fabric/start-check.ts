@@ -15,7 +15,7 @@ import { findGap, type Gap, hasEntry, readNodes, type StoredNode, stagingDirecto
 
 /** Orderers that are about to start. */
 export interface StartCheckSpec extends LedgerVolumes {
-  /** Their names. Default: all. */
+  /** Names of the orderers to start. Default: all orderers. */
   readonly starting?: readonly string[];
   /** Heights recorded by `hibernate`. Default: none. */
   readonly recorded?: HeightsByService;
@@ -34,7 +34,7 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     const running = states.filter(
       (state) => state.status === "fulfilled" && state.value.status === "running",
     );
-    // An orderer that rejoins a live quorum does not wait for helper pods.
+    // If a majority is already running, skip the slow helper pods and read only the running orderers' volumes.
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
     const refusal = await withVolumes(connections, access, (open) => startRefusal(spec, open));
     if (refusal !== undefined) throw new Error(refusal);
@@ -56,9 +56,9 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
   for (const orderer of orderers)
     if (!orderer.problem && (await hasEntry(orderer, stagingDirectory)))
       return refusal(
-        `the copy into ${orderer.name} is incomplete`,
+        `the ledger copy into ${orderer.name} is incomplete`,
         [],
-        "run the same ./consortium recover-quorum again.",
+        "run the same ./consortium recover-quorum command again.",
       );
   const unreadable = orderers.filter(({ problem }) => problem);
   if (unreadable.length >= raftQuorum(orderers.length) && unreadable.some(starts))
@@ -92,13 +92,15 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
   );
   const lower = recorded.flatMap(([channel, before]) => {
     const now = Math.max(...orderers.map(({ ledgers }) => ledgers.get(channel)?.height ?? 0));
-    return now < before ? `channel ${channel}: height ${now}, and ${before} at hibernation` : [];
+    return now < before
+      ? `channel ${channel}: the height is ${now}, but the height at hibernation was ${before}`
+      : [];
   });
   if (lower.length === 0) return undefined;
   return refusal(
     "their data is older than the hibernation",
     lower,
-    `if you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${spec.stack}`,
+    `if you restored a backup and accept losing the later blocks, run: ./consortium wake --force --stack ${spec.stack}`,
   );
 }
 
@@ -106,12 +108,12 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
 export interface StaleOrderer {
   readonly orderer: StoredNode;
   readonly gap: Gap;
-  /** Consensus type and consenters in the orderer's own configuration, which it follows even if outdated. */
+  /** The consensus type and consenters in the orderer's own ledger. The orderer uses them even if they are stale. */
   readonly type: string;
   readonly consenters: readonly string[];
 }
 
-/** Returns the stale orderers if they are enough to cut blocks by themselves. A lagging minority is not listed. */
+/** Returns the stale orderers if there are enough of them to form a quorum. A lagging minority is not returned. */
 export async function staleQuorums(
   { endpoints, brokers }: LedgerVolumes,
   { orderers, peers }: Readonly<Record<"orderers" | "peers", readonly StoredNode[]>>,
@@ -131,7 +133,7 @@ export async function staleQuorums(
       const quorum = quorumSize({ type }, consenters.length);
       const voters = orderers.filter(votes);
       const isStale = (voter: StoredNode) => stale.some((one) => one.orderer === voter);
-      // Unless one orderer is known to have the blocks, an unreadable one may have been restored, too.
+      // If no orderer is known to have the blocks, count unreadable orderers as stale: they may have been restored too.
       const known = voters.some((one) => one.ledgers.has(channel) && !isStale(one));
       return (
         votes(orderer) && voters.filter((one) => isStale(one) || (!known && one.problem)).length >= quorum
@@ -167,7 +169,7 @@ async function findStaleOrderer(
   return [];
 }
 
-/** On Kafka, an orderer without a ledger can fork: it replays the topic and orders from its end, even if stale. */
+/** Finds Kafka orderers without a ledger. They can fork the chain, because they replay even a stale topic. */
 async function emptyOnKafka(
   channel: string,
   orderers: readonly StoredNode[],
@@ -193,8 +195,8 @@ async function emptyOnKafka(
 }
 
 /**
- * Checks that the topic still has the missing transactions, from which an orderer cuts identical blocks. One replica
- * does not prove this: if the other replicas were restored, it is truncated to their leader's log.
+ * Checks whether the topic still has the missing transactions, from which an orderer would cut identical blocks. One
+ * up-to-date replica is not enough, because Kafka truncates it if a replica restored from a backup becomes the leader.
  */
 async function isGapInKafka(
   brokers: LedgerVolumes["brokers"],

@@ -9,10 +9,10 @@ import {
   type StoredBlock,
 } from "../../topology/fabric/blocks/block-file.js";
 
-/** Increasing tail sizes to read from a block file until the block is found. The last covers a whole file. */
+/** The sizes to try, in order, when reading the end of a block file. The last size covers a whole file. */
 const tailBytes = [64 * 1024, 2 * 1024 ** 2, 16 * 1024 ** 2, 128 * 1024 ** 2];
 
-/** One channel's blocks, read from a node's block files. This needs no identity, and the node need not run. */
+/** One channel's blocks, read from a node's block files. Reading needs no identity and works on a stopped node. */
 export class StoredLedger {
   readonly #shell: VolumeShell;
   readonly #files: readonly string[];

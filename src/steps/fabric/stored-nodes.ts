@@ -7,20 +7,23 @@ import { isLogged, StoredLedger } from "./stored-ledger.js";
 /** A node's on-disk state. */
 export interface StoredNode {
   readonly name: string;
-  /** By channel. Empty when the volume is missing or unreadable. */
+  /** The node's ledgers by channel. Empty when the volume is missing or unreadable. */
   readonly ledgers: ReadonlyMap<string, StoredLedger>;
   /** Undefined when the volume is missing or unreachable. */
   readonly shell: VolumeShell | undefined;
-  /** The reason why its ledgers could not be read. */
+  /** The reason why the node's ledgers could not be read. */
   readonly problem?: string;
 }
 
-/** Exists in an orderer's volume while `recover-quorum` copies into it. */
+/** The directory in an orderer's volume that `recover-quorum` copies data into. It exists only during the copy. */
 export const stagingDirectory = ".incoming";
 
 const chainsDirectory = { orderer: "chains", peer: "ledgersData/chains/chains" };
 
-/** Reads nodes in parallel. Never throws. Read peers before orderers, or under load they appear to be ahead. */
+/**
+ * Reads the nodes' ledgers in parallel. Never throws. Read the peers before the orderers: otherwise, blocks that are
+ * committed between the two reads make the peers appear to be ahead.
+ */
 export function readNodes(
   role: keyof typeof chainsDirectory,
   volumes: readonly ServiceVolume[],
@@ -63,7 +66,8 @@ export interface Gap {
  * Returns the blocks that another node has and the orderer lacks, if both nodes are in the channel.
  *
  * A block in the write-ahead log counts as present: after a crash, followers may have acknowledged blocks that are not
- * in their ledgers yet. A block without a valid orderer signature is ignored, so that one peer cannot block the start.
+ * in their ledgers yet. A block without a valid orderer signature is ignored, so that a peer with a forged block cannot
+ * prevent the orderers from starting.
  */
 export async function findGap(
   orderer: StoredNode,
@@ -80,7 +84,7 @@ export async function findGap(
   const evidence = await theirs.block(forked ? shared : own.height);
   if (!isSignedByOrderer(evidence.bytes(), await own.configAt(shared))) {
     process.stderr.write(
-      `warning: ignoring ${other.name}: no orderer signed its block ${evidence.number} of ${channel}\n`,
+      `warning: ignoring ${other.name}: no orderer signed its block ${evidence.number} of channel ${channel}\n`,
     );
     return undefined;
   }

@@ -38,8 +38,8 @@ export function sendToAnyOrderer<T extends Uint8Array | "taken">(
 }
 
 /**
- * Checks whether a rejection is transient. An orderer that has just lost its leader counts no consenter as alive, and
- * rejects consenter changes until a new leader reports the count.
+ * Checks whether a rejection is transient. An orderer that has just lost its Raft leader treats all consenters as down,
+ * and rejects consenter changes until a new leader reports how many are active.
  */
 export function isTransientRejection({ status, info }: OrdererRefusal): boolean {
   return status === "SERVICE_UNAVAILABLE" || info.includes("configuration will result in quorum loss");

@@ -20,7 +20,7 @@ export interface Verification {
   readonly operations: Operations;
   readonly channel: string;
   readonly chaincode: OperatedChaincode;
-  /** Accounts that are read; a transfer goes from the first to the second. */
+  /** The accounts whose balances are read. A transfer goes from the first account to the second. */
   readonly accounts: readonly [string, string];
   /** Timeout for each organisation. */
   readonly deadlineSeconds: number;
@@ -30,13 +30,16 @@ export interface Verification {
 export interface PeerReading {
   readonly organization: string;
   readonly peer: string;
-  /** Its block height. */
+  /** The peer's block height. */
   readonly height: number;
   /** Values by account, as returned by the chaincode. */
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** Returns the channel's organisations whose keys this stack holds, with their joined peers, in stack file order. */
+/**
+ * Returns the channel's organisations whose keys this stack holds, in stack file order. Each one lists only the peers
+ * that have joined the channel.
+ */
 function organizationsOf({ operations, channel }: Verification): OperatedOrganization[] {
   const { organizations = [], peers: joined } =
     operations.channels.find(({ name }) => name === channel) ?? {};
@@ -45,7 +48,7 @@ function organizationsOf({ operations, channel }: Verification): OperatedOrganiz
     .map((one) => ({ ...one, peers: one.peers.filter(({ name }) => joined?.includes(name) ?? true) }));
 }
 
-/** Reads the accounts at every peer, as a user of its organisation. */
+/** Queries the accounts on every peer, with a user identity of that peer's organisation. */
 export async function readEverywhere(
   verification: Verification,
   expected?: Readonly<Record<string, string>>,
@@ -129,7 +132,7 @@ async function expectValues(
  * Returns the smallest set of organisations whose peers together satisfy a policy, preferring earlier organisations.
  * @param policy a signature policy, an implicit meta policy such as `ANY Endorsement`, or the path of a channel
  *   policy, which is assumed to be the default (a majority)
- * @throws Error when peers of these organisations can never satisfy it.
+ * @throws Error when the peers of these organisations cannot satisfy the policy.
  */
 export function endorsingOrganizations(policy: string, mspIds: readonly string[]): string[] {
   const tree = policy.startsWith("/") ? counting("MAJORITY", mspIds) : treeOf(policy, mspIds);
@@ -157,7 +160,7 @@ function counting(rule: Rule, mspIds: readonly string[]): SignatureTree {
   );
 }
 
-/** Returns all subsets of the given size, ordered by their first members. */
+/** Returns all subsets of the given size. Subsets with earlier elements come first. */
 function subsets(all: readonly string[], size: number): string[][] {
   if (size === 0) return [[]];
   return all.flatMap((first, index) =>

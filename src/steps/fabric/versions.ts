@@ -29,7 +29,7 @@ export function findOutdatedNodes(
   const older = nodes.filter(({ runs }) => compareVersions(runs, version) < 0);
   if (older.length === 0) return undefined;
   const found = older.map(({ name, runs }) => `${name} runs ${runs}`).join(", ");
-  return `${found}. A node exits when its channel requires an unsupported capability, so capabilities stay unchanged until all nodes run Fabric ${version}: configure images of that version, and run pulumi up again`;
+  return `${found}. A node exits when its channel requires an unsupported capability, so capabilities stay unchanged until all nodes run Fabric ${version}. Configure images of that version, then run pulumi up again`;
 }
 
 async function queryNodeVersion(

@@ -9,8 +9,8 @@ import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
 import type { GateMember } from "../specs.js";
 
 /**
- * Queries a ZooKeeper server for its mode, and a leader for its followers. Never throws: an unresponsive server is
- * reported as a finding.
+ * Queries a ZooKeeper server's mode and, if it is the leader, its number of synced followers. Never throws: an
+ * unresponsive server is reported in `problem`.
  */
 export async function queryZooKeeper(
   service: ServiceHandle,

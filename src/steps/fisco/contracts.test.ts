@@ -22,7 +22,7 @@ test.each([
   },
   { output: "The contract MemberContract does not exist.\n", names: [] },
   { output: "", names: [] },
-])("queryCNS shows $names", ({ output, names }) => {
+])("the output of queryCNS is parsed as $names", ({ output, names }) => {
   expect(readNames(output)).toEqual(names);
 });
 
@@ -92,7 +92,7 @@ test.each([
   const run = deployMissing({ contracts: ["MemberContract"], version: "1.0" }, console);
   if (refused === undefined)
     expect(await run).toEqual({ deployed: [], addresses: { MemberContract: address("a") } });
-  else await expect(run).rejects.toThrow(`the console cannot reach the chain: ${refused}`);
+  else await expect(run).rejects.toThrow(`The console cannot reach the chain: ${refused}`);
 });
 
 test.each([
@@ -106,7 +106,7 @@ test.each([
   { code: 137, stdout: "half of", stderr: "", gives: "u1: exit status 137: half of" },
   { code: 0, stdout: "\n", stderr: "no class\n", gives: "u1: exit status 0: no class" },
   { code: 0, stdout: "", stderr: "", gives: "u1: exit status 0: the console printed nothing" },
-])("exit status $code with $stdout and $stderr: $gives", ({ gives, ...ended }) => {
+])("console exit status $code, stdout $stdout and stderr $stderr yield $gives", ({ gives, ...ended }) => {
   const output = () => {
     try {
       return consoleOutput("u1", ended);

@@ -5,7 +5,7 @@ import type { ServiceHandle } from "../../runtime/runtime.js";
 import { progress } from "../images/progress.js";
 import type { Step } from "../step.js";
 
-/** `fisco-contracts`: deploys the missing contracts that applications look up by name, using the console. */
+/** `fisco-contracts`: uses the FISCO BCOS console to deploy any missing contracts that applications look up by name. */
 export interface FiscoContractsSpec {
   readonly step: "fisco-contracts";
   readonly server: Host;
@@ -50,7 +50,7 @@ export async function deployMissing(
   for (const contract of contracts) {
     let found = readNames(await console("queryCNS", contract));
     if (found.length === 0) {
-      // The console also prints no table when the chain is unreachable, so verify connectivity and query the name
+      // An unreachable chain also yields no table, so verify connectivity and then query the name
       // again. Connectivity is verified only once, because each command starts a new console process.
       if (!reached) await requireChain(contract, console);
       reached = true;
@@ -64,7 +64,7 @@ export async function deployMissing(
       progress(`${contract} ${version} deployed`);
       deployed.push(contract);
     }
-    // Applications use the last one.
+    // Applications use the most recently registered version.
     addresses[contract] = found.at(-1)?.address ?? "";
   }
   return { deployed, addresses };
@@ -75,8 +75,8 @@ async function requireChain(contract: string, console: ConsoleCommand): Promise<
   const output = await console("getBlockNumber");
   if (/^\s*\d+\s*$/m.test(output)) return;
   throw new Error(
-    `contract ${contract}: cannot determine whether it exists, so nothing was deployed; the console cannot reach ` +
-      `the chain: ${lastLines(output)}\nSee: ./consortium status. Then run pulumi up again.`,
+    `contract ${contract}: cannot determine whether it exists, so nothing was deployed. The console cannot reach ` +
+      `the chain: ${lastLines(output)}\nRun ./consortium status to find the cause, then run pulumi up again.`,
   );
 }
 
@@ -90,7 +90,7 @@ export function readNames(output: string): NamedContract[] {
 function deploymentFailureReason(output: string): string {
   const text = output.trim();
   if (/receipt timeout/i.test(text))
-    return "Transaction receipt timeout. Too few sealers take part in consensus; see: ./consortium status";
+    return "Transaction receipt timeout. Too few sealers take part in consensus; run ./consortium status";
   return lastLines(text);
 }
 

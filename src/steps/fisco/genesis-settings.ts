@@ -1,12 +1,12 @@
 import type { Step } from "../step.js";
 
-/** `fisco-founding`: returns the chain's creation time. The state stores the spec with the genesis settings. */
+/** `fisco-founding`: returns the chain's creation time. Its spec records the genesis settings in the Pulumi state. */
 export interface FiscoGenesisSpec {
   readonly step: "fisco-founding";
   readonly founding: unknown;
 }
 
-/** The result, created once: the time of block 0, from which every certificate is valid. */
+/** The timestamp of block 0, which is generated only once. Every certificate is valid from this time. */
 export interface FiscoGenesisResult {
   /** Milliseconds since 1970. */
   readonly timestampMs: number;

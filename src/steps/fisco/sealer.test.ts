@@ -110,7 +110,7 @@ test.each<{ what: string; looks: readonly NodeState[]; moving: boolean | undefin
   { what: "a failed probe in between", looks: [at(5, 340), silent, at(5, 350)], moving: false },
   { what: "a stop in between", looks: [at(5, 340), stopped, at(5, 350)], moving: false },
   { what: "a failed last probe", looks: [at(5, 340), silent], moving: undefined },
-])("a sealer's progress after $what is $moving", async ({ looks, moving }) => {
+])("a sealer reports moving=$moving after $what", async ({ looks, moving }) => {
   const member = node();
   let last: Awaited<ReturnType<typeof probe>>;
   for (const one of looks) last = await probe(member, one);
@@ -122,7 +122,7 @@ test.each([
   { peers: ["b"], connected: 1 },
   { peers: ["b", "e"], connected: 1 },
   { peers: [], connected: 0 },
-])("only the sealers b, c and d count among peers $peers: $connected", async ({ peers, connected }) => {
+])("of the peers $peers, $connected count as connected sealers", async ({ peers, connected }) => {
   const response = await probe(node(), { says: { height: 5, view: 1, peers: peers.map(idOf) } });
   expect(response).toMatchObject({ connected, heights: { "group 1": 5 } });
 });

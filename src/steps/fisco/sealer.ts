@@ -16,13 +16,13 @@ import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
 import type { GateMember } from "../specs.js";
 
-/** Each node's first responses since it last became responsive. Progress is measured against them. */
+/** Each node's first response after it started or became reachable. Progress is measured against this baseline. */
 const baselineResponses = new Map<string, FiscoNodeState>();
 
 /**
- * Queries a FISCO BCOS node through its JSON-RPC port, from its own server. A node makes progress when its height or
- * view differs from the first probe, so detecting it takes two probes. Never throws: an unresponsive node is reported
- * as a finding.
+ * Queries a FISCO BCOS node through its JSON-RPC port, from its own server. A node has made progress if its height or
+ * PBFT view has changed since the first probe, so at least two probes are needed. Never throws: an unresponsive node is
+ * reported in `problem`.
  */
 async function querySealer(
   service: ServiceHandle,
@@ -84,7 +84,7 @@ async function call(
   method: AnyMethod,
   ...more: string[]
 ): Promise<string> {
-  if (!member.operations) throw new Error(`${member.name}: its gate needs the RPC port`);
+  if (!member.operations) throw new Error(`${member.name}: the health check requires an RPC port`);
   const { host, port } = member.operations;
   const request = requestBody(method, groupOf(member), ...more);
   const { status, body } = await httpPost(await service.dial(host, port), host, "/", request);
@@ -92,9 +92,9 @@ async function call(
   return body;
 }
 
-/** Returns the chain's only group, whose number is the member's ID. */
+/** Returns the ID of the chain's only group, which is stored in the member's `id`. */
 function groupOf({ name, id }: GateMember): number {
-  if (id === undefined) throw new Error(`${name}: its gate needs the ID of its group`);
+  if (id === undefined) throw new Error(`${name}: the health check requires a group ID`);
   return id;
 }
 
@@ -103,7 +103,7 @@ export const sealerProbe: QuorumProbe<SealerResponse> = {
   rules: sealerRules,
   silent: { heights: {} },
   query: querySealer,
-  // Read from the file, because a TLS handshake requires a client certificate of the chain.
+  // The certificate is read from its file, because a TLS handshake would require a client certificate.
   async expiry(service) {
     const { stdout } = await service.run(["cat", `${nodeDirectory}/conf/node.crt`]);
     return new Date(new X509Certificate(stdout).validTo);

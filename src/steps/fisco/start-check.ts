@@ -30,7 +30,7 @@ export interface ChainStart {
   readonly recorded?: HeightsByService;
 }
 
-/** The image ID and file contents (by path) of each node. Default: those of its container. */
+/** The image ID and file contents (by path) of each node. By default, they are taken from the node's container. */
 export type NodeSources = Readonly<
   Record<string, { readonly image: string; readonly files: Readonly<Record<string, string>> }>
 >;
@@ -62,9 +62,9 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
     const { members, stack } = spec.quorum;
     const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], connections));
     try {
-      // A single node cannot fork. Two can: a transaction may have made one of them an observer.
+      // A single node cannot fork. A two-node chain can, if a transaction has turned one node into an observer.
       if (members.length === 1 && Object.keys(spec.recorded ?? {}).length === 0) return;
-      // Read again after a synchronisation: a node reports a block before it has written it.
+      // Read the heights again after each synchronisation, because a node reports a block before writing it to disk.
       for (;;) {
         const heights = await Promise.all(nodes.map((node) => node.read()));
         const { refused, sync } = planStart(heights, stack, spec.recorded);
@@ -120,11 +120,11 @@ async function synchronize(
   });
 }
 
-/** Time for a node to open its database, or to fetch another block. */
+/** Timeout for a node to open its database or to fetch its next block. */
 const responseSeconds = 120;
-/** A temporary container that an interrupted run left behind exits after this time. */
+/** A temporary container exits after this time, in case an interrupted run leaves it behind. */
 const lifetimeSeconds = 1800;
-/** No node dials this loopback address, and no client reaches it. */
+/** The listen address of an isolated node. No other node or client connects to this loopback address. */
 const isolatedAddress = "127.0.0.2";
 
 /** A node that runs in its own container or, if that is stopped, in a temporary one on the same volume. */
@@ -162,7 +162,9 @@ class ProbedNode {
       await this.#exec("removing a temporary container", this.#removal());
       this.#status = (await service.state()).status;
       if (this.#status !== "running") {
-        if ((await this.#exec("inspecting its volume", volumeState(volumes[0] ?? ""))).trim() !== "data")
+        if (
+          (await this.#exec("inspecting the node's volume", volumeState(volumes[0] ?? ""))).trim() !== "data"
+        )
           return { ...node(), height: 0, empty: true };
         if (this.#status === "absent" && !this.#source)
           throw new Error(
@@ -170,7 +172,7 @@ class ProbedNode {
           );
         if (this.#status === "restarting") {
           this.#crashLooping = true;
-          await this.#exec("stopping it", `docker stop ${quote(container)}`);
+          await this.#exec("stopping the node", `docker stop ${quote(container)}`);
         }
         await this.#start("isolated");
       }
@@ -188,15 +190,16 @@ class ProbedNode {
     return { height, sealers: sealers.length };
   }
 
-  /** Restarts its temporary container with the node's peers. */
+  /** Restarts the temporary container, if there is one, so that it connects to the node's P2P peers. */
   async connect(): Promise<void> {
     if (this.#probing) await this.#start("connected");
   }
 
-  /** Removes the temporary container, including one left by an interrupted run, and restores the node's state. */
+  /** Removes the temporary container, even one from an interrupted run, and restarts the node if `read` stopped it. */
   async release(): Promise<void> {
     await this.#exec("removing a temporary container", this.#removal());
-    if (this.#crashLooping) await this.#exec("starting it", `docker start ${quote(this.#member.container)}`);
+    if (this.#crashLooping)
+      await this.#exec("starting the node", `docker start ${quote(this.#member.container)}`);
   }
 
   async #firstResponse(): ReturnType<ProbedNode["query"]> {
@@ -259,7 +262,7 @@ class ProbedNode {
     );
   }
 
-  /** SIGKILL can damage RocksDB, so the node gets time to stop. Docker then removes the container in the background. */
+  /** Returns a script that stops the temporary container gracefully (SIGKILL can corrupt RocksDB) and removes it. */
   #removal(): string {
     const probe = quote(this.#probe);
     return `docker stop -t 60 ${probe} >/dev/null 2>&1 || true

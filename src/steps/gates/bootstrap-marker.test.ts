@@ -107,7 +107,7 @@ test("a bootstrap marker lists every member with its server and volumes", () => 
   expect(buildBootstrapMarker(quorum, [], new Date("2026-01-02T03:04:05Z"))).toEqual(stamp);
 });
 
-test("an already bootstrapped quorum keeps its bootstrap date", () => {
+test("rewriting a bootstrap marker preserves the original bootstrap date", () => {
   const later = new Date("2026-05-05T00:00:00Z");
   expect(
     buildBootstrapMarker(quorum, [stamp, { ...stamp, since: "2026-03-03T00:00:00.000Z" }], later).since,

@@ -4,7 +4,7 @@ import type { GateMember, GateQuorum } from "../specs.js";
 import { hibernationFile } from "./hibernation.js";
 import { isMigrating } from "./migration.js";
 
-/** A quorum's bootstrap marker, stored on every member's server. Once it exists, members change one at a time. */
+/** A quorum's bootstrap marker, stored on each member's server. After bootstrap, members are replaced one at a time. */
 export interface BootstrapMarker {
   readonly network: string;
   /** The time at which the quorum was first healthy, ISO 8601. */
@@ -24,9 +24,9 @@ export interface StoredQuorumState {
   readonly stamp?: BootstrapMarker;
   /** Whether each volume is absent, empty or holds data. */
   readonly volumes: Readonly<Record<string, "absent" | "empty" | "data">>;
-  /** Members whose empty volume the operator has accepted. */
+  /** Members that the operator has allowed to start with an empty volume. */
   readonly accepted: readonly string[];
-  /** The network is hibernated, and `wake` has not verified it yet. */
+  /** Set if the network is hibernated and `wake` has not yet verified its block heights. */
   readonly hibernated?: true;
   /** A network-wide migration is in progress. */
   readonly migrating?: true;

@@ -19,11 +19,11 @@ export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
     ConnectionPool.during(async (connections) => {
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
-      const whole = () => waitUntilQuorumHealthy(quorum, createRuntime(connections));
+      const waitUntilHealthy = () => waitUntilQuorumHealthy(quorum, createRuntime(connections));
       // A quorum that is still bootstrapping needs no lease: no other operator acts on it.
       await (isBootstrapping(found)
-        ? whole()
-        : withLease(createUpLease(quorum), connections, "give back", whole));
+        ? waitUntilHealthy()
+        : withLease(createUpLease(quorum), connections, "give back", waitUntilHealthy));
       const accepted = [...found.kept.values()].flatMap((kept) => kept.accepted);
       const stamp = buildBootstrapMarker(quorum, bootstrapMarkersIn(found), new Date(), accepted);
       await recordStoreOf(quorum, connections).writeBootstrapMarker(quorum, stamp);
@@ -36,7 +36,7 @@ export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
     }),
 };
 
-/** Waits until the quorum is healthy and writes nothing. For restarted members. See {@link HealthyGateSpec}. */
+/** Waits until the quorum is healthy after members were restarted. Writes no marker. See {@link HealthyGateSpec}. */
 export const healthyGate: Step<HealthyGateSpec, GateSecrets> = {
   run: (spec, secrets) =>
     ConnectionPool.during((connections) =>
@@ -44,7 +44,7 @@ export const healthyGate: Step<HealthyGateSpec, GateSecrets> = {
     ),
 };
 
-/** Waits until every member is up and, if it replicates, in sync. @throws Error with the unmet conditions */
+/** Waits until every member is up and all replicas are in sync. @throws Error with the unmet conditions */
 export function waitUntilQuorumHealthy(
   quorum: WatchedQuorum,
   runtime: Runtime,

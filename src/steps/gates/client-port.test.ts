@@ -61,7 +61,7 @@ afterEach(() => {
   server?.close();
 });
 
-/** Starts a server. The returned handle dials it for any address, like an SSH tunnel. */
+/** Starts a server and returns a handle that connects to it, regardless of the address that is dialled. */
 async function serviceAt(started: Server): Promise<ServiceHandle> {
   server = started;
   await new Promise<void>((resolve) => started.listen(0, "127.0.0.1", resolve));
@@ -126,7 +126,7 @@ describe("a port that requires client certificates", () => {
     expect(await refusal(service, kafka1(await shown()))).toMatch(says);
   });
 
-  test("is not dialled in plain text when no certificate was given", async () => {
+  test("is never contacted in plain text, even if no client certificate was provided", async () => {
     let dialled = 0;
     const service = await serviceAt(createPlain(() => (dialled += 1)));
     expect(await refusal(service, kafka1())).toBe(
@@ -162,7 +162,7 @@ describe("the client", () => {
   });
 });
 
-test("a member without TLS is dialled in plain text, even if a certificate was provided", async () => {
+test("a member without TLS is contacted in plain text, even if a certificate was provided", async () => {
   const service = await serviceAt(
     createPlain((socket) => socket.once("data", () => socket.end("Mode: leader\n"))),
   );

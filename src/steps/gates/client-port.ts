@@ -19,8 +19,8 @@ export function withClient<Quorum extends Pick<WatchedQuorum, "members">>(
 }
 
 /**
- * Opens a connection to a member's client port, from the member's own server. TLS runs from this process to the member.
- * @throws Error when it fails, or when the member requires a certificate and there is none
+ * Connects to a member's client port through the member's own server. TLS is end-to-end, from this process.
+ * @throws Error when the connection fails, or when the member requires a client certificate and none was provided
  */
 export async function openClientPort(service: ServiceHandle, member: GateMember): Promise<Duplex> {
   const { authority, client } = member;
@@ -35,7 +35,7 @@ export async function tlsExpiry(service: ServiceHandle, member: GateMember): Pro
   return presentedExpiry(await service.dial(member.server.address, member.port), member.client);
 }
 
-/** {@link tlsExpiry} for a port that uses either mutual TLS or plain text. Undefined for plain text. */
+/** Returns the certificate expiry of a port that uses mutual TLS, or undefined if the port uses plain text. */
 export async function mutualTlsExpiry(service: ServiceHandle, member: GateMember): Promise<Date | undefined> {
   return member.authority === undefined ? undefined : tlsExpiry(service, member);
 }

@@ -3,7 +3,7 @@ import { requireLease } from "./lease.js";
 
 /**
  * Starts, stops or restarts a service's container.
- * @throws LeaseError instead of stopping it after the lease was lost; Error when the runtime rejects the request
+ * @throws LeaseError for a stop or restart after the lease was lost; Error when the runtime rejects the request
  */
 export async function runContainerAction(
   action: Action,

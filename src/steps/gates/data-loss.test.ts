@@ -104,7 +104,7 @@ test("an unresponsive Docker Engine is not reported as a lost volume", () => {
   expect(run(lostScript(data, root))).toMatchObject({ status: 1, stdout: "" });
 });
 
-test("the error names the server and volumes, with both remedies for each", () => {
+test("the error names the server and volumes, and explains how to restore or accept each loss", () => {
   const server = { name: "m1", address: "10.0.0.1", ssh: { host: "", port: 22, user: "root", hostKey: "" } };
   const text = lostText({ server, data }, [{ volume: "prod-mysql-data", is: "empty" }]);
   expect(text.split("\n")).toEqual([

@@ -32,9 +32,9 @@ function acceptanceFile(data: Pick<GuardedVolumes, "stack">, volume: string, roo
 }
 
 /**
- * Returns a script that writes a marker for each volume with data, once its service is ready, and clears the
- * operator's acceptance of an empty volume. The markers are removed with the stack's directory, which exists as long
- * as the volumes do.
+ * Returns a script to run once a service is ready. It writes a marker for each volume that holds data, and revokes the
+ * operator's consent to start with an empty volume. The markers are stored in the stack's directory on the server,
+ * which is removed only after the volumes.
  * @param root prefix of the stack's directory: "" on a server, a temporary directory in tests.
  */
 export function markVolumesScript(data: GuardedVolumes, root = ""): string {
@@ -47,7 +47,7 @@ export function markVolumesScript(data: GuardedVolumes, root = ""): string {
         `mkdir -p ${quote(markerFile(data, "", root))}`,
         `case $(${volumeState(volume)}) in`,
         `  data) printf '%s\\n' ${quote(data.network)} >${stamp}.$$; mv ${stamp}.$$ ${stamp} ;;`,
-        // The service works without data in it, so nothing can be lost.
+        // The service is ready although this volume is empty, so the volume has no data to lose.
         `  *) rm -f ${stamp} ;;`,
         "esac",
         `rm -f ${quote(acceptanceFile(data, volume, root))}`,
@@ -57,7 +57,7 @@ export function markVolumesScript(data: GuardedVolumes, root = ""): string {
   ].join("\n");
 }
 
-/** Returns a script that prints every marked volume that is now absent or empty, unless the operator accepted it. */
+/** Returns a script that prints every marked volume that is now absent or empty, unless its loss was accepted. */
 export function lostScript(data: GuardedVolumes, root = ""): string {
   return [
     "set -eu",

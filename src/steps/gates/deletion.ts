@@ -15,7 +15,7 @@ export interface DeletionSpec {
   readonly member: GateMember;
 }
 
-/** The program's reply when the deletion may proceed. Any other reply is the reason for a refusal. */
+/** The Pulumi program's reply when the deletion may proceed. Any other reply is the reason for a refusal. */
 export const allowed = "allowed";
 
 /** Returns the path of the Unix socket on which a network's Pulumi program listens during an update. */
@@ -28,7 +28,7 @@ export function programFile(network: string): string {
   return `${deletionSocket(network)}.pid`;
 }
 
-/** Returns the Pulumi program's process, in the format of `currentProcessId`, or undefined if unknown. */
+/** Returns the ID of the running Pulumi program, in the format of `currentProcessId`, or undefined if unknown. */
 export function runningProgram(network: string): string | undefined {
   try {
     return readFileSync(programFile(network), "utf8") || undefined;
@@ -37,7 +37,10 @@ export function runningProgram(network: string): string | undefined {
   }
 }
 
-/** Requests permission to delete from the running Pulumi program. `pulumi destroy` runs no program and needs none. */
+/**
+ * Asks the running Pulumi program for permission to delete a member. `pulumi destroy` does not run the program, so its
+ * deletions are always allowed.
+ */
 export const requestDeletion: Step<DeletionSpec> = {
   async run(spec) {
     const reply = await text(connect(deletionSocket(spec.network)).end(JSON.stringify(spec))).catch(

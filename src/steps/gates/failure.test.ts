@@ -26,7 +26,7 @@ test("the suggested command uses the stack's login, including the jump host", ()
   );
 });
 
-test("a failure names reason, member, server and condition, even if logs are unavailable", async () => {
+test("a failure reports its reason, member, server and unmet condition, even without logs", async () => {
   const runtime: Runtime = { to: () => Promise.reject(new Error("does not respond")) };
   const failure = {
     title: "kafka is not healthy",
@@ -48,7 +48,7 @@ test("a failure names reason, member, server and condition, even if logs are una
   );
 });
 
-test("a known error is explained above the log", async () => {
+test("the explanation of a known error is printed above the log lines", async () => {
   const log = "panic: unexpected format. db info = [CouchDB for state database], data format = []";
   const service = { lastLines: async () => log, failedCheck: async () => undefined };
   const text = await failureText(
@@ -61,7 +61,9 @@ test("a known error is explained above the log", async () => {
     { to: async () => service as unknown as ServiceHandle },
   );
   expect(text.split("\n").slice(2, 5)).toEqual([
-    expect.stringMatching(/^ {2}kafka2: its CouchDB contains databases that it did not create\./),
+    expect.stringMatching(
+      /^ {2}kafka2: the peer's CouchDB contains databases that the peer did not create\./,
+    ),
     "last log lines of prod-kafka2 on k2:",
     `    ${log}`,
   ]);

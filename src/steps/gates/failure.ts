@@ -3,7 +3,7 @@ import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime, ServiceLocation } from "../../runtime/runtime.js";
 import type { UnmetCondition } from "../../topology/quorum/rules.js";
 
-/** A container whose logs a message may show. */
+/** A container whose logs can be included in an error message. */
 export interface Watched extends ServiceLocation {
   readonly name: string;
 }
@@ -27,7 +27,7 @@ export interface Failure {
 /** The action to take after a failed gate of `pulumi up`. */
 const upAgain = "run pulumi up again to resume";
 
-/** Formats a failed gate: its goal, the unmet conditions by server, the last log lines and the next command. */
+/** Formats the error of a failed gate: the title, the unmet conditions, the last log lines and the command to run. */
 export async function failureText(
   { title, reason, unmet, watched, again = upAgain }: Failure,
   runtime: Runtime,
@@ -45,7 +45,7 @@ export async function failureText(
       return [
         ...(meaning === undefined ? [] : [`  ${name}: ${meaning}`]),
         `last log lines of ${container} on ${server.name}:\n${indented(lines)}`,
-        ...(check === undefined ? [] : [`its last health check failed:\n${indented(check)}`]),
+        ...(check === undefined ? [] : [`the container's last health check failed:\n${indented(check)}`]),
       ].join("\n");
     }),
   );

@@ -1,7 +1,7 @@
 import type { Heights } from "../../topology/quorum/rules.js";
 import { type RecordFound, serverRecord } from "./server-record.js";
 
-/** The record of a hibernated network. Each server stores it until `wake` has verified the heights. */
+/** The record of a hibernated network. Each server stores it until `wake` has verified the block heights. */
 export interface Hibernation {
   readonly network: string;
   /** Start time, ISO 8601. */

@@ -30,9 +30,9 @@ export const inSync: Step<InSyncSpec, GateSecrets> = {
 };
 
 /**
- * Checks whether this container was in sync after the gate's last successful run, or was created with the quorum and
- * verified by the `formed` gate. If so, the gate runs only because another input changed, e.g. the host key of another
- * member's new machine. Waiting for that other member here would prevent its creation.
+ * Checks whether this container was already verified, either by this gate's last successful run or by the `formed` gate
+ * at bootstrap. If so, the gate is running only because another input changed, such as the host key of another member's
+ * new server. The gate must not wait for that other member, which is created only after the gate has passed.
  */
 export function isAlreadyVerified(container: string, lastResult: string | undefined): boolean {
   try {
@@ -42,15 +42,15 @@ export function isAlreadyVerified(container: string, lastResult: string | undefi
   }
 }
 
-/** A wait for a member to recover. */
+/** The parameters for waiting until a member has recovered. */
 export interface MemberRecovery {
   readonly quorum: WatchedQuorum;
   readonly member: string;
   /** Members that will be replaced next, in this order. */
   readonly after: readonly string[];
-  /** The member's previous heights. Default: none. It must always reach the heights of the other members. */
+  /** The member's heights before it stopped, if known. It must reach these and the heights of the other members. */
   readonly before?: Heights;
-  /** The action to take if it does not recover. Default: run pulumi up again. */
+  /** The action to take if the member does not recover. Default: run pulumi up again. */
   readonly again?: string;
 }
 

@@ -3,16 +3,16 @@ import { storedPaths } from "../../runtime/stored-names.js";
 
 /** The holder of a lease, as recorded on the servers. */
 export interface Holder {
-  /** Identifies the run. All gates of `pulumi up` share one ID, because each is a separate process. */
+  /** The ID of the run. The gates of `pulumi up` are separate processes, so they all use the same fixed ID. */
   readonly id: string;
-  /** The command, or `pulumi up`. */
+  /** The name of the consortium command, or `pulumi up`. */
   readonly verb: string;
   readonly user: string;
   /** The machine on which the command runs. */
   readonly host: string;
   /** Start time, ISO 8601 in UTC. */
   readonly time: string;
-  /** The run's process, so that the next run on the same machine can take over from one that was killed. */
+  /** The run's process ID. If that process is killed, the next run on the same machine can take over the lease. */
   readonly process?: string;
 }
 
@@ -41,9 +41,10 @@ function lockPrelude({ stack, root = "" }: LeaseLocation, quorums: readonly stri
 }
 
 /**
- * Returns a POSIX script, run as root with `sh -s`, that acquires or renews the lease of all these quorums, or of none.
- * It prints `held SECONDS HOLDER` for another operator's lease, and `left HOLDER` for one that expired unreleased.
- * @param seconds lease duration without a renewal, by the server's clock
+ * Returns a POSIX script that atomically acquires or renews the leases of all these quorums. Run it as root with
+ * `sh -s`. It prints `held SECONDS HOLDER` if another operator holds a lease, and `left HOLDER` if a lease has expired
+ * without being released.
+ * @param seconds how long the lease lasts unless it is renewed, measured by the server's clock
  */
 export function acquireScript(
   place: LeaseLocation,
@@ -58,10 +59,10 @@ export function acquireScript(
     `store() { printf '%s %s\\n%s\\n' "$((now + ${seconds}))" "$1" "$2" >.lease.new; mv .lease.new "lease-$quorum"; }`,
     "new=",
     "for quorum; do",
-    // Files are replaced atomically, so a corrupt file is not a valid lease.
+    // Lease files are written atomically, so a malformed file is never a write in progress and can be ignored.
     `  if grep -Eqs '^[1-9][0-9]{0,17} ' "lease-$quorum" && { read -r until id && read -r holder; } <"lease-$quorum"; then`,
     `    [ "$id" != ${quote(id)} ] || continue`,
-    // Cap the expiry at one period, in case the clock was set back or the file is wrong.
+    // Limit the remaining time to one lease duration, in case the clock was set back or the file is wrong.
     `    if [ "$until" -gt "$((now + ${seconds}))" ]; then until=$((now + ${seconds})); store "$id" "$holder"; fi`,
     '    if [ "$until" -gt "$now" ]; then echo "held $((until - now)) $holder"; exit 0; fi',
     '    echo "left $holder"',
@@ -120,7 +121,7 @@ export function parseHolder(json: string): Holder {
   };
 }
 
-/** Returns the fields of a JSON object, or none for any other text. */
+/** Returns the fields of a JSON object, or an empty object if the text is not a JSON object. */
 export function parseJsonFields(json: string): Readonly<Record<string, unknown>> {
   try {
     return Object(JSON.parse(json));

@@ -127,7 +127,7 @@ test("the lease of a killed run expires, and the next holder reports the takeove
   ]);
 });
 
-test("a server that floods its output or rejects the login does not block repairs on other servers", async () => {
+test("a server that prints excessive output or rejects the login does not block the lease", async () => {
   const flooding = { exec: () => Promise.reject(new SshError("output", "wrote more than 16 MiB")) };
   const half = {
     to: (server: Host) => (server.name === "s1" ? Promise.resolve(flooding) : connections.to(server)),
@@ -137,7 +137,7 @@ test("a server that floods its output or rejects the login does not block repair
   expect(work).toHaveBeenCalledOnce();
 });
 
-test("a server that cannot write a lease is reported but does not block, as its disk may need repair", async () => {
+test("a server that cannot write the lease file is reported but does not block repairs", async () => {
   await mkdir(join(base, "s1/var/lib/consortium/dev/.lease.lock"));
   const work = vi.fn(async () => {});
   await hold(command("restart", orderers), work);
@@ -184,7 +184,7 @@ test.each(["", "17", "soon x\n{}\n", "1 x\n{", "1 x\nnull\n"])(
   },
 );
 
-test("an expiry in the far future is capped at one period", async () => {
+test("an expiry in the far future is reduced to one lease duration", async () => {
   await writeFile(leaseFile(), "99999999999 other\n{}\n");
   await expect(hold(command("stop", single))).rejects.toThrow("in 180 s");
   expect(Number.parseInt(await readFile(leaseFile(), "utf8"), 10)).toBeLessThanOrEqual(
@@ -198,12 +198,12 @@ test("only the start command can acquire the lease without a majority of the ser
   await hold(command("start", orderers));
 });
 
-test("half of the servers is not enough when the others are reachable and cannot write", async () => {
+test("half of the servers cannot grant the lease if the other half is reachable but read-only", async () => {
   await mkdir(join(base, "s1/var/lib/consortium/dev/.lease.lock"));
   await expect(hold(command("restart", kafka))).rejects.toThrow("only 1 of 2 servers granted the lease");
 });
 
-test("the work fails at the next renewal when another operator has taken the lease", async () => {
+test("an operation fails at the next renewal when another operator has taken its lease", async () => {
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   const work = async () => {
     await writeFile(leaseFile(), "99999999999 other\n{}\n");

@@ -10,8 +10,8 @@ import { runningProgram } from "./deletion.js";
 import type { Holder } from "./lease-scripts.js";
 
 /**
- * Lease duration without a renewal. It must cover the replacement of a member between two gates of `pulumi up`: a stop
- * of up to 60 s and the start of a container.
+ * How long a lease lasts unless it is renewed. No renewal happens between two gates of `pulumi up`, so this must be
+ * long enough to replace a member: up to 60 s to stop the old container, plus the time to start the new one.
  */
 const leaseSeconds = 180;
 
@@ -25,7 +25,7 @@ const lostText =
 /** The expiry of the current async context's lease, in ms since 1970. */
 const currentTerm = new AsyncLocalStorage<{ readonly until: number }>();
 
-/** Call before a change. @throws LeaseError inside {@link withLease} when the lease was lost */
+/** Checks that the lease is still held. Call it before each change. @throws LeaseError when the lease was lost */
 export function requireLease(): void {
   if (Date.now() >= (currentTerm.getStore()?.until ?? Number.POSITIVE_INFINITY))
     throw new LeaseError(lostText);
@@ -51,8 +51,9 @@ function holderOf(command: string, id: string): Holder {
 
 /**
  * Runs `work` while no other operator may change these quorums.
- * @param after `pass on` leaves the lease to the next gate of the same `pulumi up`. It is released after an error.
- * @throws LeaseError before `work` starts, or when the lease is lost; `work` fails at its next {@link requireLease}
+ * @param after `pass on` keeps the lease for the next gate of the same `pulumi up`. An error always releases the lease.
+ * @throws LeaseError if the lease cannot be acquired or is lost. After a loss, the next {@link requireLease} in `work`
+ * also throws.
  */
 export async function withLease<T>(
   lease: Lease,
@@ -114,7 +115,7 @@ async function acquireLease(
     }
     throw new LeaseHeld(
       `${nameOf(holder)} is changing this network (lease on ${refusal.server}). Nothing was changed.\n` +
-        `Next: wait until it has finished. If it was killed, the lease expires in ${seconds} s.`,
+        `Next: wait until that command has finished. If it was killed, the lease expires in ${seconds} s.`,
     );
   }
   const left = new Set(taken.flatMap((one) => one.left.map(nameOf)));
@@ -123,7 +124,7 @@ async function acquireLease(
 }
 
 async function releaseLease(lease: Lease, store: RecordStore): Promise<void> {
-  // A lease that cannot be released expires.
+  // Errors are ignored, because a lease that is not released expires by itself.
   await store.releaseLease(lease).catch(() => {});
 }
 

@@ -12,7 +12,7 @@ function watched(name: string) {
   return watchedQuorum(plan, quorum);
 }
 
-test("a Kafka gate has each broker's ID and client port, and the minimum number of in-sync replicas", () => {
+test("a Kafka gate receives each broker's ID and client port, and the minimum in-sync replica count", () => {
   const { kind, minInSync, members } = watched("kafka");
   expect([kind, minInSync]).toEqual(["kafka", 2]);
   expect(members.map(({ name, id, port, server }) => [name, id, port, server.name])).toEqual([
@@ -37,7 +37,7 @@ test.each([
   { quorum: "zookeeper", volumes: ["dev-zookeeper1-data", "dev-zookeeper1-datalog"] },
   { quorum: "kafka", volumes: ["dev-kafka1-data"] },
   { quorum: "peers-Org1", volumes: ["dev-peer0.org1.example.com-ledger"] },
-])("gates of $quorum inspect $volumes", ({ quorum, volumes }) => {
+])("the gates of quorum $quorum inspect the volumes $volumes", ({ quorum, volumes }) => {
   expect(watched(quorum).members[0]?.volumes).toEqual(volumes);
 });
 

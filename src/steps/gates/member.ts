@@ -7,7 +7,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
 
-/** Timeout of a gate without progress. A slow broker start takes 2 minutes on a loaded machine (measured). */
+/** How long a gate waits without progress. A broker was measured to take 2 minutes to start on a loaded machine. */
 export const deadlineSeconds = 300;
 
 /** Converts a planned service to a gate member, with its client port and any operations or RPC endpoint. */
@@ -29,7 +29,7 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
   };
 }
 
-/** Returns the address and login of a planned server, as steps use them. */
+/** Returns the name, address and SSH login of a planned server, for use in step specs. */
 export function stepServer({ name, address, ssh }: PlannedServer): Host {
   return { name, address, ssh };
 }
@@ -54,7 +54,10 @@ export function watchedQuorum(plan: Plan, { name, kind, members, minInSync }: Pl
   };
 }
 
-/** Environment variable with which `consortium replace` postpones member changes until the rebuilt one can vote. */
+/**
+ * The environment variable that lists the members that an update must leave unchanged. `consortium replace` sets it
+ * until the rebuilt member can vote.
+ */
 export const heldVariable = "CONSORTIUM_HELD_MEMBERS";
 
 /** Returns the names of the members that this update leaves unchanged. */

@@ -12,7 +12,7 @@ afterEach(() => {
 
 test.each([
   { title: "the quorum needs is probed again", answers: ["xsL", "xFL"], probes: 2, stops: false },
-  { title: "the quorum can spare is not probed again", answers: ["FsL", "FFL"], probes: 1, stops: true },
+  { title: "the quorum does not need is not reprobed", answers: ["FsL", "FFL"], probes: 1, stops: true },
 ])("after one failed probe, a member that $title", async ({ answers, probes, stops }) => {
   let count = 0;
   const health = await observeBeforeStop(quorumOf(3), ["2"], async () => ensemble(answers[count++] ?? ""));
@@ -33,7 +33,7 @@ test.each([
   { status: "exited", stopping: ["2"], seconds: 20 },
   { status: "absent", stopping: undefined, seconds: 300 },
 ] as const)(
-  "with another member $status and $stopping to stop, the wait ends after $seconds s",
+  "the wait times out after $seconds s when member 1 is $status and the members to stop are $stopping",
   async ({ status, stopping, seconds }) => {
     vi.useFakeTimers();
     vi.spyOn(process.stderr, "write").mockReturnValue(true);

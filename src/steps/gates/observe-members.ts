@@ -62,10 +62,10 @@ async function observeOne(
   }
 }
 
-/** Expiry cache keyed by container and spec, which determine the certificate. Gates poll several times a second. */
+/** Certificate expiry dates by container and spec hash. They are cached because gates poll several times a second. */
 const expiries = new Map<string, Date>();
 
-/** A member whose certificate cannot be read does not count as expired: that would allow stopping it. */
+/** Returns undefined if the certificate cannot be read. Treating it as expired would allow the member to be stopped. */
 async function cachedExpiry(
   member: GateMember,
   { spec }: ContainerState,

@@ -14,12 +14,13 @@ export async function observe(
   return observeMembers(await loadQuorumProbe(kind), members, runtime);
 }
 
-/** Four times the timeout of one probe. */
+/** How long a member must fail its probes before it counts as down. This is four times the timeout of one probe. */
 const confirmationMs = 20_000;
 
 /**
- * Probes a quorum to decide whether these members can be stopped. Stopping a member that is down is always allowed.
- * A member that the quorum needs therefore counts as down only after failing every probe for {@link confirmationMs}.
+ * Probes a quorum to decide whether these members can be stopped. A member that is down may always be stopped, so a
+ * transient probe failure could cause an outage. A member that the quorum needs therefore counts as down only after it
+ * has failed every probe for {@link confirmationMs}.
  */
 export function observeBeforeStop(
   quorum: Quorum,

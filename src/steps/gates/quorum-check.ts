@@ -16,7 +16,7 @@ export interface QuorumCheckSpec {
   readonly quorum: GateQuorum;
   /** The member as last applied. */
   readonly member: GateMember;
-  /** Set if the member may turn out to be unchanged. No later gate releases the lease then. */
+  /** Set if the member might not be replaced after all. The check then releases the lease, as no later gate may run. */
   readonly precaution?: true;
 }
 
@@ -39,7 +39,7 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
     }),
 };
 
-/** Uses a member's old endpoint if its port or server is changing, because nothing listens on the new one yet. */
+/** Returns the quorum with a member's old endpoint if that is still up. A changed port or server is not in use yet. */
 async function atOldEndpoint(quorum: GateQuorum, old: GateMember, runtime: Runtime): Promise<GateQuorum> {
   const health = await observe({ ...quorum, members: [old] }, runtime).catch(() => undefined);
   if (!health || !isUp(old, health)) return quorum;
@@ -47,8 +47,8 @@ async function atOldEndpoint(quorum: GateQuorum, old: GateMember, runtime: Runti
 }
 
 /**
- * Waits until the quorum keeps working without this member.
- * @param removed members that are no longer in the quorum and are observed, too
+ * Waits until this member can be stopped without interrupting the quorum.
+ * @param removed members that were removed from the stack file but must still be probed
  * @throws Error with the reason and the remedy
  */
 export function waitUntilStoppable(
@@ -60,7 +60,7 @@ export function waitUntilStoppable(
   return waitForQuorum(
     {
       title: `${quorum.name}: the quorum check failed, so ${member} was not stopped`,
-      goal: `${quorum.name} can spare ${member}`,
+      goal: `${quorum.name} can tolerate stopping ${member}`,
       quorum: { ...quorum, members: [...quorum.members, ...removed] },
       stopping: [member],
       evaluate: (health) => obstaclesToStopping(quorum, health, member),

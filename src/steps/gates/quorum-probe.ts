@@ -10,7 +10,7 @@ export interface QuorumProbe<A extends MemberProbeResult = MemberProbeResult> {
   readonly rules: QuorumRules<A>;
   /** The result used for an unresponsive member. */
   readonly silent: MemberResponse<A>;
-  /** Queries one member whose container is running. Never throws: an unresponsive member is reported as a finding. */
+  /** Queries one member whose container is running. Never throws: an unresponsive member is reported in `problem`. */
   query(service: ServiceHandle, member: GateMember): Promise<MemberResponse<A>>;
   /** Returns the expiry of a running member's certificate, if it has one. @throws Error when it cannot be read */
   expiry?(service: ServiceHandle, member: GateMember): Promise<Date | undefined>;

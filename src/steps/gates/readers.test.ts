@@ -3,7 +3,7 @@ import { describeInspected } from "../../runtime/docker/container.js";
 import { channelsNotConnected, readHeights, readStarted } from "../fabric/ledger.js";
 import { readMntr, readSrvr } from "../fabric/zookeeper.js";
 
-describe("ZooKeeper's srvr", () => {
+describe("the response to ZooKeeper's srvr command", () => {
   const srvr = (mode: string) =>
     `Zookeeper version: 3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c, built on 2024-02-12 22:16 UTC\nLatency min/avg/max: 0/0.0/0\nZxid: 0x100000000\nMode: ${mode}\nNode count: 5\n`;
   test.each([
@@ -19,12 +19,12 @@ describe("ZooKeeper's srvr", () => {
       told: { problem: "srvr is not executed because it is not in the whitelist." },
     },
     { answer: "", told: { problem: "closed the connection without a response" } },
-  ])("$told", ({ answer, told }) => {
+  ])("is parsed as $told", ({ answer, told }) => {
     expect(readSrvr(answer)).toEqual(told);
   });
 });
 
-describe("a leader's mntr", () => {
+describe("a ZooKeeper leader's response to mntr", () => {
   test("reports the number of synced followers", () => {
     expect(readMntr("zk_server_state\tleader\nzk_followers\t2\nzk_synced_followers\t1\n")).toEqual({
       syncedFollowers: 1,

@@ -52,7 +52,7 @@ describe("data loss in a bootstrapped quorum", () => {
     expect(refuse).not.toThrow("kafka1");
   });
 
-  test("is allowed only for the member that the operator has accepted", () => {
+  test("is tolerated only for the member whose loss the operator has accepted", () => {
     expect(() =>
       refuseDataLoss(quorum, kept(all, { 1: "data", 2: "empty", 3: "data" }, ["kafka2"]), rules),
     ).not.toThrow();
@@ -86,13 +86,13 @@ describe("a member that the quorum must readmit", () => {
     expect(refuse({ 1: "absent", 2: "absent", 3: "data" })).toThrow("Only 1 of 3 members have their data");
   });
 
-  test("gets no advice to restore a backup, because a backup lacks the latest acknowledged writes", () => {
+  test("is not recommended for a restore, because a backup lacks the latest acknowledged writes", () => {
     const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "data", 2: "absent", 3: "data" }), letIn);
     expect(refuse).toThrow("start the member with an empty volume: it gets new keys.");
     expect(refuse).not.toThrow("backup");
   });
 
-  test("is the only member that changes in its run", () => {
+  test("must be the only member that changes in an update", () => {
     expect(() => refuseConcurrentChanges([], ["kafka1", "kafka2"])).not.toThrow();
     expect(() => refuseConcurrentChanges(["kafka2"], ["kafka2"])).not.toThrow();
     expect(() => refuseConcurrentChanges(["kafka2"], ["kafka1", "kafka2"])).toThrow(
@@ -105,7 +105,7 @@ test.each([
   { rules: brokerRules, next: "./consortium replace kafka2 --stack prod" },
   { rules: raftRules, next: "./consortium recover-quorum --from kafka3 --stack prod" },
   { rules: zookeeperRules, next: "see docs/guides/recover-quorum.md" },
-])("the remedy for a lost majority of $rules.members is not a backup: $next", ({ rules, next }) => {
+])("when most $rules.members lose their data, the remedy is $next, not a backup", ({ rules, next }) => {
   const refuse = () => refuseDataLoss(quorum, kept(all, { 1: "absent", 2: "absent", 3: "data" }), rules);
   expect(refuse).toThrow(next);
   expect(refuse).not.toThrow("restore it into the volume");
@@ -155,7 +155,7 @@ test.each([
   { had: ["kafka1", "kafka2"], refused: false },
   { had: ["kafka1", "kafka3"], refused: true },
   { had: ["kafka1", "kafka2", "kafka3", "kafka4"], refused: true },
-])("brokers $had become kafka1 to kafka3: refused $refused", ({ had, refused }) => {
+])("changing the brokers from $had to kafka1-kafka3 results in refused=$refused", ({ had, refused }) => {
   const check = () => requireAppendOnlyMembers(quorum, kept(markerFor(...had), { 1: "data" }));
   if (refused) expect(check).toThrow("give each new member a higher id");
   else expect(check).not.toThrow();

@@ -18,7 +18,7 @@ import { observe } from "./observe.js";
 import { bootstrapMarkersIn, isBootstrapping, readStoredState, refuseHibernated } from "./stored-state.js";
 import { WaitError, waitUntil } from "./wait.js";
 
-/** A member that does not serve for this long, without progress, counts as down. */
+/** A member counts as down if it is not serving and has made no progress for this long. */
 const settleSeconds = 20;
 
 /** Checks that the outdated quorum members can be replaced safely, one at a time. See {@link ReadySpec}. */
@@ -47,19 +47,19 @@ export const ready: Step<ReadySpec, GateSecrets> = {
         };
       // The gates that follow the members renew and release the lease.
       const order = await withLease(createUpLease(quorum), connections, "pass on", async () => {
-        const turns = await waitUntilReplaceable(quorum, runtime, { alone, joining, leaving });
+        const replacementOrder = await waitUntilReplaceable(quorum, runtime, { alone, joining, leaving });
         // A pod that was starting has inspected its volumes by now.
         if (found.provisional) refuseDataLoss(quorum, await readStoredState(quorum, connections), rules);
-        return turns;
+        return replacementOrder;
       });
       return { quorum: quorum.name, state: "formed", ...(order ? { order } : {}) };
     }),
 };
 
 /**
- * Prepares broken members for out-of-order replacement when an update is resumed. Stops those that are still running.
- * Otherwise a member could recover and be counted towards the quorum just before it is deleted.
- * @returns their names
+ * Stops the broken members that a resumed update will replace out of order. If such a member kept running, it could
+ * recover and be counted towards the quorum just before it is deleted.
+ * @returns the names of the stopped members
  */
 async function stopBroken(
   quorum: GateQuorum<SpecifiedMember>,
@@ -114,7 +114,7 @@ async function waitUntilReplaceable(
       const permission = mayRollOut(quorum, health, { changing, joining });
       const starting = startingMembers(quorum, health);
       warnings = permission.ok ? permission.warnings : [];
-      // The services of a removed member, such as chaincodes, are deleted before its own quorum check.
+      // Check now, because a removed member's services, such as chaincodes, are deleted before its quorum check.
       const removal = leaving
         .flatMap((name) => observed.rules.obstaclesToRemoval?.(quorum, name, observed) ?? [])
         .map(({ member, condition }) => ({ member: quorum.name, condition: `${member} ${condition}` }));
@@ -134,7 +134,7 @@ async function waitUntilReplaceable(
     if (refused.length === 0) return;
     const text = await failureText(
       {
-        title: `${quorum.name}: its members cannot be replaced now`,
+        title: `${quorum.name}: the members cannot be replaced now`,
         reason: "nothing was changed",
         unmet: health === undefined ? refused : [...refused, ...downMembers(quorum, health)],
         watched: quorum.members,
@@ -155,13 +155,13 @@ function allUp(quorum: GateQuorum, health: Health): boolean {
  * Returns the members that may be starting: their container is running or their pod pending, but they are not ready.
  */
 function startingMembers(quorum: GateQuorum, health: Health) {
-  const begins = (name: string) => {
+  const isStarting = (name: string) => {
     if (health.members[name]?.expired) return false;
     const { status, obstacle } = health.members[name]?.container ?? {};
     return status === "running" || (status === "waiting" && (!obstacle || obstacle.kind === "scheduling"));
   };
   return quorum.members
-    .filter((member) => begins(member.name) && !isUp(member, health))
+    .filter((member) => isStarting(member.name) && !isUp(member, health))
     .map(({ name }) => ({ member: name, condition: whyDown({ name }, health) }));
 }
 
@@ -187,12 +187,13 @@ export function refuseConcurrentChanges(empty: readonly string[], changing: read
   if (empty.length === 0 || others.length === 0) return;
   throw new Error(
     `${empty.join(", ")} starts with an empty volume and cannot vote until this run ends, so no other member may change. This update would also change ${others.join(", ")}.\n` +
-      `Next: ./consortium replace ${empty[0]}   It rebuilds that member first, then applies the other changes.`,
+      `Next: ./consortium replace ${empty[0]}   This command rebuilds that member first, then applies the other changes.`,
   );
 }
 
 /**
- * Requires that members are only appended. The genesis settings cannot enforce this: they list only the first members.
+ * Checks that no member was removed or inserted. The genesis settings cannot enforce this, because they list only the
+ * initial members.
  * @throws Error with the remedy.
  */
 export function requireAppendOnlyMembers(quorum: GateQuorum, found: StoredStateByServer): void {
@@ -200,7 +201,7 @@ export function requireAppendOnlyMembers(quorum: GateQuorum, found: StoredStateB
   const first = quorum.members.slice(0, had.length).map(({ name }) => name);
   if (had.every((name) => first.includes(name))) return;
   throw new Error(
-    `${quorum.name}: none of ${had.join(", ")} can be removed, and a new member must come after them; no member was changed.\n` +
+    `${quorum.name}: none of ${had.join(", ")} can be removed, and new members must be added after them; no member was changed.\n` +
       "In the stack file, keep the existing members and their ids, and give each new member a higher id.",
   );
 }
@@ -229,9 +230,9 @@ export function membersWithDataLoss(quorum: GateQuorum, found: StoredStateByServ
 }
 
 /**
- * Rejects a member of a bootstrapped quorum whose volume is empty: it has lost its data. Starting it would create a new
- * member under an old name, so the operator must accept that first.
- * @param rules the source from which such a member recovers its data, and whether it may start empty at all
+ * Fails if a member of a bootstrapped quorum has an empty volume, which means that it has lost its data. Starting it
+ * would create a new member under an old name, so the operator must accept the loss first.
+ * @param rules the rules that define how such a member recovers its data, and whether it may start with an empty volume
  * @throws Error with the procedure.
  */
 export function refuseDataLoss(
@@ -263,7 +264,7 @@ export function refuseDataLoss(
         `Next: ${survivor && recovery ? `${recovery(survivor.name)} --stack ${quorum.stack}` : "see docs/guides/recover-quorum.md"}`,
       ];
     return [
-      // Several restored members could outvote those with newer data.
+      // Suggest a backup only for a single member: several restored members could outvote those with newer data.
       `${afterLoss === undefined && lost.length === 1 ? `${backup} ` : ""}If the data is lost, start the member with an empty volume: ${refill}`,
       ...refused.map(
         ({ member }) =>

@@ -133,7 +133,7 @@ test("an OOM-killed container is reported as having reached its memory limit", a
   ]);
 });
 
-test("a command must print a matching line, regardless of its exit status", async () => {
+test("a command check passes if its output matches, regardless of the exit status", async () => {
   expect(await missing(running, command("getBlockNumber", "^\\d+$"))).toEqual([]);
   expect(await missing(running, command("getView", "^\\d+$"))).toEqual([
     "./console.sh getView: no such command",

@@ -52,13 +52,13 @@ async function missing(one: PlannedService, prints = ""): Promise<string[]> {
   return probe.unmet.map(({ condition }) => condition);
 }
 
-test("a service gets the same checks as in pulumi up, so a running container is not enough", async () => {
+test("a service must pass the same checks as in pulumi up, even if its container is running", async () => {
   const console = service({ ports: [], ready: chainChecks });
   expect(await missing(console, "37\n")).toEqual([]);
   expect(await missing(console, "no connection\n")).toEqual(["./console.sh getBlockNumber: no connection"]);
 });
 
-test("a health check that the vendor package disables is not awaited", async () => {
+test("a service is ready without its health check if the vendor package disables that check", async () => {
   expect(await missing(service({ ports: [], ready: [], healthcheck: disabled }))).toEqual([]);
 });
 

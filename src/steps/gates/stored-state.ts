@@ -22,8 +22,8 @@ export function bootstrapMarkersIn({ kept }: StoredStateByServer): BootstrapMark
 }
 
 /**
- * Checks whether the quorum is new: no server has a bootstrap marker.
- * @throws SshError when this is unknown, because a server is unreachable and no other server has a marker.
+ * Checks whether the quorum is not yet bootstrapped, which means that no server has a bootstrap marker.
+ * @throws SshError if the reachable servers have no marker and another server is unreachable.
  */
 export function isBootstrapping(found: StoredStateByServer): boolean {
   if (bootstrapMarkersIn(found).length > 0) return false;
@@ -38,8 +38,8 @@ export function isBootstrapping(found: StoredStateByServer): boolean {
 }
 
 /**
- * Fails if the network is hibernated. Its services are stopped intentionally. Replacing one would start it alone,
- * before its recorded height is verified.
+ * Fails if the network is hibernated. The services are stopped intentionally, and replacing one of them would start it
+ * on its own, before its block height has been compared with the recorded one.
  * @throws Error with the remedy.
  */
 export function refuseHibernated(quorum: GateQuorum, { kept, hibernationFile }: StoredStateByServer): void {

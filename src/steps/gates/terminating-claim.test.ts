@@ -33,7 +33,7 @@ const pod = (name: string): Pod => ({
 });
 
 test.each(["stop", "restart"] as const)(
-  "%s is refused only for the pod whose claim is being deleted",
+  "%s is refused only for the pod whose PersistentVolumeClaim is being deleted",
   async (action) => {
     api.send.mockClear();
     vi.spyOn(client, "connectApi").mockResolvedValue(api as unknown as client.Api);

@@ -4,20 +4,20 @@ import type { WatchedQuorum } from "../specs.js";
 import { timeoutForObstacles } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
-/** Deadline while a member is stopped: no restart policy starts it again. */
+/** The shorter timeout that applies while a member is stopped, because no restart policy will start it again. */
 const stoppedSeconds = 20;
 
-/** Deadline before a stop while another member has no container. The same update may be creating it. */
+/** How long a quorum check waits for another member that has no container. The same update may be creating it. */
 const absentSeconds = 60;
 
-/** A wait for a quorum. */
+/** The parameters for waiting until a quorum meets a condition. */
 export interface QuorumWait {
   /** The first line of the error when the wait fails, e.g. `kafka is not healthy`. */
   readonly title: string;
   /** The awaited condition, e.g. `kafka is healthy`. */
   readonly goal: string;
   readonly quorum: WatchedQuorum;
-  /** Members that stop when the wait is over. Default: none. */
+  /** Members that will be stopped after the wait. Default: none. */
   readonly stopping?: readonly string[];
   /** Returns the conditions that do not hold yet. */
   readonly evaluate: (health: Health) => readonly UnmetCondition[];

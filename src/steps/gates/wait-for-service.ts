@@ -4,11 +4,11 @@ import type { Watched } from "./failure.js";
 import { probeService } from "./probe-service.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
-/** A service outside a quorum, with the details of the wait for it. */
+/** The parameters for waiting until a service outside a quorum is ready. */
 export interface ServiceWait extends Watched {
   readonly checks: readonly ReadyCheck[];
   readonly deadlineSeconds: number;
-  /** The phrases that follow its name in messages, e.g. `is ready` and `is not ready`. */
+  /** The phrases that follow the service's name in messages, e.g. `is ready` and `is not ready`. */
   readonly says: readonly [serving: string, silent: string];
   /** The action to take after the cause of a failure is fixed. Default: run `pulumi up` again. */
   readonly again?: string;

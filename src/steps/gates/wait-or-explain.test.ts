@@ -6,7 +6,7 @@ const runtime: Runtime = { to: () => Promise.reject(new Error("does not respond"
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Waits for a broker that is ready at probe number `looks`. Returns the standard error output. */
+/** Waits for a broker that becomes ready after the given number of probes. Returns the standard error output. */
 async function written(probes: number): Promise<string> {
   let observed = 0;
   const output = vi.spyOn(process.stderr, "write").mockReturnValue(true);

@@ -2,7 +2,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { type Failure, failureText } from "./failure.js";
 import { type Wait, WaitError, waitUntil } from "./wait.js";
 
-/** A wait, with the context for its messages. */
+/** The parameters of a wait, with the texts for its progress and error messages. */
 export type ExplainedWait = Omit<Wait, "logProgress"> &
   Pick<Failure, "title" | "watched" | "again"> & {
     /** The awaited condition, e.g. `kafka is healthy`. */
@@ -17,7 +17,7 @@ export async function waitOrExplain(
   { title, goal, watched, again, ...wait }: ExplainedWait,
   runtime: Runtime,
 ): Promise<void> {
-  const begun = Date.now();
+  const startedAt = Date.now();
   let waited = false;
   try {
     await waitUntil({
@@ -27,7 +27,7 @@ export async function waitOrExplain(
         process.stderr.write(`waiting until ${goal}, ${line}\n`);
       },
     });
-    if (waited) process.stderr.write(`${goal}, after ${Math.round((Date.now() - begun) / 1000)} s\n`);
+    if (waited) process.stderr.write(`${goal}, after ${Math.round((Date.now() - startedAt) / 1000)} s\n`);
   } catch (error) {
     if (!(error instanceof WaitError)) throw error;
     const { message: reason, unmet } = error;

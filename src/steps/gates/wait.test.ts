@@ -64,13 +64,16 @@ describe("waiting", () => {
   test.each([
     { member: "is cut off", height: () => 9, end: "timed out: no progress for 10 s" },
     { member: "catches up", height: (seconds: number) => Math.floor(seconds), end: "passed" },
-  ])("under a rising target height, a member that $member: $end", async ({ height, end }) => {
-    const waited = await wait((s) => ({
-      ...healthyResult,
-      unmet: s < 60 ? unmet(`has height ${height(s)} of ${100 + Math.floor(s)}`) : [],
-    }));
-    expect(waited.end).toBe(end);
-  });
+  ])(
+    "when the target height keeps rising and a member $member, the result is $end",
+    async ({ height, end }) => {
+      const waited = await wait((s) => ({
+        ...healthyResult,
+        unmet: s < 60 ? unmet(`has height ${height(s)} of ${100 + Math.floor(s)}`) : [],
+      }));
+      expect(waited.end).toBe(end);
+    },
+  );
 
   test("flapping between two states does not count as progress", async () => {
     const waited = await wait((s) => ({
@@ -94,7 +97,7 @@ describe("waiting", () => {
     expect((await wait(() => ({ unmet: [], restarts: { k1: 7 } }))).seconds).toBe(0);
   });
 
-  test("a probe result may shorten the deadline while it applies", async () => {
+  test("a probe result can shorten the deadline until the next probe", async () => {
     const waited = await wait((s) => ({
       ...healthyResult,
       unmet: unmet("down"),
@@ -104,7 +107,7 @@ describe("waiting", () => {
     expect(waited.seconds).toBeLessThanOrEqual(6);
   });
 
-  test("a crash loop fails before the deadline", async () => {
+  test("a wait fails before its deadline when a container is in a crash loop", async () => {
     const waited = await wait(
       (s) => ({ unmet: unmet("starts"), restarts: { k1: Math.min(5, Math.floor(s)) } }),
       300,

@@ -9,11 +9,11 @@ export interface ProbeResult {
   readonly unmet: readonly UnmetCondition[];
   /** Restart count of each container by member. */
   readonly restarts: Readonly<Record<string, number>>;
-  /** Overrides the wait's timeout while this result is current. */
+  /** Overrides the wait's timeout until the next probe. */
   readonly deadlineSeconds?: number;
 }
 
-/** Returns a shorter timeout for errors that are rarely transient. In 45 s a kubelet makes three attempts. */
+/** Returns a shorter timeout for pod errors that are rarely transient. 45 s allows the kubelet three attempts. */
 export function timeoutForObstacles(
   obstacles: readonly (WaitingReason | undefined)[],
 ): Pick<ProbeResult, "deadlineSeconds"> {
@@ -44,27 +44,31 @@ const longestPauseMs = 2000;
 /** Time that a restarted container must run before it counts as stable. */
 const steadyMs = 5000;
 /**
- * This many restarts during one wait, with no progress for this long, count as a crash loop. A killed broker restarts
- * until its old session expires, after 18 s by default.
+ * A container is in a crash loop if it restarts this many times during one wait and makes no progress for this long.
+ * The time limit is needed because a killed broker keeps restarting until its old session expires (18 s by default).
  */
 const crashLoop = { restarts: 5, seconds: 40 };
 const reportIntervalMs = 15_000;
 
 /**
- * Polls until all conditions hold. The deadline restarts on progress, which is a condition or value not observed
- * before. Restarts, switches between known states and a rising target height do not count as progress.
+ * Polls until all conditions hold. The deadline is reset on progress, which means that the unmet conditions differ from
+ * all earlier probes. Restarts, flapping between earlier states and a rising target height do not count as progress.
  * @throws WaitError when the deadline has passed or a container is in a crash loop.
  */
-export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: Wait): Promise<void> {
+export async function waitUntil({
+  deadlineSeconds: defaultDeadlineSeconds,
+  probe,
+  logProgress,
+}: Wait): Promise<void> {
   const observed = new Set<string>();
   const first: Record<string, number> = {};
   let last: Readonly<Record<string, number>> = {};
   const startedAt = Date.now();
   let progressAt = startedAt;
   let restartedAt = Number.NEGATIVE_INFINITY;
-  let saidAt = Number.NEGATIVE_INFINITY;
+  let loggedAt = Number.NEGATIVE_INFINITY;
   for (let pause = firstPauseMs; ; pause = Math.min(pause * 1.3, longestPauseMs)) {
-    const { unmet, restarts, deadlineSeconds = usual } = await probe();
+    const { unmet, restarts, deadlineSeconds = defaultDeadlineSeconds } = await probe();
     requireLease();
     const now = Date.now();
     for (const [member, count] of Object.entries(restarts)) {
@@ -74,30 +78,30 @@ export async function waitUntil({ deadlineSeconds: usual, probe, logProgress }: 
       if (count < (first[member] ?? 0)) first[member] = count;
     }
     last = restarts;
-    const risen = Object.entries(restarts)
+    const restartedMembers = Object.entries(restarts)
       .map(([member, count]) => ({ member, times: count - (first[member] ?? count) }))
       .filter(({ times }) => times > 0);
     const unsteady =
       now - restartedAt < steadyMs
-        ? risen.map(({ member, times }) => ({ member, condition: restarted(times) }))
+        ? restartedMembers.map(({ member, times }) => ({ member, condition: restarted(times) }))
         : [];
     const open = [...unmet, ...unsteady];
     if (open.length === 0) return;
 
-    // In "height 9 of 20", the second number rises under load even if the member is cut off.
+    // Ignore the target in "height 9 of 20", because it rises under load even if the member is disconnected.
     const key = JSON.stringify(unmet).replace(/(height \d+) of \d+/g, "$1");
     if (!observed.has(key)) {
       observed.add(key);
       progressAt = now;
       pause = firstPauseMs;
     }
-    const looping = risen.find(({ times }) => times >= crashLoop.restarts);
+    const looping = restartedMembers.find(({ times }) => times >= crashLoop.restarts);
     if (looping && now - progressAt >= crashLoop.seconds * 1000)
       throw new WaitError(`${looping.member} ${restarted(looping.times)}`, open);
     if (now - progressAt >= deadlineSeconds * 1000)
       throw new WaitError(`timed out: no progress for ${deadlineSeconds} s`, open);
-    if (now - saidAt >= reportIntervalMs) {
-      saidAt = now;
+    if (now - loggedAt >= reportIntervalMs) {
+      loggedAt = now;
       const seconds = Math.round((now - startedAt) / 1000);
       logProgress(
         `after ${seconds} s: ${open.map(({ member, condition }) => `${member}: ${condition}`).join("; ")}`,

@@ -38,7 +38,7 @@ afterAll(async () => {
 
 /** A fake Docker Engine behind a connection. Tracks its images, the commands run and the data loaded. */
 class EngineDouble implements Connection {
-  /** Image by reference or id. */
+  /** The engine's images, by reference or ID. */
   readonly images = new Map<string, { id: string; layers: string[] }>();
   readonly commands: string[] = [];
   /** The image ID that the engine reports when it uses the containerd image store. */
@@ -93,8 +93,8 @@ async function load(engine: EngineDouble, write = writeLegacyArchive) {
 const bytes = 3001 + 512 + 3001 + sampleConfig(sample).length;
 
 describe.each([
-  { layout: "before engine 25", write: writeLegacyArchive },
-  { layout: "since engine 25", write: writeOciArchive },
+  { layout: "before Docker Engine 25", write: writeLegacyArchive },
+  { layout: "by Docker Engine 25 or later", write: writeOciArchive },
 ])("an archive written $layout", ({ write }) => {
   test("is loaded completely, in a layout that every engine reads, with only the planned tag", async () => {
     const engine = new EngineDouble();
@@ -154,7 +154,7 @@ test("an image with the same layers but a different configuration is replaced", 
   expect(engine.images.get(reference)?.id).toBe(id);
 });
 
-test("layers are compared on an engine with the containerd image store, which has its own IDs", async () => {
+test("images are compared by layers when the containerd image store assigns its own IDs", async () => {
   const engine = new EngineDouble();
   engine.containerdId = sha256("a manifest");
   expect(await load(engine)).toMatchObject({ pushed: ["fabric-peer"] });

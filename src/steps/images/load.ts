@@ -7,7 +7,7 @@ import { formatTransfer, progress } from "./progress.js";
 import { loadStream, readPlannedImage } from "./source.js";
 import type { DeliveryResult, LoadImageSpec } from "./specs.js";
 
-/** Loads images from archives into one server's engine. An image that is present with the same id is not sent. */
+/** Loads images from archives into one server's Docker Engine. An image whose ID is already present is not sent. */
 export const loadImage: Step<LoadImageSpec> = {
   async run(spec): Promise<DeliveryResult> {
     const connection = await dial(spec.server.ssh);
@@ -61,8 +61,8 @@ interface Inspected {
 }
 
 /**
- * Checks whether a name on the engine refers to this image. Equal layers are not enough, as the configuration could
- * differ. Layers are compared only with the containerd image store, whose IDs are digests of its own manifests.
+ * Checks whether a name in Docker Engine refers to this image. Image IDs are compared, because images with equal layers
+ * can have different configurations. The containerd image store assigns its own IDs, so there the layers are compared.
  */
 async function engineHasImage(
   connection: Connection,
@@ -98,23 +98,23 @@ async function inspect(
   return { id, layers: (JSON.parse(layers) ?? []) as string[] };
 }
 
-/** Returns standard output. */
+/** Runs a Docker command on the server and returns its standard output. */
 async function docker(
   connection: Connection,
   server: string,
   words: readonly string[],
   stdin?: Readable,
 ): Promise<string> {
-  let unread: Error | undefined;
+  let readError: Error | undefined;
   stdin?.once("error", (error) => {
-    unread = error;
+    readError = error;
   });
   const run = connection.exec(commandLine(["docker", ...words]), {
     ...(stdin === undefined ? {} : { stdin }),
     timeoutSeconds: limits.transferSeconds,
   });
   const { code, stdout, stderr } = await run.catch((error: unknown) => {
-    throw unread ?? error;
+    throw readError ?? error;
   });
   if (code !== 0) throw new Error(failure(server, words, code, stderr || stdout));
   return stdout;

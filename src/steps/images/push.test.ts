@@ -47,10 +47,10 @@ async function planned(name: string, image: SampleImage, write = writeLegacyArch
 const configBytes = sampleConfig(kafka).length + sampleConfig(zookeeper).length;
 
 describe.each([
-  { layout: "before engine 25", write: writeLegacyArchive },
-  { layout: "since engine 25", write: writeOciArchive },
-])("archives written $layout", ({ write }) => {
-  test("every blob is sent once, shared ones are mounted, manifests come last", async () => {
+  { layout: "before Docker Engine 25", write: writeLegacyArchive },
+  { layout: "by Docker Engine 25 or later", write: writeOciArchive },
+])("with archives written $layout", ({ write }) => {
+  test("every blob is sent once, shared blobs are mounted, and manifests are sent last", async () => {
     const images = [await planned("Kafka", kafka, write), await planned("zookeeper", zookeeper, write)];
     expect(await push(clientOf(double), images)).toEqual({
       pushed: ["Kafka", "zookeeper"],

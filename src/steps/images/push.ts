@@ -45,17 +45,19 @@ export async function push(
       archive: image.archive,
       image: await readPlannedImage(image),
     };
-    const there = await client.hasManifest(source.repository, source.image.manifestDigest);
-    (there ? skipped : sources).push(source);
+    const exists = await client.hasManifest(source.repository, source.image.manifestDigest);
+    (exists ? skipped : sources).push(source);
   }
 
-  const homes = new Map(skipped.flatMap((s) => blobsOf(s.image).map(({ digest }) => [digest, s.repository])));
-  const firsts: { source: Source; blob: Blob }[] = [];
+  const repositoryByDigest = new Map(
+    skipped.flatMap((s) => blobsOf(s.image).map(({ digest }) => [digest, s.repository])),
+  );
+  const firstUploads: { source: Source; blob: Blob }[] = [];
   const others: { source: Source; blob: Blob }[] = [];
   for (const source of sources)
     for (const blob of blobsOf(source.image)) {
-      (homes.has(blob.digest) ? others : firsts).push({ source, blob });
-      if (!homes.has(blob.digest)) homes.set(blob.digest, source.repository);
+      (repositoryByDigest.has(blob.digest) ? others : firstUploads).push({ source, blob });
+      if (!repositoryByDigest.has(blob.digest)) repositoryByDigest.set(blob.digest, source.repository);
     }
 
   let bytes = 0;
@@ -65,11 +67,11 @@ export async function push(
     await sendBlob(client, source, blob, pausesMs);
     bytes += blob.size;
   };
-  // The largest first, so that the last upload is a short one.
-  firsts.sort((a, b) => b.blob.size - a.blob.size);
-  await inParallel(uploads, firsts, ({ source, blob }) => send(source, blob));
+  // Upload the largest blobs first, so that the push does not end with a single long upload.
+  firstUploads.sort((a, b) => b.blob.size - a.blob.size);
+  await inParallel(uploads, firstUploads, ({ source, blob }) => send(source, blob));
   await inParallel(uploads, others, async ({ source, blob }) => {
-    const home = homes.get(blob.digest) ?? source.repository;
+    const home = repositoryByDigest.get(blob.digest) ?? source.repository;
     if (home === source.repository || !(await client.mountBlob(source.repository, blob.digest, home)))
       await send(source, blob);
   });

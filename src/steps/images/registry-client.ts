@@ -37,8 +37,8 @@ interface Body {
 }
 
 /**
- * Avoids `pipeline`, which destroys the request while Node is still handling the end of its connection. If that
- * connection is not a socket, Node frees its HTTP parser twice, and two later requests then share it.
+ * Streams a request body. `pipeline` is avoided, because it destroys the request while Node is still closing the
+ * connection. If that is not a socket, Node then frees its HTTP parser twice, and two later requests share it.
  */
 function send(content: Readable, outgoing: ClientRequest): void {
   content.once("error", (error) => outgoing.destroy(error));
@@ -160,7 +160,7 @@ export class RegistryClient {
     const { host, username } = this.#options;
     if (status === 401)
       return new RegistryError(
-        `registry ${host}: rejects the login of ${username}. The registry's password file is outdated. Run pulumi up to replace it`,
+        `registry ${host}: rejects the login of ${username}, because the registry's password file is outdated. Run pulumi up to replace it`,
         false,
       );
     const output = body.trim().slice(0, 300);

@@ -18,7 +18,7 @@ test("a registry that responds after a while is ready", async () => {
   expect(requested).toBe(3);
 });
 
-test("an unresponsive registry fails with the last error and its last log lines", async () => {
+test("the error for an unresponsive registry includes the last failure and the last log lines", async () => {
   const check = () => Promise.reject(new Error("connection refused"));
   const exec = async (command: string) =>
     command.startsWith("docker logs")

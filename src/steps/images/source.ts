@@ -20,7 +20,7 @@ export async function readPlannedImage(image: {
     () => "other images",
   );
   throw new Error(
-    `${image.archive}: holds ${found}, expected ${image.id}. The archive changed after planning: run pulumi up again`,
+    `${image.archive}: holds ${found}, expected ${image.id}. The archive changed after planning. Run pulumi up again`,
   );
 }
 

@@ -1,4 +1,4 @@
-/** The inputs of the image steps. Plain data: nothing secret, nothing from the operator's machine. */
+/** The inputs of the image steps. They contain no secrets and nothing that depends on the operator's machine. */
 
 import type { Host } from "../../runtime/host.js";
 import type { LoadedImage, RegistryImage, ResolvedImage } from "../../topology/images/catalogue.js";
@@ -35,7 +35,7 @@ export interface PushImagesSpec {
 export interface RegistryReadySpec {
   readonly step: "registry-ready";
   readonly registry: RegistryEndpoint;
-  /** Its container, whose last log lines are shown when it does not become ready. */
+  /** The registry's container. Its last log lines are shown if the registry does not become ready. */
   readonly container: string;
   readonly deadlineSeconds: number;
 }

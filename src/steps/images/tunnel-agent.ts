@@ -28,7 +28,7 @@ export class TunnelAgent extends Agent {
   ): undefined {
     this.#secure().then(
       (stream) => callback?.(null, stream),
-      // Node's own agent also passes no stream together with an error; its type does not allow that.
+      // On error, Node's own agent passes no stream either. The cast is needed because the type requires one.
       (error: Error) => callback?.(error, undefined as unknown as Duplex),
     );
     return undefined;
@@ -38,8 +38,8 @@ export class TunnelAgent extends Agent {
     const { open, address, caCertificate } = this.#options;
     const socket = await open();
     const secure = await tlsOver(socket, address, { ca: caCertificate });
-    // The TLS layer does not detect the end of its stream while writes are pending. The agent would keep counting
-    // the connection, or reuse it.
+    // The TLS layer does not detect the end of its stream while writes are pending. Destroy it explicitly, or the agent
+    // would count the dead connection towards its limit, or reuse it.
     const ended = () => setImmediate(() => secure.destroy());
     socket.once("end", ended);
     socket.once("close", ended);

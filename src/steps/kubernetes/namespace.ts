@@ -9,7 +9,7 @@ import type { ClusterTarget } from "../../runtime/pod.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { Step } from "../step.js";
 
-/** A network in its namespace. */
+/** The input of the steps that claim and release a network's namespace. */
 export interface NamespaceSpec {
   readonly cluster: ClusterTarget;
   readonly stack: string;
@@ -59,7 +59,7 @@ export const leaveNamespace: Step<NamespaceSpec> = {
       const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
         [labelKey.network]: network,
       });
-      // Only a stack with routes needs permissions for them.
+      // A stack without TLSRoutes may not have permission to list them.
       const found = (await (kind === "TLSRoute" ? listed.catch(ignoring(403)) : listed)) ?? [];
       await Promise.all(
         found.map(({ metadata }) => deleteAndWait(api, pathOf(cluster.namespace, kind, metadata?.name))),

@@ -10,7 +10,7 @@ describe("lease", () => {
   const ann = by("ann", 0);
   const { set: held } = planAcquire({}, ["orderers"], ann);
 
-  test("another operator gets none of the quorums while one is held", () => {
+  test("another operator acquires none of the requested leases if one of them is held", () => {
     expect(planAcquire(held, ["kafka", "orderers"], by("bob", 60_000))).toEqual({
       taken: { held: { seconds: 120, holder: ann.holder }, left: [] },
       set: {},
@@ -38,7 +38,7 @@ describe("lease", () => {
     expect(planAcquire({ "lease.orderers": damaged }, ["orderers"], ann).set).toEqual(held);
   });
 
-  test("an expiry in the far future is capped at one period", () => {
+  test("an expiry in the far future is reduced to one lease duration", () => {
     const { taken, set } = planAcquire(
       planAcquire({}, ["orderers"], by("ann", 1e15)).set,
       ["orderers"],

@@ -64,7 +64,7 @@ function leaseIn(records: Records, quorum: string): Held | undefined {
   return typeof until === "number" ? { until, holder: parseHolder(JSON.stringify(holder)) } : undefined;
 }
 
-/** Acquires or renews the lease of all these quorums, or of none. @returns the outcome and the records to set */
+/** Plans the atomic acquisition or renewal of these quorums' leases. @returns the outcome and the records to set */
 export function planAcquire(
   records: Records,
   quorums: readonly string[],
@@ -76,7 +76,7 @@ export function planAcquire(
   const held = others.find(({ until }) => until > now);
   const until = now + seconds * 1000;
   if (held) {
-    // Cap the expiry at one period, in case the holder's clock is wrong.
+    // Limit the remaining time to one lease duration, in case the holder's clock is wrong.
     const tooLong = fresh.filter((quorum) => (heldIn(quorum)?.until ?? 0) > until);
     return {
       taken: {

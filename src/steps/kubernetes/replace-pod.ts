@@ -17,15 +17,15 @@ export interface ReplacePodSpec {
   readonly quorum: GateQuorum;
   readonly member: string;
   readonly pod: Pod;
-  /** The hash that its pod must carry. */
+  /** The spec hash that the member's pod must have in its annotation. */
   readonly spec: string;
-  /** Distinguishes this change from all earlier ones. */
+  /** A unique ID of this change. It has the same purpose as the container ID on servers. */
   readonly container: string;
 }
 
 /**
- * Deletes a member's pod if it is outdated, so that its StatefulSet recreates it. The quorum is checked immediately
- * before, because a run may resume hours after its ready gate.
+ * Deletes a member's pod if its spec is outdated, so that the StatefulSet recreates it. The quorum is checked just
+ * before the deletion, because an update may be resumed hours after its `ready` gate passed.
  */
 export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
   run: ({ member, pod, spec, container, ...rest }, secrets) =>
@@ -49,7 +49,7 @@ export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
     }),
 };
 
-/** Waits until the controller has observed the change. Before that, it would recreate the old pod. */
+/** Waits until the StatefulSet controller has observed the change. Until then, it would recreate the old pod. */
 function waitUntilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
   return waitUntil({
     deadlineSeconds,

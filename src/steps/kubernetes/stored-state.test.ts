@@ -12,12 +12,12 @@ test.each([
     is: "data",
   },
   { title: "a recreated claim", claim: {}, is: "empty" },
-  { title: "a claim that its pod has rejected", claim: bound, exitCode: 3, is: "empty" },
+  { title: "a claim that the init container found empty", claim: bound, exitCode: 3, is: "empty" },
   { title: "a claim whose loss is accepted", claim: bound, accepted: true, is: "empty" },
-  { title: "an accepted loss after the pod started", claim: bound, accepted: true, exitCode: 0, is: "data" },
+  { title: "a claim refilled after an accepted loss", claim: bound, accepted: true, exitCode: 0, is: "data" },
   { title: "a claim without its volume", claim: { ...bound, status: { phase: "Lost" } }, is: "absent" },
-  { title: "no claim", is: "absent" },
-])("$title: $is", ({ claim, accepted, exitCode, is }) => {
+  { title: "a missing claim", is: "absent" },
+])("$title is reported as $is", ({ claim, accepted, exitCode, is }) => {
   const pod = {
     status: { initContainerStatuses: [{ name: "prepare-peer", state: { terminated: { exitCode } } }] },
   } as V1Pod;

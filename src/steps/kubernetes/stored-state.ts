@@ -46,8 +46,9 @@ export async function readStoredStateInCluster(
 }
 
 /**
- * Returns the state of a member's volumes. Only its pod can inspect them. Until it has, a claim backed by a volume or
- * a snapshot is assumed to hold data: it may have been restored, and if it was not, the pod fails to start.
+ * Returns the state of a member's volumes. Only the member's init container can inspect them. Until it has run, a claim
+ * that is backed by a volume or a snapshot is assumed to hold data, because it may have been restored. If the claim is
+ * in fact empty, the pod fails to start.
  */
 export function volumesOf(
   { volumes, container }: Pick<GateMember, "volumes" | "container">,
@@ -68,7 +69,7 @@ export function volumesOf(
   );
 }
 
-/** Writes a quorum's bootstrap marker. From then on its pods do not start on empty volumes. */
+/** Writes a quorum's bootstrap marker. Afterwards, the quorum's pods refuse to start on empty volumes. */
 export async function writeMarkerInCluster(
   quorum: GateQuorum,
   stamp: BootstrapMarker,
@@ -80,7 +81,7 @@ export async function writeMarkerInCluster(
     );
     return Object.fromEntries([
       [bootstrapKey(quorum.name), JSON.stringify(stamp)],
-      // A future member may reuse the name of a removed one.
+      // Clear the records of all previous volumes, because a future member may reuse the name of a removed one.
       ...before.flatMap(({ volumes }) => volumes.map((volume) => [filledKey(objectName(volume)), undefined])),
       ...quorum.members.flatMap(({ name, volumes }) => [
         [acceptedKey(name), undefined],

@@ -1,8 +1,8 @@
 /** The description of a check, for the documentation. */
 export interface PreflightCheck {
-  /** The condition to pass. */
+  /** The condition under which the check passes. */
   readonly passes: string;
-  /** The condition for a warning only. */
+  /** The condition under which the check warns instead of failing. */
   readonly warns?: string;
 }
 
@@ -101,7 +101,7 @@ export const clusterChecks = {
   },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
-/** The names of the checks, by owner. A network type adds its own. */
+/** The names of the checks, grouped by the module that defines them. Each network type adds its own group. */
 export interface CheckNames {
   readonly common: keyof typeof checks | keyof typeof clusterChecks;
 }

@@ -12,9 +12,9 @@ export function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] 
   if (planned.length === 0) return [];
   const others = facts.networks.filter((one) => !isManagedNetwork(spec, one));
   const taken = planned.flatMap(({ name, subnet }) => {
-    const namesake = others.find((one) => one.name === name);
+    const sameName = others.find((one) => one.name === name);
     return [
-      ...(namesake ? [withSubject(name, nameTaken(namesake))] : []),
+      ...(sameName ? [withSubject(name, nameTaken(sameName))] : []),
       ...findOverlaps(subnet, others, facts).map((user) =>
         withSubject(
           subnet,
@@ -43,7 +43,7 @@ function nameTaken({ network }: DockerNetwork): PreflightRow {
         "docker network",
         "exists and is not managed by this stack",
         "absent or owned by this stack",
-        "rename or remove it: docker network rm",
+        "remove the Docker network with docker network rm",
       )
     : fail(
         "docker network",

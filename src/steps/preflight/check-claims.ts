@@ -22,7 +22,7 @@ const otherState =
 function checkOwner({ stack, network }: PreflightSpec, { owner }: Facts): PreflightRow {
   const desired =
     network === undefined
-      ? "no owner: this stack has no network yet"
+      ? "no owner, because this stack has no network yet"
       : `no owner, or owned by this stack (${network})`;
   if (owner === undefined) return pass("claim", "no owner", desired);
   return owner === network
@@ -58,7 +58,7 @@ function checkPorts(spec: PreflightSpec, facts: Facts): PreflightRow[] {
               "port",
               `taken by ${describeHolder(holder, containers)}`,
               `free on ${address} for ${service.name} ${name}`,
-              `stop it, or give ${service.name} another port`,
+              `stop that process, or give ${service.name} another port`,
             ),
           ),
         ];
@@ -106,14 +106,14 @@ function checkContainers({ stack, network, services }: PreflightSpec, { containe
             ? "exists and is not managed by this stack"
             : `belongs to network ${one.network}`,
           desired,
-          one.network === "" ? `rename or remove it: docker rm ${one.name}` : otherState,
+          one.network === "" ? `rename the container, or run docker rm ${one.name}` : otherState,
         ),
       ),
     );
   return foreign.length > 0 ? foreign : [pass("container", "names free or owned by this stack", desired)];
 }
 
-/** A recorded value that may change, because a peer rebuilds a new state database from its blocks. */
+/** The only recorded volume setting that may change, because a peer can rebuild its state database from its blocks. */
 const derived = "stateDatabase";
 
 function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: Facts): PreflightRow[] {
@@ -130,7 +130,7 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
           "volume",
           owner === undefined ? "exists and is not managed by this stack" : `holds data of network ${owner}`,
           desired,
-          owner === undefined ? "back up its data, then remove it with docker volume rm" : otherState,
+          owner === undefined ? "back up the volume, then remove it with docker volume rm" : otherState,
         ),
       ].map((row) => withSubject(name, row));
     return Object.entries(plan?.frozen ?? {})
@@ -142,9 +142,9 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
           name,
           fail(
             "volume",
-            `its data was created with ${key} ${was}`,
+            `the data was created with ${key} ${was}`,
             `${key} ${value}`,
-            `set ${key} back to ${was}; it cannot change while the data is retained`,
+            `set ${key} back to ${was}; this setting cannot change while the data is retained`,
           ),
         ),
       );
@@ -165,7 +165,7 @@ function checkReachability({ dials }: PreflightSpec, { runtime }: Facts): Prefli
         "reach",
         runtime[name] ?? "not tried",
         `${address} responds`,
-        `check the route and the firewalls between them, and servers.${name}.address`,
+        `check servers.${name}.address, and the routes and firewalls between the two servers`,
       ),
     ),
   );

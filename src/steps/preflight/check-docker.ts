@@ -19,7 +19,7 @@ export function checkDocker(spec: PreflightSpec, facts: Facts, connection: Conne
 function checkPrivileges({ user, root, groups }: Facts): PreflightRow[] {
   if (user === "root") return [pass("login", "root", "root, or sudo and the docker group")];
   // A root shell or Docker access grants full control, so limiting sudo to certain commands adds no security.
-  // A directory user's name has a domain; sudoers(5) requires a backslash before its special characters.
+  // A directory service user name contains a domain, whose `\` or `@` must be escaped in sudoers(5).
   const sudoers = `${user.replaceAll(/[\\@]/g, "\\$&")} ALL=(root) NOPASSWD: ALL`;
   return [
     root
@@ -48,11 +48,11 @@ function checkTcpForwarding({ tcpForwarding }: ConnectionFacts): PreflightRow {
         "ssh TCP forwarding",
         tcpForwarding,
         "allowed",
-        "set AllowTcpForwarding yes in its sshd_config and reload sshd",
+        "set AllowTcpForwarding yes in the server's sshd_config and reload sshd",
       );
 }
 
-/** Checks sshd's configuration, because a denied socket is indistinguishable from one without a listener. */
+/** Checks sshd's configuration, because a denied Unix socket forwarding looks like a socket without a listener. */
 function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
   const option = sshd.allowstreamlocalforwarding;
   if (option === undefined) return [];
@@ -64,7 +64,7 @@ function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
           "ssh socket forwarding",
           option,
           desired,
-          "set AllowStreamLocalForwarding yes in its sshd_config and reload sshd",
+          "set AllowStreamLocalForwarding yes in the server's sshd_config and reload sshd",
         ),
   ];
 }
@@ -82,9 +82,9 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
   if (version === "unlisted")
     return warn(
       "engine",
-      "none, and apt has no package lists yet",
+      "no Docker Engine, and apt has no package lists yet",
       desired,
-      "run apt-get update on the server to check whether it can be installed",
+      "run apt-get update on the server to check whether Docker Engine can be installed",
     );
   const state =
     facts.running !== undefined
@@ -94,7 +94,7 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
         : "will be installed from apt";
   const found = `${version}, ${state}`;
   if (compareVersions(version, minimum) < 0)
-    return fail("engine", found, desired, `upgrade it to ${minimum} or later`);
+    return fail("engine", found, desired, `upgrade Docker Engine to ${minimum} or later`);
   if (below !== undefined && compareVersions(version, below) >= 0)
     return fail(
       "engine",
@@ -105,7 +105,7 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
   return pass("engine", found, desired);
 }
 
-/** Checks Docker's API through the SSH user's connection, as used for every container. Needs a running engine. */
+/** Checks that the SSH user can reach the Docker API. Skipped if Docker is not running. */
 function checkApi({ running, user, groups }: Facts, { dockerApi }: ConnectionFacts): PreflightRow[] {
   if (running === undefined) return [];
   const desired = "responds through SSH";
@@ -117,7 +117,7 @@ function checkApi({ running, user, groups }: Facts, { dockerApi }: ConnectionFac
       dockerApi,
       desired,
       member
-        ? "check /var/run/docker.sock and AllowStreamLocalForwarding; a new group takes effect at the next login"
+        ? "check /var/run/docker.sock and AllowStreamLocalForwarding; new group memberships take effect at the next login"
         : "add the user to the docker group (see the docker group check)",
     ),
   ];

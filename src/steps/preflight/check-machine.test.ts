@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { armLevelOf } from "./check-machine.js";
 
-describe("arm level", () => {
+describe("the Arm architecture version", () => {
   // `Features` of /proc/cpuinfo on common deployment machines.
   const cortexA53 = "fp asimd evtstrm crc32 cpuid";
   const cortexA72 = "fp asimd evtstrm aes pmull sha1 sha2 crc32 cpuid";
@@ -22,7 +22,7 @@ describe("arm level", () => {
     { machine: "two CPU types, of which the weaker counts", kinds: [neoverseN1, cortexA53], level: "v8.0" },
     { machine: "an ARMv8.0 with SM3 and SM4", kinds: [`${cortexA72} sm3 sm4`], level: "v8.0" },
     { machine: "a machine that reports no features", kinds: [], level: "v8.0" },
-  ])("$machine: $level", ({ kinds, level }) => {
+  ])("is $level for $machine", ({ kinds, level }) => {
     expect(armLevelOf(kinds.map((features) => features.split(" ")))).toBe(level);
   });
 });

@@ -47,11 +47,11 @@ function checkArchitecture({ arch, server }: PreflightSpec, facts: Facts): Prefl
         "architecture",
         facts.arch,
         desired,
-        `correct servers.${server.name}.arch and provide images for it`,
+        `correct servers.${server.name}.arch and provide images for that architecture`,
       );
 }
 
-/** Software built for a later level fails with "illegal instruction", minutes after its start. */
+/** Checks the Arm architecture version. Software built for a later one crashes with "illegal instruction". */
 function checkArmLevel({ armLevel, server }: PreflightSpec, { arch, features }: Facts): PreflightRow[] {
   if (armLevel === undefined || arch !== architectures.arm64) return [];
   const found = armLevelOf(features);
@@ -102,26 +102,27 @@ function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[
           `correct servers.${spec.server.name}.disk, or set dataRoot to a bigger file system`,
         );
   // A vendor package specifies the total disk size, not the free space.
-  const ofWhole = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);
-  return [size, ofWhole ? freeBesideData(totalMiB, freeMiB) : freeForData(spec, freeMiB)];
+  const usesFraction = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);
+  return [size, usesFraction ? checkFreeFraction(totalMiB, freeMiB) : checkFreeSpace(spec, freeMiB)];
 }
 
 function holdsStackData({ network }: PreflightSpec, volumes: Facts["volumes"]): boolean {
   return network !== undefined && volumes.some(({ labels }) => labels[labelKey.network] === network);
 }
 
-function freeForData({ needs, rows }: PreflightSpec, freeMiB: number): PreflightRow {
+function checkFreeSpace({ needs, rows }: PreflightSpec, freeMiB: number): PreflightRow {
   const desired = `${gib(needs.diskMiB)} (${rows.join(", ")})`;
   return freeMiB >= needs.diskMiB
     ? pass("disk free", gib(freeMiB), desired)
-    : fail("disk free", gib(freeMiB), desired, "free space or use a bigger disk");
+    : fail("disk free", gib(freeMiB), desired, "free up space or use a bigger disk");
 }
 
-function freeBesideData(totalMiB: number, freeMiB: number): PreflightRow {
+function checkFreeFraction(totalMiB: number, freeMiB: number): PreflightRow {
   const part = freeMiB / totalMiB;
   const found = `${gib(freeMiB)} (${Math.round(part * 100)} %)`;
   const desired = `${freeWarn * 100} % of the disk`;
-  const remedy = "free space or grow the disk: a full disk stops the services and may corrupt their data";
+  const remedy =
+    "free up space or grow the disk, because a full disk stops the services and may corrupt their data";
   if (part < freeFail) return fail("disk free", found, desired, remedy);
   return part < freeWarn ? warn("disk free", found, desired, remedy) : pass("disk free", found, desired);
 }
@@ -143,10 +144,10 @@ function gib(mib: number): string {
 }
 
 /**
- * Extensions that came with ARMv8.2-A, by their names in `/proc/cpuinfo` (Linux,
- * Documentation/arch/arm64/elf_hwcaps.rst). MongoDB's image detects ARMv8.2 by them (docker-library/mongo,
- * docker-entrypoint.sh; SERVER-71772). Only `dcpop` (FEAT_DPB) is in every ARMv8.2, and older kernels do not name it,
- * so any one of them is enough.
+ * The extensions that ARMv8.2-A introduced, as named in `/proc/cpuinfo` (Linux,
+ * Documentation/arch/arm64/elf_hwcaps.rst). MongoDB's image uses the same list to detect ARMv8.2 (docker-library/mongo,
+ * docker-entrypoint.sh; SERVER-71772). Any one of them is enough: only `dcpop` (FEAT_DPB) is mandatory in ARMv8.2, and
+ * older kernels do not list it.
  */
 const v82Features = ["dcpop", "fphp", "asimddp", "sha3", "sha512", "sm3", "sm4", "sve"];
 
@@ -154,8 +155,8 @@ const v82Features = ["dcpop", "fphp", "asimddp", "sha3", "sha512", "sm3", "sm4",
 const v81Feature = "atomics";
 
 /**
- * Returns the ARM level of a server from the features of each CPU type. A process may run on any CPU, so the weakest
- * counts. ARMv8.1 counts as v8.0, since no deployed software depends on the difference.
+ * Returns a server's Arm architecture version from the features of each CPU type. A process may run on any CPU, so the
+ * oldest version applies. ARMv8.1 is reported as v8.0, since no deployed software depends on the difference.
  */
 export function armLevelOf(kinds: readonly (readonly string[])[]): ArmLevel {
   const isV82 = (features: readonly string[]) =>

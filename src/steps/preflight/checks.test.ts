@@ -12,7 +12,7 @@ interface Case {
   readonly facts?: Partial<Facts>;
   readonly link?: Partial<ConnectionFacts>;
   readonly spec?: Partial<PreflightSpec>;
-  /** Rows that did not pass: `verdict check: found`. */
+  /** Returns the rows that did not pass, formatted as `verdict check: found`. */
   readonly says: readonly string[];
 }
 
@@ -43,9 +43,9 @@ const clock = (aheadSeconds: number, uncertainSeconds = 0.01) => ({
 
 describe("machine", () => {
   test.each<Case>([
-    { title: "everything as planned", says: [] },
+    { title: "a server that matches the plan", says: [] },
     { title: "Ubuntu", facts: { os: "ubuntu 24.04" }, says: [] },
-    { title: "another system", facts: { os: "rocky 9.4" }, says: ["fail system: rocky 9.4"] },
+    { title: "an unsupported OS", facts: { os: "rocky 9.4" }, says: ["fail system: rocky 9.4"] },
     { title: "another architecture", facts: { arch: "aarch64" }, says: ["fail architecture: aarch64"] },
     {
       title: "WeFe with its data in a real directory, on a disk of the required size",
@@ -57,7 +57,7 @@ describe("machine", () => {
       title: "WeFe with a symbolic link in its data path",
       facts: { dataRoot: { named: "/data/docker", real: "/mnt/disk/docker" } },
       spec: { vendorPackage: "wefe" },
-      says: ["fail data-root: /data/docker is /mnt/disk/docker"],
+      says: ["fail data-root: /data/docker resolves to /mnt/disk/docker"],
     },
     ...[
       { os: "ubuntu 18.04", says: ["warn system for wefe-flow: ubuntu 18.04"] },
@@ -74,7 +74,7 @@ describe("machine", () => {
       }),
     ),
     {
-      title: "a union on ARM, which has no flow",
+      title: "a WeFe union on ARM, which does not run wefe-flow",
       facts: { arch: "aarch64", os: "ubuntu 20.04" },
       spec: { arch: "arm64", vendorPackage: "wefe" },
       says: [],
@@ -91,17 +91,17 @@ describe("machine", () => {
       spec: { arch: "arm64" },
       says: ["fail system: unknown", "fail architecture: arm64"],
     },
-    { title: "arm64 where planned", facts: { arch: "aarch64" }, spec: { arch: "arm64" }, says: [] },
+    { title: "a planned arm64 server", facts: { arch: "aarch64" }, spec: { arch: "arm64" }, says: [] },
     { title: "fewer CPUs than declared", facts: { cpus: 2 }, says: ["fail processors: 2"] },
     { title: "memory 7 % below nominal", facts: { memoryMiB: 15_238 }, says: [] },
-    { title: "memory more than 7 % below", facts: { memoryMiB: 15_237 }, says: ["fail memory: 14.9 GiB"] },
+    { title: "memory over 7 % too small", facts: { memoryMiB: 15_237 }, says: ["fail memory: 14.9 GiB"] },
     {
       title: "a disk smaller than declared, with too little free space",
       facts: { disk: { totalMiB: 102_400, freeMiB: 51_200, path: "/var/lib/docker" } },
       says: ["fail disk size: 100 GiB at /var/lib/docker", "fail disk free: 50 GiB"],
     },
     {
-      title: "a disk with the stack's data needs less free space",
+      title: "a disk with the stack's data and enough free space",
       facts: {
         disk: { totalMiB: 300_000, freeMiB: 60_000, path: "/" },
         volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "3f9a" } }],
@@ -124,21 +124,21 @@ describe("machine", () => {
       },
       says: ["fail disk free: 2.9 GiB (1 %)"],
     },
-    { title: "clock 0.9 s off", link: clock(0.9), says: [] },
-    { title: "clock 1.5 s ahead", link: clock(1.5), says: ["warn clock: 1.5 s ahead"] },
-    { title: "clock 6 s behind", link: clock(-6), says: ["fail clock: 6.0 s behind"] },
-    { title: "a slow response does not count as clock skew", link: clock(5.5, 5), says: [] },
-  ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
+    { title: "a clock 0.9 s ahead", link: clock(0.9), says: [] },
+    { title: "a clock 1.5 s ahead", link: clock(1.5), says: ["warn clock: 1.5 s ahead"] },
+    { title: "a clock 6 s behind", link: clock(-6), says: ["fail clock: 6.0 s behind"] },
+    { title: "a clock skew that a slow response explains", link: clock(5.5, 5), says: [] },
+  ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
 });
 
 const level = (armLevel: "v8.0" | "v8.2") => ({ arch: "arm64", armLevel }) as const;
 const cortexA72 = { arch: "aarch64", features: [["fp", "asimd", "crc32"]] };
 const neoverseN1 = { arch: "aarch64", features: [["fp", "asimd", "atomics", "fphp", "dcpop", "asimddp"]] };
 
-describe("the ARM level", () => {
+describe("the Arm architecture version", () => {
   test.each<Case>([
-    { title: "as declared", facts: cortexA72, spec: level("v8.0"), says: [] },
-    { title: "as declared", facts: neoverseN1, spec: level("v8.2"), says: [] },
+    { title: "v8.0, as declared", facts: cortexA72, spec: level("v8.0"), says: [] },
+    { title: "v8.2, as declared", facts: neoverseN1, spec: level("v8.2"), says: [] },
     { title: "later than declared", facts: neoverseN1, spec: level("v8.0"), says: [] },
     {
       title: "older than declared",
@@ -147,10 +147,10 @@ describe("the ARM level", () => {
       says: ["fail processor level: ARMv8.0"],
     },
     { title: "not declared", facts: cortexA72, spec: { arch: "arm64" }, says: [] },
-    { title: "not an ARM CPU", spec: level("v8.2"), says: ["fail architecture: x86_64"] },
-  ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
+    { title: "declared for an x86 CPU", spec: level("v8.2"), says: ["fail architecture: x86_64"] },
+  ])("causes the problems $says when it is $title", (one) => expect(openRows(one)).toEqual(one.says));
 
-  test("the remedy names the level to set", () => {
+  test("has a remedy that names the version to set", () => {
     const { remedy } =
       checkMachine({ ...spec, ...level("v8.2") }, { ...facts, ...cortexA72 }, link).find(
         ({ check }) => check === "processor level",
@@ -163,9 +163,9 @@ const deploy = { user: "deploy", groups: ["deploy", "docker"] };
 
 describe("Docker and privileges", () => {
   test.each<Case>([
-    { title: "deploy with sudo and the group", facts: deploy, says: [] },
+    { title: "a user with sudo and the docker group", facts: deploy, says: [] },
     {
-      title: "deploy without either",
+      title: "a user without sudo or the docker group",
       facts: { user: "deploy", groups: ["deploy"], root: false },
       link: { dockerApi: "permission denied" },
       says: [
@@ -175,34 +175,34 @@ describe("Docker and privileges", () => {
       ],
     },
     {
-      title: "no TCP forwarding",
+      title: "disabled TCP forwarding",
       link: { tcpForwarding: "administratively prohibited" },
       says: ["fail ssh TCP forwarding: administratively prohibited"],
     },
     {
-      title: "no socket forwarding",
+      title: "disabled socket forwarding",
       facts: { sshd: { allowstreamlocalforwarding: "no" } },
       link: { dockerApi: "open failed" },
       says: ["fail ssh socket forwarding: no", "fail docker API: open failed"],
     },
     {
-      title: "an engine too old",
+      title: "an engine that is too old",
       facts: { engine: "19.03.15", running: "19.03.15" },
       says: ["fail engine: 19.03.15, running"],
     },
     {
-      title: "an engine too new",
+      title: "an engine that is too new",
       facts: { engine: "29.0.1", running: "29.0.1" },
       spec: { engine: { minimum: "20.10", below: "29", reason: "docker-built chaincode" } },
       says: ["fail engine: 29.0.1, running"],
     },
     {
-      title: "an engine just below the limit",
+      title: "an engine just below the upper version limit",
       facts: { engine: "28.5.2", running: "28.5.2" },
       spec: { engine: { minimum: "20.10", below: "29", reason: "docker-built chaincode" } },
       says: [],
     },
-  ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
+  ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
 
   test.each([
     { title: "stopped", known: without("running"), row: "pass 20.10.24+dfsg1, stopped, will be started" },
@@ -214,14 +214,14 @@ describe("Docker and privileges", () => {
     {
       title: "absent while apt has no lists",
       known: { ...without("running", "engine"), candidate: "unlisted" },
-      row: "warn none, and apt has no package lists yet",
+      row: "warn no Docker Engine, and apt has no package lists yet",
     },
     {
       title: "absent and unavailable from apt",
       known: without("running", "engine"),
       row: "fail no Docker Engine, and apt has no docker.io package",
     },
-  ])("an engine that is $title: $row", ({ known, row }) => {
+  ])("an engine that is $title is reported as $row", ({ known, row }) => {
     const engine = checkDocker(spec, known, link).find(({ check }) => check === "engine");
     expect(`${engine?.verdict} ${engine?.found}`).toBe(row);
   });
@@ -267,9 +267,9 @@ describe("ports, names, data and reachability", () => {
       facts: { listeners: [{ address: "127.0.0.1", port: 9092, process: "java" }] },
       says: [],
     },
-    { title: "this stack's claim", facts: { owner: "3f9a" }, says: [] },
+    { title: "this stack's ownership record", facts: { owner: "3f9a" }, says: [] },
     {
-      title: "another state's claim",
+      title: "an ownership record from another Pulumi state",
       facts: { owner: "beef" },
       says: ["fail claim: stack prod belongs to another state (network beef)"],
     },
@@ -303,10 +303,10 @@ describe("ports, names, data and reachability", () => {
           },
         ],
       },
-      says: ["fail volume prod-kafka1-data: its data was created with broker.id 7"],
+      says: ["fail volume prod-kafka1-data: the data was created with broker.id 7"],
     },
     {
-      title: "a server that refuses the connection is reachable",
+      title: "a server that is reachable but refuses the connection",
       facts: { runtime: { zk1: "refused" } },
       says: [],
     },
@@ -316,7 +316,7 @@ describe("ports, names, data and reachability", () => {
       says: ["fail reach zk1: timeout"],
     },
     { title: "a server that was not tried", facts: { runtime: {} }, says: ["fail reach zk1: not tried"] },
-  ])("$title: $says", (one) => expect(openRows(one)).toEqual(one.says));
+  ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
 
   test("the port check warns when ss is not installed", () => {
     const ports = checkClaims(spec, without("listeners")).find(({ check }) => check === "port");
@@ -359,7 +359,7 @@ describe("bridge networks", () => {
       says: [],
     },
     {
-      title: "an overlapping Docker network is reported without its route",
+      title: "an overlapping Docker network and its route",
       facts: {
         networks: [{ ...docker0, name: "other", device: "br-1", subnets: ["172.16.0.0/12"] }],
         routes: [route("br-1", "172.16.0.0/12")],
@@ -381,7 +381,9 @@ describe("bridge networks", () => {
       facts: { networks: [{ ...ownBridge, network: "beef", subnets: ["10.9.0.0/16"] }] },
       says: ["fail docker network prod-wefe: belongs to network beef"],
     },
-  ])("$title: $says", (one) => expect(openRows({ ...one, spec: bridged })).toEqual(one.says));
+  ])("the preflight reports $says for $title", (one) =>
+    expect(openRows({ ...one, spec: bridged })).toEqual(one.says),
+  );
 
   test("subnets are not checked for a stack without a bridge network", () => {
     expect(openRows({ title: "", facts: { routes: [route("tun0", "172.30.4.0/24")] }, says: [] })).toEqual(
@@ -409,7 +411,9 @@ describe("bridge networks", () => {
       },
       says: ["fail port 9092: taken by docker-proxy"],
     },
-  ])("$title: $says", (one) => expect(openRows({ ...one, spec: bridged })).toEqual(one.says));
+  ])("the preflight reports $says for $title", (one) =>
+    expect(openRows({ ...one, spec: bridged })).toEqual(one.says),
+  );
 });
 
 describe("before the first up, when the stack has no network yet", () => {
@@ -422,22 +426,22 @@ describe("before the first up, when the stack has no network yet", () => {
   test.each<{ title: string; known: Partial<Facts>; says: readonly string[] }>([
     { title: "a server without an ownership record", known: {}, says: [] },
     {
-      title: "a claimed server",
+      title: "a server with an ownership record",
       known: { owner: "beef" },
       says: ["claim: stack prod belongs to another state (network beef)"],
     },
     {
-      title: "a container of a network",
+      title: "a container of an existing network",
       known: { containers: [{ ...ours, network: "beef" }] },
       says: ["container prod-kafka1: belongs to network beef"],
     },
     {
-      title: "an unlabelled volume is treated as unmanaged",
+      title: "an unlabelled volume with a planned name",
       known: { volumes: [{ name: "prod-kafka1-data", labels: {} }] },
       says: ["volume prod-kafka1-data: exists and is not managed by this stack"],
     },
     {
-      title: "a volume of a network",
+      title: "a volume of an existing network",
       known: { volumes: [{ name: "prod-kafka1-data", labels: { "consortium.network": "beef" } }] },
       says: ["volume prod-kafka1-data: holds data of network beef"],
     },
@@ -449,7 +453,9 @@ describe("before the first up, when the stack has no network yet", () => {
         "container prod-kafka1: belongs to network 3f9a",
       ],
     },
-  ])("$title: $says", ({ known, says }) => expect(openRowsBefore(known)).toEqual(says));
+  ])("the preflight reports $says for $title", ({ known, says }) =>
+    expect(openRowsBefore(known)).toEqual(says),
+  );
 
   test("an unlabelled volume does not count as the stack's data in the disk check", () => {
     const volumes = [{ name: "else", labels: {} }];

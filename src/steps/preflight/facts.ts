@@ -12,7 +12,7 @@ export interface Facts {
   readonly arch: string;
   readonly cpus: number;
   readonly memoryMiB: number;
-  /** Features of each CPU type, from `/proc/cpuinfo` on 64-bit ARM; read if the stack names an ARM level. */
+  /** The features of each CPU type, from `/proc/cpuinfo`. Read only if the stack declares an Arm version. */
   readonly features: readonly (readonly string[])[];
   readonly disk?: { readonly totalMiB: number; readonly freeMiB: number; readonly path: string };
   /** Docker's data-root and its path with symbolic links resolved; read if a vendor's package is planned. */
@@ -38,9 +38,9 @@ export interface Facts {
   readonly routes: readonly Route[];
   /** Network ID in the server's ownership record. */
   readonly owner?: string;
-  /** Options of its sshd, lower case. */
+  /** The options of the server's sshd, in lower case. */
   readonly sshd: Readonly<Record<string, string>>;
-  /** Result of dialling another server: `open`, `refused`, `timeout` or the failure. */
+  /** The result of connecting to each other server, by name: `open`, `refused`, `timeout` or an error message. */
   readonly runtime: Readonly<Record<string, string>>;
 }
 
@@ -49,7 +49,7 @@ export interface Listener {
   readonly address: string;
   readonly port: number;
   readonly process: string;
-  /** ID of the container it runs in. */
+  /** The ID of the container that the process runs in. */
   readonly container?: string;
 }
 
@@ -70,7 +70,7 @@ export interface DockerNetwork {
   readonly name: string;
   readonly stack: string;
   readonly network: string;
-  /** Its device on the server, which its routes go through. */
+  /** The network's bridge interface on the server. */
   readonly device: string;
   /** In CIDR notation. */
   readonly subnets: readonly string[];
@@ -173,7 +173,7 @@ function readListener(line: string): Listener {
   };
 }
 
-/** Returns `*` for all addresses of a family, which Docker and the kernel write in several ways. */
+/** Normalises the wildcard address to `*`. Docker and the kernel write it in several ways. */
 function anyAddress(address: string): string {
   return address === "0.0.0.0" || address === "::" || address === "" ? "*" : address;
 }

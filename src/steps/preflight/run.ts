@@ -10,7 +10,7 @@ import { type ConnectionFacts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
 import { fail, type PreflightReport, pass } from "./report.js";
 
-/** Timeout of the script. It dials all servers concurrently, for at most 4 s. */
+/** Timeout of the facts script. Its connection tests run concurrently and take at most 4 s. */
 const scriptSeconds = 60;
 
 /** Number of clock samples. The fastest response is used, because the first is often slow. */

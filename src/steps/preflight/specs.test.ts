@@ -44,7 +44,7 @@ test("a service change alters the spec of its own server only", () => {
   expect(changed).toEqual(["p1"]);
 });
 
-test("bridge networks and the ARM level appear only in the spec of their own server", () => {
+test("bridge networks and the Arm version appear only in the spec of their own server", () => {
   const plan = planNetwork(settingsOf(referenceStack()), { stack: "prod" });
   const bridged: Plan = {
     ...plan,

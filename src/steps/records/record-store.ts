@@ -11,7 +11,7 @@ import type { GateQuorum, WatchedQuorum } from "../specs.js";
 /** A network's records outside the Pulumi state: files on its servers, or one ConfigMap in its namespace. */
 export interface RecordStore {
   /**
-   * Acquires or renews a lease for `seconds`, and logs an event for a new one.
+   * Acquires or renews a lease for `seconds`. An acquisition is recorded in the event log; a renewal is not.
    * @returns the response of each server or namespace. The lease is acquired only if none reports it as `held`.
    * @throws LeaseError if too few servers granted it; ClusterError
    */
@@ -32,7 +32,7 @@ export interface RecordStore {
 export interface RecordType {
   /** The stored name: the file name without `.json`, or the ConfigMap key. */
   readonly name: "hibernation" | "migration" | "revision";
-  /** The names of its operations in a server's error message. */
+  /** The descriptions of the read, write and remove operations, for error messages. */
   readonly operations: Readonly<Record<"read" | "write" | "remove", string>>;
   /** Timeout of one operation on a server. Default: that of any SSH command. */
   readonly timeoutSeconds?: number;
@@ -42,16 +42,17 @@ export interface RecordType {
 
 /** One server's or namespace's copy of a record. */
 export interface RecordReplica<Value> {
-  /** Its location, for messages. */
+  /** The server or namespace that stores this copy, for messages. */
   readonly name: string;
   read(): Promise<RecordFound<Value>>;
-  /** Writes it atomically. Undefined deletes it. */
+  /** Writes the record atomically, or deletes it if `value` is undefined. */
   write(value: Value | undefined): Promise<unknown>;
 }
 
 /**
- * An exclusive lock on changing the members of some quorums: two operators who each stop one member could together
- * stop a majority. It is stored on the members' servers or in their namespace, because operators share nothing else.
+ * An exclusive lock on changing the members of some quorums. Without it, two operators who each stop one member could
+ * together stop a majority. It is stored on the members' servers or in their namespace, because that is the only
+ * storage that all operators share.
  */
 export interface Lease {
   readonly stack: string;

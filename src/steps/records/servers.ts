@@ -126,9 +126,9 @@ interface Reply {
 }
 
 /**
- * Any two majorities overlap, so only one operator can acquire the lease. Half of the servers is enough if the others
- * are unreachable (e.g. one of two peers), because the quorum check counts their members as down. The `start` command
- * stops no service, so it needs only one server.
+ * Checks that enough servers granted the lease. Any two majorities overlap, so only one operator can acquire it. Half
+ * of the servers is enough if the others are unreachable (e.g. one of two peers), because the quorum check counts their
+ * members as down. The `start` command stops no service, so it needs only one server.
  */
 function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]): void {
   for (const { name, members } of quorums) {

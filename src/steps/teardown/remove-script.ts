@@ -13,9 +13,9 @@ export interface RemoveArgs {
 /**
  * Returns a command that removes what `prepareScript` created for the stack and prints what remains. The command does
  * not read standard input, which still holds the server preparation script when Pulumi deletes the resource.
- * It removes nothing while the server has containers or volumes of the stack. This is how it detects a replacement:
- * Pulumi deletes the old resource after the new one has prepared the server, whereas removing a stack or a server
- * deletes the containers first.
+ * The command removes nothing while the server has containers or volumes of the stack. This makes it safe when the
+ * resource is replaced, because Pulumi deletes the old resource after the new one has prepared the server. When a stack
+ * or a server is removed, the containers are deleted first.
  * @param root prefix of every path: "" on a server, a temporary directory in tests.
  */
 export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): string {

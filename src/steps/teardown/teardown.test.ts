@@ -30,7 +30,7 @@ function run(docker: string): { code: number | null; out: string; calls: string[
 
 const filters = "--filter label=consortium.stack=prod --filter label=consortium.network=3f9a";
 
-test("the network's volumes are removed after containers and Docker networks left by a killed run", () => {
+test("teardown removes leftover containers and Docker networks before it removes the volumes", () => {
   const responses =
     'case "$1 $2" in "ps -aq") echo c1 ;; "network ls") echo n1 ;; "network rm") echo n1 ;; "volume ls") printf "prod-kafka1-data\\nprod-registry-data\\n" ;; "volume rm") echo "$3" ;; esac';
   expect(run(responses)).toEqual({

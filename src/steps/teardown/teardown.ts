@@ -26,7 +26,7 @@ export function removeVolumesCommand(stack: string, network: string, user: strin
   const filters = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`]
     .map((label) => `--filter ${quote(`label=${label}`)}`)
     .join(" ");
-  // Assignments make an unresponsive engine abort the script; a substitution in a loop's list would not.
+  // Each list is assigned to a variable first, because `set -e` ignores a failed command inside a `for` list.
   return [
     "set -eu",
     // The first update may have failed before it installed Docker.

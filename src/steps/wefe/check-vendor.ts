@@ -49,7 +49,7 @@ function checkDataRoot(server: string, { dataRoot }: Facts): PreflightRow[] {
       ? pass("data-root", named, desired)
       : fail(
           "data-root",
-          `${named} is ${real}`,
+          `${named} resolves to ${real}`,
           desired,
           `set servers.${server}.dataRoot: ${real}, or mount the disk at /data instead of linking it`,
         ),

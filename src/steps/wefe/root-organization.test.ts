@@ -23,11 +23,11 @@ test.each([
   },
   { output: "????\n", name: "天冕科技", says: /as "\?\?\?\?" instead of/ },
   { output: "", name: "Gamma", says: /has no row 1550292621900984333/ },
-])("$output read back for $name: $says", ({ output, name, says }) => {
+])("reading back $output for the name $name yields the error $says", ({ output, name, says }) => {
   if (says === undefined) expect(findNameMismatch(output, name)).toBeUndefined();
   else expect(findNameMismatch(output, name)).toMatch(says);
 });
 
-test("without --raw MySQL would print one backslash as two", () => {
+test("the MySQL client uses --raw, so that backslashes are not escaped", () => {
   expect(mysqlClient).toContain(" --batch --raw ");
 });

@@ -4,7 +4,7 @@ import type { Host } from "../../runtime/host.js";
 import { rootOrganizationId as id } from "../../topology/wefe/root-organization.js";
 import type { Step } from "../step.js";
 
-/** `wefe-root-organization`: names IAM's root organisation in a member's MySQL (WeFe documentation, 7.5). */
+/** `wefe-root-organization`: renames the IAM root organisation in a member's MySQL (WeFe documentation, 7.5). */
 export interface RootOrganizationSpec {
   readonly step: "wefe-root-organization";
   readonly server: Host;
@@ -16,8 +16,8 @@ export interface RootOrganizationSpec {
 }
 
 /**
- * Shell command in MySQL's container that runs the SQL of its standard input and prints the result, with backslashes
- * unchanged. The password stays in the container's environment: as an argument it would show in the process list.
+ * A shell command for the MySQL container. It runs the SQL from standard input and prints the result unescaped. The
+ * password is passed in the environment, because an argument would be visible in the process list.
  */
 export const mysqlClient =
   'MYSQL_PWD="$MYSQL_ROOT_PASSWORD" exec mysql --batch --raw --skip-column-names -uroot welab_iam';
@@ -41,7 +41,7 @@ export function findNameMismatch(output: string, name: string): string | undefin
   if (found === name) return undefined;
   return found === ""
     ? `welab_iam.org_info has no row ${id}, so the root organisation cannot be named. Start IAM once, then run pulumi up again`
-    : `MySQL stored the root organisation's name as ${JSON.stringify(found)} instead of ${JSON.stringify(name)}. Choose a name that its column org_info.org_name can hold`;
+    : `MySQL stored the root organisation's name as ${JSON.stringify(found)} instead of ${JSON.stringify(name)}. Choose a name that the column org_info.org_name can hold`;
 }
 
 /** Returns SQL that sets the root organisation's name and reads it back. */

@@ -2,16 +2,16 @@ import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
 import { networkTypes } from "../networks.js";
 import type { Drift } from "./types.js";
 
-/** Returns the warning threshold in days before expiry: half the renewal period, 30 by default. */
+/** Returns how many days before expiry a warning starts. This is half the renewal window, or 30 days by default. */
 export function warningDays(name: string, lifetime: Lifetime): number {
-  const renewedByHand = networkTypes.some((kind) => kind.renewal?.(name) !== undefined);
-  return (renewedByHand ? defaultLifetime : lifetime).renewBeforeHours / 2 / 24;
+  const renewedManually = networkTypes.some((kind) => kind.renewal?.(name) !== undefined);
+  return (renewedManually ? defaultLifetime : lifetime).renewBeforeHours / 2 / 24;
 }
 
 /** Returns the instructions for renewing a certificate. @param name as in the stack output */
 export function renewalOf(name: string): string {
   const own = networkTypes.map((kind) => kind.renewal?.(name)).find((way) => way !== undefined);
-  return own ?? "pulumi up renews it with the same key";
+  return own ?? "run pulumi up to renew the certificate with the same key";
 }
 
 const dayMs = 24 * 3600 * 1000;

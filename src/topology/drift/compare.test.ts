@@ -126,7 +126,7 @@ describe("a container", () => {
       changed: { containers: { "prod-kafka1": kafka, "prod-kafka9": kafka } },
       drift: ["container", "prod-kafka9", "none", "running"],
     },
-  ])("$title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
+  ])("is reported as drift when it $title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
 
   test("with secrets in its environment or command is compared without showing them", () => {
     const [first] = desired.containers;
@@ -152,7 +152,7 @@ describe("a container", () => {
     expect(found(set({ env, command: ["-p", "old"] }), expected)).toEqual([]);
   });
 
-  test("with more privileges than were applied reports each on its own line", () => {
+  test("with extra privileges is reported with one line for each privilege", () => {
     const rights = { privileged: "no", processes: "its own" };
     const expected = {
       ...desired,
@@ -171,12 +171,12 @@ describe("a container", () => {
     expect(found({ containers: {}, power: "hibernated" })).toHaveLength(1);
   });
 
-  test("of a running admin operation is not drift", () => {
+  test("that runs a temporary admin operation is not drift", () => {
     const admin = { ...kafka, role: "admin" };
     expect(found({ containers: { "prod-kafka1": kafka, "prod-admin-Org1": admin } })).toEqual([]);
   });
 
-  test("without a state is compared by its settings, one line each", () => {
+  test("is compared setting by setting when no Pulumi state is available", () => {
     const [first] = desired.containers;
     if (!first) throw new Error("no container");
     const { id: _, ...byPlan } = first;
@@ -217,7 +217,7 @@ describe("an image or a volume", () => {
       changed: { volumes: { "prod-kafka1-data": "" } },
       drift: ["volume", "prod-kafka1-data", "network 3f9a", "no network label"],
     },
-  ])("$title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
+  ])("is reported as drift when it $title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
 });
 
 describe("a Docker network", () => {
@@ -248,7 +248,7 @@ describe("a Docker network", () => {
       changed: { bridges: { "prod-wefe": wefe, "prod-old": wefe } },
       drift: ["bridge", "prod-old", "none", "a Docker network with the stack's label"],
     },
-  ])("$title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
+  ])("is reported as drift when it $title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
 });
 
 test("a service in a Docker network is compared by network, published ports and binds too", () => {
@@ -312,13 +312,13 @@ describe("on the host itself", () => {
       changed: { owner: "beef" },
       drift: ["host", "claim", "network 3f9a", "network beef"],
     },
-  ])("$title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
+  ])("drift is reported when $title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
 });
 
-test("a limit is restored on the running container", () => {
+test("the remedy for a changed limit updates the running container", () => {
   const [drift] = serverDrift(desired, { k1: { ...valid, ...set({ memoryMiB: 512 }) } });
   expect(drift?.remedy).toBe(
-    "on k1: docker update --memory 1024m --memory-swap 1024m --cpus 1.5 --restart unless-stopped prod-kafka1",
+    "run on k1: docker update --memory 1024m --memory-swap 1024m --cpus 1.5 --restart unless-stopped prod-kafka1",
   );
 });
 
@@ -331,17 +331,17 @@ test("an unwanted CPU limit requires a new container, because docker update igno
   );
   expect(remedies).toEqual([
     "pulumi up --replace '**::prod-kafka1'",
-    "on k1: docker update --memory 1024m --memory-swap 1024m --restart unless-stopped prod-kafka1",
+    "run on k1: docker update --memory 1024m --memory-swap 1024m --restart unless-stopped prod-kafka1",
   ]);
 });
 
 test.each([
-  ["prepare", "./consortium repair --stack prod reruns the server preparation script"],
+  ["prepare", "run ./consortium repair --stack prod to rerun the server preparation script"],
   [
     "placed-wefe",
-    "pulumi up --replace '**::k1-wefe-files' uploads it again; then ./consortium restart --stack prod 'server:k1', because services read it at startup",
+    "run pulumi up --replace '**::k1-wefe-files' to upload the file again; then run ./consortium restart --stack prod 'server:k1', because services read the file at startup",
   ],
-])("a file in the marker %s is restored by the step that wrote it", (stamp, remedy) => {
+])("the remedy for a file listed in marker %s reruns the step that wrote the file", (stamp, remedy) => {
   const stamped = [{ path: "/opt/wefe/board/config", stamp, stamped: "ca01" }];
   expect(serverDrift(desired, { k1: { ...valid, stamped } })).toMatchObject([{ remedy }]);
 });

@@ -34,7 +34,7 @@ function bridgeDrift({ stack, network, bridges }: Desired, observed: ActualServe
           name,
           expected: "none",
           found: "a Docker network with the stack's label",
-          remedy: `./consortium repair --stack ${stack} removes leftovers from an interrupted run`,
+          remedy: `run ./consortium repair --stack ${stack} to remove leftovers from an interrupted run`,
         }),
       ),
   );
@@ -49,17 +49,18 @@ function differences(
   const drift = (expected: string, is: string, remedy: string): Drift[] => [
     { server, kind: "bridge", name, expected, found: is, remedy },
   ];
-  if (found === undefined) return drift("present", "missing", "pulumi up --refresh recreates it");
+  if (found === undefined)
+    return drift("present", "missing", "run pulumi up --refresh to recreate the network");
   if (network !== undefined && found.network !== network)
     return drift(
       `network ${network}`,
       found.network === "" ? "no network label" : `network ${found.network}`,
-      `it was created outside this stack; on ${server}, run docker network rm ${name}, then run pulumi up --refresh`,
+      `the Docker network was created outside this stack; on ${server}, run docker network rm ${name}, then run pulumi up --refresh`,
     );
   if (found.subnet === subnet) return [];
   return drift(
     `subnet ${subnet}`,
     `subnet ${found.subnet}`,
-    `pulumi up --replace '**::${name}-on-${server}' recreates it and its services`,
+    `run pulumi up --replace '**::${name}-on-${server}' to recreate the Docker network and its services`,
   );
 }

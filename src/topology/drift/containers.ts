@@ -11,7 +11,7 @@ import type {
 
 /** Reports containers that are missing, not running, modified or not in the state. */
 export function containerDrift({ stack, containers }: Desired, observed: ActualServers): Drift[] {
-  const ours = containers.flatMap((desired) => {
+  const managed = containers.flatMap((desired) => {
     const server = observed[desired.server];
     if (!server) return [];
     const found = server.containers[desired.name];
@@ -23,7 +23,7 @@ export function containerDrift({ stack, containers }: Desired, observed: ActualS
         ]
       : [missing(desired)];
   });
-  return [...ours, ...unknown(stack, containers, observed)];
+  return [...managed, ...unknown(stack, containers, observed)];
 }
 
 function missing({ server, name }: DesiredContainer): Drift {
@@ -33,15 +33,15 @@ function missing({ server, name }: DesiredContainer): Drift {
     name,
     expected: "running",
     found: "missing",
-    remedy: "pulumi up --refresh recreates it with its existing volume",
+    remedy: "run pulumi up --refresh to recreate the container with its existing volume",
   };
 }
 
 function stateOf({ server, name }: DesiredContainer, { status, exitCode }: ActualContainer): Drift[] {
   if (status === "running") return [];
   const remedies: Readonly<Record<string, string>> = {
-    paused: `on ${server}: docker unpause ${name}`,
-    restarting: `it is in a crash loop; on ${server}: docker logs --tail 50 ${name}`,
+    paused: `run on ${server}: docker unpause ${name}`,
+    restarting: `the container is in a crash loop; run on ${server}: docker logs --tail 50 ${name}`,
   };
   return [
     {
@@ -50,7 +50,7 @@ function stateOf({ server, name }: DesiredContainer, { status, exitCode }: Actua
       name,
       expected: "running",
       found: status === "exited" ? `exited, status ${exitCode}` : status,
-      remedy: remedies[status] ?? "pulumi up --refresh starts it",
+      remedy: remedies[status] ?? "run pulumi up --refresh to start the container",
     },
   ];
 }
@@ -67,7 +67,7 @@ function changes(
         name,
         expected: `container ${id.slice(0, 12)}`,
         found: `a different container with this name, ${found.id.slice(0, 12)}`,
-        remedy: `created manually; on ${server}: docker rm -f ${name}; then pulumi up --refresh`,
+        remedy: `the container was created manually; run on ${server}: docker rm -f ${name}; then run pulumi up --refresh`,
       },
     ];
   const has = new Map(flat(found.settings).map(({ setting, value }) => [setting, value]));
@@ -82,7 +82,7 @@ function changes(
         expected: hidden ? "[secret]" : value,
         found: hidden && has.has(setting) ? "[secret] differs" : (has.get(setting) ?? "none"),
         remedy: isInPlace(setting, settings)
-          ? `on ${server}: ${updateCommand(name, settings)}`
+          ? `run on ${server}: ${updateCommand(name, settings)}`
           : `pulumi up --replace '**::${name}'`,
       };
     });
@@ -143,7 +143,7 @@ function files(desired: DesiredContainer, found: Readonly<Record<string, string>
       kind: "file",
       name: `${desired.name}:${path}`,
       ...fileDrift(found[path]),
-      remedy: `pulumi up --replace '**::${desired.name}' recreates the container with its files`,
+      remedy: `run pulumi up --replace '**::${desired.name}' to recreate the container with its files`,
     }));
 }
 
@@ -159,7 +159,7 @@ function unknown(stack: string, containers: readonly DesiredContainer[], observe
         name,
         expected: "none",
         found: status,
-        remedy: `./consortium repair --stack ${stack} removes leftovers from an interrupted run`,
+        remedy: `run ./consortium repair --stack ${stack} to remove leftovers from an interrupted run`,
       })),
   );
 }

@@ -19,12 +19,12 @@ test("every planned service is expected on its server, with only the settings kn
   expect(orderer?.settings.env.ORDERER_GENERAL_LOCALMSPID).toBe("OrdererMSP");
 });
 
-test("only public files are compared, because keys exist only in the state", () => {
+test("only public files are compared, because private keys exist only in the Pulumi state", () => {
   const orderer = desired.containers.find(({ name }) => name === "prod-orderer0.example.com");
   expect(Object.keys(orderer?.files ?? {})).toEqual(["/etc/hyperledger/orderer/msp/config.yaml"]);
 });
 
-test("volumes are expected, but images and markers are not", () => {
+test("the desired state from the plan includes volumes, but not images or markers", () => {
   expect(desired.volumes).toContainEqual({ server: "zk1", name: "prod-zookeeper1-data" });
   expect(desired.images).toEqual([]);
   expect(desired.hosts).toContainEqual({ server: "k1", formed: [] });

@@ -51,7 +51,7 @@ function containerByPlan(service: PlannedService): DesiredContainer {
       volumes: Object.fromEntries(volumes.map(({ name, path }) => [path, name])),
       ...connectionOf(service),
       memoryMiB: limits.memoryMiB,
-      // Services with a weight have no CPU limit, so Docker reports 0.
+      // Services with a CPU weight have no CPU limit, so Docker reports 0.
       cpus: limits.cpuWeight === undefined ? Number(cpusText(limits.cpus)) : 0,
       restart: "unless-stopped",
     },

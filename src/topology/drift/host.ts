@@ -27,7 +27,7 @@ function imageDrift({ server, reference, id }: Desired["images"][number], { imag
       name: reference,
       expected: id === undefined ? "present" : short(id),
       found: found === undefined ? "missing" : short(found),
-      remedy: "pulumi up --refresh restores it",
+      remedy: "run pulumi up --refresh to restore the image",
     },
   ];
 }
@@ -45,7 +45,7 @@ function volumeDrift(
     return drift(
       "present",
       "missing",
-      "its data is lost: see docs/guides/teardown.md, Lost data, before the next pulumi up",
+      'the data is lost; read "Lost data" in docs/guides/teardown.md before you run pulumi up',
     );
   if (network === undefined || found === network) return [];
   return drift(
@@ -57,7 +57,7 @@ function volumeDrift(
 
 function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }: Desired): Drift[] {
   const { server } = host;
-  const again = `./consortium repair --stack ${stack} reruns the server preparation script`;
+  const again = `run ./consortium repair --stack ${stack} to rerun the server preparation script`;
   const drift = (name: string, expected: string, observed: string, remedy: string): Drift => ({
     server,
     kind: "host",
@@ -99,7 +99,12 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
     ...Object.entries(found.holds)
       .filter(([, held]) => !held)
       .map(([name]) =>
-        drift(`package ${name}`, "held at its version", "not held", `on ${server}: apt-mark hold ${name}`),
+        drift(
+          `package ${name}`,
+          "held at its version",
+          "not held",
+          `run on ${server}: apt-mark hold ${name}`,
+        ),
       ),
     ...(network === undefined ? [] : host.formed)
       .filter((quorum) => found.formed[quorum] !== network)
@@ -108,7 +113,7 @@ function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }:
           `bootstrap marker of ${quorum}`,
           `network ${network}`,
           found.formed[quorum] === undefined ? "missing" : `network ${found.formed[quorum]}`,
-          `pulumi up --replace '**::${quorum}-formed' verifies the quorum and rewrites the marker`,
+          `run pulumi up --replace '**::${quorum}-formed' to verify the quorum and rewrite the marker`,
         ),
       ),
   ];
@@ -119,7 +124,7 @@ function reuploadRemedy(stack: string, server: string, stamp: string): string | 
   const [, name] = /^placed-(.+)$/.exec(stamp) ?? [];
   return name === undefined
     ? undefined
-    : `pulumi up --replace '**::${server}-${name}-files' uploads it again; then ./consortium restart --stack ${stack} 'server:${server}', because services read it at startup`;
+    : `run pulumi up --replace '**::${server}-${name}-files' to upload the file again; then run ./consortium restart --stack ${stack} 'server:${server}', because services read the file at startup`;
 }
 
 function short(hash: string): string {

@@ -32,6 +32,6 @@ test("a script from a release without markers has no hash", () =>
 test("each stack has its own marker directory", () =>
   expect(markerDirectory("prod")).toBe("/var/lib/consortium/prod/stamps"));
 
-test("the hash of a text is sha256 in hex", () =>
+test("a text is hashed with SHA-256 and encoded in hex", () =>
   // printf PEM | sha256sum
   expect(sha256("PEM")).toBe("384fb9a44fabe158be2757b9b8d8f67029f2280fcc1776ab2a53103e6f0c582d"));

@@ -6,7 +6,7 @@ import { sha256 } from "../sha256.js";
 export interface ScriptMarker {
   /** Hash of the script, which shows which script ran last. */
   readonly script: string;
-  /** Files it wrote: path → content. */
+  /** The contents of the files that the script wrote, by path. */
   readonly files?: Readonly<Record<string, string>>;
   /** Packages held at their installed version. */
   readonly holds?: readonly string[];
@@ -38,7 +38,7 @@ export function writeMarkerCommands(
 
 /** Extracts the hash that a script writes to the named marker. Returns undefined if it writes none. */
 export function markerHashOf(script: string, name: string): string | undefined {
-  // In the output of writeStamp, the hash and the file's path are on one line.
+  // In the output of writeMarkerCommands, the hash and the file's path are on one line.
   const line = script
     .split("\n")
     .find(

@@ -34,7 +34,7 @@ export function formatPrivileges({
 }: ContainerPrivileges): Readonly<Record<string, string>> {
   const list = (all: readonly string[] | null | undefined) =>
     [...(all ?? [])].sort(byName).join(" ") || "none";
-  const isFree = privileged || pidMode === "host";
+  const isUnconfined = privileged || pidMode === "host";
   return {
     privileged: privileged ? "yes" : "no",
     "capabilities added": list(capabilityNames(added ?? [])),
@@ -42,7 +42,9 @@ export function formatPrivileges({
     devices: list(
       devices?.map(({ from, path, permissions }) => `${from}:${path || from}:${permissions || "rwm"}`),
     ),
-    "security options": list(securityOptions?.filter((option) => !(isFree && option === addedByDocker))),
+    "security options": list(
+      securityOptions?.filter((option) => !(isUnconfined && option === addedByDocker)),
+    ),
     processes: pidMode || "its own",
   };
 }

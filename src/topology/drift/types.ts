@@ -1,8 +1,9 @@
 /**
- * Desired state, observed state and drift as plain data. Readers collect it; the rules in this directory compare it.
+ * The desired state, the observed state and drift, as plain data. Other modules read the two states, and the rules in
+ * this directory compare them.
  */
 
-/** The types of resources that can drift, by owner. A network type adds its own. */
+/** The types of resources that can drift, grouped by the module that defines them. Each network type adds a group. */
 export interface DriftKinds {
   readonly common: "container" | "file" | "image" | "volume" | "bridge" | "host" | "object" | "certificate";
 }
@@ -136,7 +137,7 @@ export interface ActualServer {
   readonly holds: Readonly<Record<string, boolean>>;
   /** The network ID in each bootstrap marker, by quorum. */
   readonly formed: Readonly<Record<string, string>>;
-  /** Unless `awake`, containers may be stopped intentionally by `./consortium hibernate` or an unfinished `migrate`. */
+  /** In any state but `awake`, containers may have been stopped intentionally by `hibernate` or `migrate`. */
   readonly power: "awake" | "hibernated" | "migrating";
 }
 

@@ -8,7 +8,7 @@ export interface ServedChaincode {
 
 /**
  * Returns the environment of a chaincode server. Go programs and Node's start command read `CHAINCODE_ID`; the Java
- * shim reads `CORE_CHAINCODE_ID_NAME`. All three shims take `getMspId` from `CORE_PEER_LOCALMSPID`.
+ * shim reads `CORE_CHAINCODE_ID_NAME`. In all three shims, `getMspId` returns `CORE_PEER_LOCALMSPID`.
  *
  * Source: Fabric docs, cc_basic.md; fabric-chaincode-java, ChaincodeBase.java; fabric-chaincode-node, stub.js;
  * fabric-chaincode-go, shim/stub.go.

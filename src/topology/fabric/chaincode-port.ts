@@ -9,13 +9,13 @@ import type { PlannedChaincode } from "./types.js";
 const range = { first: 21_000, count: 9_000 };
 
 /**
- * Returns the port of a chaincode's servers. A new build gets a new port, and so its own container and package. It runs
- * alongside the current build until its definition is committed.
+ * Returns the port of a chaincode's servers. A new build gets a new port, and therefore new containers and a new
+ * package. The new build runs alongside the current one until the new definition is committed.
  *
- * - An explicit port serves odd sequences, and the next port serves even sequences.
+ * - If `port` is set, odd sequence numbers use that port, and even sequence numbers use `port` + 1.
  * - Otherwise the port derives from the build. A policy-only change keeps the port and the containers.
  *
- * @param runs all inputs of the containers and the package
+ * @param runs every value that affects the containers or the package
  */
 export function chaincodePort({ port, sequence }: ChaincodeSettings, runs: object): number {
   if (port !== undefined) return sequence % 2 === 1 ? port : port + 1;
@@ -55,10 +55,10 @@ export function replacedInPlace(
       rule: "chaincode-in-place",
       severity: "error",
       message:
-        "the new image, version or env would replace the serving containers before the new build has started",
+        "the new image, version or env would replace the running chaincode containers before the new build has started",
       found: String(port),
-      allowed: "a port that the serving version does not use",
-      remedy: "if `port` is set, remove it or raise `sequence` by one; otherwise set it to a free port",
+      allowed: "a port that the running chaincode version does not use",
+      remedy: "if `port` is set, remove it or raise `sequence` by one; otherwise set `port` to a free port",
     }));
 }
 
@@ -86,7 +86,7 @@ export function uncheckedBuilds(
       rule: "chaincode-unchecked",
       severity: "warning",
       message:
-        "the new build has no check: if it listens but its calls fail, the update still succeeds and deletes the serving containers",
+        "the new build has no check. If it accepts connections but its calls fail, the update still succeeds and deletes the previous build's containers",
       found: "nothing",
       allowed: "a query that must succeed",
       remedy: "set `check` to a query, e.g. { function: query, args: [A] }",

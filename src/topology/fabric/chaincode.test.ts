@@ -30,7 +30,7 @@ describe("the build determines the port, the service and the package", () => {
     { env: { LEVEL: "debug" } },
     { "images.references.mycc": reference("a") },
     { indexes: { byOwner: { fields: ["owner"] } } },
-  ])("a different build runs alongside: %j", (changes) => {
+  ])("the change %j creates a new build that runs alongside the old one", (changes) => {
     const after = planned(changes);
     expect(after.service.name).not.toBe(before.service.name);
     expect(after.port).not.toBe(before.port);
@@ -41,20 +41,20 @@ describe("the build determines the port, the service and the package", () => {
     { sequence: 2 },
     { policy: "AND('Org1MSP.peer','Org5MSP.peer')", sequence: 2 },
     { check: undefined },
-  ])("the same build is unchanged: %j", (changes) => {
+  ])("the change %j keeps the existing build", (changes) => {
     const after = planned(changes);
     expect(after.service).toEqual(before.service);
     expect(after.chaincode.packageId).toBe(before.chaincode.packageId);
   });
 
-  test("a different build in an archive of the same name runs alongside", () => {
+  test("a changed image in an archive of the same name runs alongside the old build", () => {
     const build = (id: string) => planned({ image: "own" }, { own: id });
     const [first, second] = [build("aaaaaaaaaaaa"), build("bbbbbbbbbbbb")];
     expect(second.service.name).not.toBe(first.service.name);
     expect(second.chaincode.packageId).not.toBe(first.chaincode.packageId);
   });
 
-  test("the port is between 21000 and 29999, and part of the name", () => {
+  test("the port is between 21000 and 29999 and is part of the service name", () => {
     expect(before.port).toBeGreaterThanOrEqual(21_000);
     expect(before.port).toBeLessThan(30_000);
     expect(before.service.name).toBe(`mycc-${before.port}-mychannel-peer0.org1.example.com`);
@@ -75,7 +75,7 @@ test.each([
   { sequence: 2, port: 10_000, name: "mycc-10000-mychannel-peer0.org1.example.com" },
   { sequence: 3, port: 9999, name: "mycc-mychannel-peer0.org1.example.com" },
 ])(
-  "definitions alternate between an explicit port and the next: $sequence at $port",
+  "an explicit port alternates with the next port, so sequence $sequence uses port $port",
   ({ sequence, port, name }) => {
     const { service, ...after } = planned({ port: 9999, sequence });
     expect(after.port).toBe(port);
@@ -110,23 +110,29 @@ test.each([
   { changes: { image: "other", sequence: 2 }, errors: 0 },
   { changes: { image: "other", port: undefined }, errors: 0 },
   { changes: { memory: "1GiB" }, errors: 0 },
-])("a new build may not take the approved build's explicit port: $changes", ({ changes, errors }) => {
-  const { chaincode } = planned({ port: 9999 });
-  const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode }) };
-  const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
-  const next = planned({ port: 9999, ...changes }).chaincode;
-  expect(replacedInPlace([next], [{ urn: "", type: "", name: "", outputs }])).toHaveLength(errors);
-});
+])(
+  "with an explicit port, the change $changes produces $errors port reuse error(s)",
+  ({ changes, errors }) => {
+    const { chaincode } = planned({ port: 9999 });
+    const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode }) };
+    const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
+    const next = planned({ port: 9999, ...changes }).chaincode;
+    expect(replacedInPlace([next], [{ urn: "", type: "", name: "", outputs }])).toHaveLength(errors);
+  },
+);
 
 test.each([
   { changes: { image: "other", check: undefined }, warnings: 1 },
   { changes: { image: "other" }, warnings: 0 },
   { changes: { memory: "1GiB", check: undefined }, warnings: 0 },
   { changes: { check: undefined }, approval: { build: undefined }, warnings: 0 },
-])("a new build without a check produces a warning: $changes", ({ changes, approval, warnings }) => {
-  const { chaincode } = planned();
-  const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode, ...approval }) };
-  const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
-  const state = [{ urn: "", type: "", name: "", outputs }];
-  expect(uncheckedBuilds([planned(changes).chaincode], state)).toHaveLength(warnings);
-});
+])(
+  "the change $changes produces $warnings warning(s) about a missing check",
+  ({ changes, approval, warnings }) => {
+    const { chaincode } = planned();
+    const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode, ...approval }) };
+    const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
+    const state = [{ urn: "", type: "", name: "", outputs }];
+    expect(uncheckedBuilds([planned(changes).chaincode], state)).toHaveLength(warnings);
+  },
+);

@@ -62,8 +62,9 @@ function planChaincode(
 }
 
 /**
- * Returns the name of a peer's chaincode service. It includes the channel, since two channels may run the same
- * chaincode, and the port, so that a new build is a new service. An explicit port is omitted for compatibility.
+ * Returns the name of a peer's chaincode service. It includes the channel, because two channels may run the same
+ * chaincode, and the port, so that a new build is a new service. A port that is set in the stack file is left out, to
+ * keep the names that earlier releases used.
  */
 function serviceName(
   { channel, name, port }: Pick<PlannedChaincode, "channel" | "name" | "port">,
@@ -107,8 +108,8 @@ function chaincodeNetwork({ stack }: FabricContext): string {
 }
 
 /**
- * Plans a Docker network on each server that runs chaincode. Chaincode is the only code that channel members write, so
- * it must not reach host-local services, such as a peer's database, or other chaincodes.
+ * Plans a Docker network on each server that runs chaincode. Chaincode is user-supplied code, so it must not be able to
+ * reach other chaincodes or host-local services, such as a peer's database.
  */
 export function chaincodeBridges(
   context: FabricContext,

@@ -60,12 +60,12 @@ test("a preview shows the revert of a failed change", () => {
 test.each([
   { title: "it is still in the stack", signers: ["Org1MSP", "Org5MSP", "OrdererMSP"], refused: false },
   { title: "its keys are deleted", signers: ["Org1MSP", "OrdererMSP"], refused: true },
-])("validates removing one of two organisations when $title (refused: $refused)", ({ signers, refused }) => {
+])("one of two organisations leaves a channel and $title (refused: $refused)", ({ signers, refused }) => {
   const now = { ...before, organizations: ["Org1MSP"] };
   expect(cannotSign(before, now, signers) !== undefined).toBe(refused);
 });
 
-test("one of three organisations may leave with its keys, because two are a majority", () => {
+test("one of three organisations may leave the channel and the stack at once, because two admins are a majority", () => {
   const three = { ...before, organizations: ["Org1MSP", "Org5MSP", "Org7MSP"] };
   expect(cannotSign(three, before, ["Org1MSP", "Org5MSP", "OrdererMSP"])).toBeUndefined();
 });
@@ -77,7 +77,7 @@ test.each([
   { from: "2.5", to: "2.4", consensus: "etcdraft", refused: 'Restore version: "2.5"' },
   { from: "3.1", to: "2.5", consensus: "etcdraft", refused: 'Restore version: "3.1"' },
 ])(
-  "validates changing Fabric $from to $to on $consensus (refused: $refused)",
+  "a change from Fabric $from to $to on $consensus is validated (refused: $refused)",
   ({ from, to, consensus, refused }) => {
     const output = cannotChangeVersion({ ...before, version: from, consensus }, { ...before, version: to });
     if (refused === undefined) expect(output).toBeUndefined();
@@ -92,7 +92,7 @@ test.each([
   { brokers: ["k1:9092"], consensus: "kafka", refused: true },
   { brokers: [], consensus: "etcdraft", refused: false },
 ])(
-  "validates changing brokers k1 and k2 to $brokers on $consensus (refused: $refused)",
+  "a change of the brokers from k1 and k2 to $brokers on $consensus is validated (refused: $refused)",
   ({ refused, ...now }) => {
     const onKafka = { ...before, consensus: "kafka", brokers: ["k1:9092", "k2:9092"] };
     expect(cannotChangeBrokers(onKafka, { ...onKafka, ...now }) !== undefined).toBe(refused);

@@ -56,7 +56,7 @@ export interface ChannelHistory {
 
 /**
  * Returns one line per setting that a channel's next update may change, and one that lists the signers.
- * @param now may hold `unknownCertificate`
+ * @param now the desired configuration. It may contain `unknownCertificate` placeholders during a preview
  * @param admins MSP ids of the organisations whose keys the stack holds
  */
 export function previewUpdate(
@@ -136,8 +136,8 @@ export function cannotSign(
     if (removed.length === 0 || present.length - removed.length >= needed) continue;
     if (now[list].join() === present.join()) continue;
     return (
-      `${removed.join(", ")} cannot leave the channel and the stack at once: ${needed} of ${present.join(", ")} must sign, and its keys would be deleted. ` +
-      "Restore it, remove it from the channel only, run pulumi up, then remove it from the stack"
+      `${removed.join(", ")} cannot leave the channel and the stack at once: ${needed} of ${present.join(", ")} must sign, but removing an organisation from the stack deletes its keys. ` +
+      "Restore the organisation, remove it from the channel only, run pulumi up, then remove it from the stack"
     );
   }
   return undefined;

@@ -40,8 +40,8 @@ export function planCouchDB(context: FabricContext, peer: PeerOnServer): CouchDB
         },
       },
       {
-        // The last configuration file: CouchDB writes the password hash to it at startup. The official image makes it
-        // world-readable in the container.
+        // CouchDB writes the password hash to this file at startup, because it is loaded last. The official image makes
+        // the file world-readable in the container.
         path: "/opt/couchdb/etc/local.d/docker.ini",
         mode: "0600",
         source: { kind: "material", name: material.couchdbAdmins(peer.name) },

@@ -21,7 +21,10 @@ test.each([
     change: { version: "1.1", policy: "OR('Org1MSP.peer')" },
     refused: "sequence 3 is committed with different content (version, policy); raise sequence to 4",
   },
-  { change: { sequence: 2 }, refused: "sequence 2 is lower than the committed 3; raise sequence to 4" },
+  {
+    change: { sequence: 2 },
+    refused: "sequence 2 is lower than the committed sequence 3; raise sequence to 4",
+  },
   {
     change: { sequence: 5 },
     refused: "sequence 5 leaves a gap: the committed sequence is 3; set sequence to 4",
@@ -35,11 +38,14 @@ test.each([
     change: { sequence: 4, collections: [{ ...prices, blockToLive: 5 }] },
     refused: "blockToLive of collection prices is immutable; restore 100",
   },
-])("validates the change $change after sequence 3 (refused: $refused)", ({ change, refused }) => {
-  expect(cannotFollow(desiredDefinition({ ...committed, ...change }), desiredDefinition(committed))).toBe(
-    refused,
-  );
-});
+])(
+  "the change $change to a definition at sequence 3 is validated (refused: $refused)",
+  ({ change, refused }) => {
+    expect(cannotFollow(desiredDefinition({ ...committed, ...change }), desiredDefinition(committed))).toBe(
+      refused,
+    );
+  },
+);
 
 test("a preview lists the changes of a new definition", () => {
   expect(definitionChanges(committed, committed)).toEqual([]);

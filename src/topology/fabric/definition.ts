@@ -7,7 +7,7 @@ export type DefinedChaincode = Pick<
   "name" | "version" | "sequence" | "policy" | "init" | "collections"
 >;
 
-/** The compared parts of a definition. */
+/** The parts of a chaincode definition that are compared with the committed definition. */
 export interface Definition {
   readonly sequence: number;
   /** Version, policy, collections and `initRequired`, in normal form. */
@@ -79,7 +79,7 @@ export function normalCollection(written: Readonly<Record<string, unknown>>) {
 export function cannotFollow(desired: Definition, committed: Definition | undefined): string | undefined {
   const now = committed?.sequence ?? 0;
   if (desired.sequence < now)
-    return `sequence ${desired.sequence} is lower than the committed ${now}; raise sequence to ${now + 1}`;
+    return `sequence ${desired.sequence} is lower than the committed sequence ${now}; raise sequence to ${now + 1}`;
   if (desired.sequence === now && desired.content !== committed?.content)
     return (
       `sequence ${now} is committed with different content (${difference(committed?.content, desired.content)}); ` +

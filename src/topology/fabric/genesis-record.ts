@@ -14,7 +14,7 @@ export interface FabricGenesisSettings {
   readonly ground?: string;
   /** The consensus type. Absent on Kafka. */
   readonly consensus?: "etcdraft" | "BFT";
-  /** Set only on Kafka, as are the following fields up to `kafka`. */
+  /** Set only for Kafka ordering, as are `ordererMspId`, `messaging` and the entries of `zookeeper` and `kafka`. */
   readonly systemChannel?: string;
   readonly batch: OrderingPlan["batch"];
   readonly ordererMspId?: string;

@@ -117,7 +117,7 @@ describe("changes to a running network", () => {
     if (input.fabric) edit(input.fabric);
     const findings = compareGenesisSettings(initialSettings, recordOf(input));
     expect(findings.map((finding) => finding.path).sort()).toEqual([...refused].sort());
-    for (const finding of findings) expect(finding.remedy).toMatch(/^(restore|remove it)/);
+    for (const finding of findings) expect(finding.remedy).toMatch(/^(restore|remove) /);
   });
 });
 
@@ -125,12 +125,12 @@ describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
   const production = { ...referenceStack(), tier: "production" as const };
   const asFounded = (record: typeof initialSettings) => compareGenesisSettings(record, recordOf(production));
 
-  test("a network created with TLS keeps it", () => {
+  test("a network that was created with TLS cannot disable it", () => {
     expect(recordOf(production).messaging).toBe("mutual TLS");
     expect(asFounded(recordOf(production))).toEqual([]);
   });
 
-  test("a network that predates the TLS option stays plain regardless of its tier's default", () => {
+  test("a network that predates the TLS option must stay on plaintext, regardless of its tier's default", () => {
     const { messaging: _unsaid, ...record } = recordOf(production);
     expect(
       asFounded(record).map(({ path, found, allowed, remedy }) => [path, found, allowed, remedy]),
@@ -139,7 +139,7 @@ describe("plain or TLS between orderers, brokers and ZooKeeper", () => {
         "fabric.ordering.tls",
         "mutual TLS",
         "plain",
-        "restore tls: false; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported (a new network can use either; docs/networks/fabric-kafka.md)",
+        "restore tls: false; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric-kafka.md)",
       ],
     ]);
   });

@@ -21,7 +21,7 @@ interface MemberType {
   readonly grows?: true;
   /** Members may be removed. */
   readonly shrinks?: true;
-  /** Part of the record that may differ. */
+  /** Matches the part of a member's recorded description that may change. */
   readonly free?: RegExp;
   /** The workaround for an unsupported change. */
   readonly instead: string;
@@ -33,14 +33,15 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
     what: "ZooKeeper server",
     article: "a",
     instead:
-      "use ZooKeeper 3.8's `reconfig` manually, or a rolling restart with the new list; keep the original members in the stack",
+      "to change the ensemble manually, use ZooKeeper 3.8's `reconfig` or a rolling restart with the new server list, and keep the original members in the stack file",
   },
   kafka: {
     path: "fabric.ordering.kafka",
     what: "broker",
     article: "a",
     grows: true,
-    instead: "partitions reference a broker by its id; to replace its machine, use ./consortium forget",
+    instead:
+      "partitions reference a broker by its id; to replace the broker's machine, use ./consortium forget",
   },
   orderers: {
     path: "fabric.ordering.orderers",
@@ -56,7 +57,8 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
     article: "an",
     grows: true,
     shrinks: true,
-    instead: "its members' certificates contain both values; add an organisation with another name instead",
+    instead:
+      "the organisation's certificates depend on its MSP id and domain; add an organisation with another name instead",
   },
   peers: {
     path: "fabric.organizations.*.peers",
@@ -91,13 +93,13 @@ export function compareGenesisSettings(
     });
 
   if (founded.ground !== desired.ground) {
-    const [stood, stands] = [founded.ground ?? "servers", desired.ground ?? "servers"];
+    const [recordedTarget, desiredTarget] = [founded.ground ?? "servers", desired.ground ?? "servers"];
     refuse(
       "cluster",
       "the deployment target of an existing network cannot change: ledgers are not migrated, and the channel configuration contains the node addresses",
-      stands,
-      stood,
-      `revert the target to ${stood}; to use the new target, create a separate stack (docs/networks/kubernetes.md)`,
+      desiredTarget,
+      recordedTarget,
+      `revert the target to ${recordedTarget}; to use the new target, create a separate stack (docs/networks/kubernetes.md)`,
     );
     return findings;
   }
@@ -127,7 +129,7 @@ export function compareGenesisSettings(
           `${what} ${name} of the running network is missing from the stack; its data would be orphaned`,
           "absent",
           before ?? "",
-          `restore it; removing ${article} ${what} is not supported (${instead})`,
+          `restore ${name}; removing ${article} ${what} is not supported (${instead})`,
         );
       } else if (before === undefined) {
         if (kind.grows) continue;
@@ -136,7 +138,7 @@ export function compareGenesisSettings(
           `adding ${article} ${what} to a running network is not supported`,
           name,
           Object.keys(was).join(", "),
-          `remove it; ${instead}`,
+          `remove ${name}; ${instead}`,
         );
       } else
         refuse(
@@ -157,7 +159,7 @@ export function compareGenesisSettings(
   for (const [path, field] of scalars) {
     const { [field]: was = "" } = founded;
     const { [field]: is = "" } = desired;
-    if (was !== is) refuse(path, "fixed by the genesis block", is, was, `restore ${was}`);
+    if (was !== is) refuse(path, "this value is fixed by the genesis block", is, was, `restore ${was}`);
   }
   const { messaging: was = "plain" } = founded;
   const { messaging: is = "plain" } = desired;
@@ -167,7 +169,7 @@ export function compareGenesisSettings(
       "members with and without TLS cannot communicate, so a rolling update is not possible",
       is,
       was,
-      `restore tls: ${was === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported (a new network can use either; docs/networks/fabric-kafka.md)`,
+      `restore tls: ${was === "mutual TLS"}; changing it requires stopping ZooKeeper, the brokers and the orderers together, which is not supported. Only a new network can use the other setting (docs/networks/fabric-kafka.md)`,
     );
   return findings;
 }

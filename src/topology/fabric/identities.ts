@@ -11,7 +11,7 @@ import { everyOrganization } from "./organizations.js";
 import type { PlannedChannel } from "./types.js";
 
 const inTwoUpdates = (what: string) =>
-  `to replace it, add another ${what} and remove this one in two separate updates`;
+  `to replace the ${what}, add another ${what} and remove this one in two separate updates`;
 
 /** Returns the organisations and nodes of a Fabric network. */
 export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIdentity[] {
@@ -42,8 +42,8 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         path: formatPath(["fabric", "ordering", role, name]),
         within: [],
         ports: { port: "client" },
-        reason: "the running members dial its current endpoint, and its server holds its data",
-        instead: "a new machine can take over the old address (docs/guides/teardown.md)",
+        reason: "the running members connect to its current endpoint, and its server holds its data",
+        instead: "to replace the machine, give the new one the old address (docs/guides/teardown.md)",
       }),
     ),
   );
@@ -56,7 +56,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
           ...one,
           swappable: true,
           instead:
-            "to replace it, swap one orderer per update for one with another name, and another server or port",
+            "to replace the orderer, swap it in a single update for one with a different name and a different server or port; swap only one orderer per update",
         }
       : one,
   );
@@ -84,8 +84,8 @@ const chaincodeIdentity = (channel: string, name: string): Identity => ({
 });
 
 /**
- * Returns errors for an update that removes one channel and adds another, or does so with a channel's chaincodes. Only
- * joined channels and committed chaincodes count, so a name can still be corrected after a failed update.
+ * Returns errors for apparent renames: an update that removes one channel or chaincode and adds another. Only joined
+ * channels and committed chaincodes count, so a name can still be corrected after a failed update.
  */
 export function channelRenames(
   channels: readonly PlannedChannel[],

@@ -6,7 +6,7 @@ import { checkFormerChannels, formerChannels, recordedGenesisHash } from "./know
 const ca = await testCa();
 const org9 = { mspId: "Org9MSP", caCertificate: (await ca.issue("ca.org9.example.com")).certificate };
 const keys = (await ca.issue("Admin@org9.example.com")).state;
-/** Has `mychannel`, and no Org9. */
+/** A plan that contains `mychannel` but not Org9. */
 const plan = fabricPlanOf(referenceStack(), "prod");
 
 const updated = (channel: string, organizations: object[], managed: string[], genesisHash?: string) =>
@@ -27,41 +27,44 @@ const withOrg9 = { genesisHash: "aa", members: { Org9MSP: "org9.example.com" } }
 const record = (channel: string) => stored("fabric-former-channels", { input: { [channel]: withOrg9 } });
 const created = { ...stored("old-genesis", { stdout: '{"hash":"bb"}' }), type: "command:local:Command" };
 
-test("a channel is recorded in the update that removes it, and the next update records the same", () => {
+test("a channel is recorded in the update that removes it, and the next update leaves the record unchanged", () => {
   expect(formerChannels(plan, [updated("old", [org9], ["Org9MSP"], "aa")])).toEqual({ old: withOrg9 });
   expect(formerChannels(plan, [record("old")])).toEqual({ old: withOrg9 });
   expect(formerChannels(plan, [updated("mychannel", [org9], ["Org9MSP"], "aa")])).toEqual({});
 });
 
-test("the recorded genesis hash takes precedence over a block created for a returning channel", () => {
+test("a re-added channel keeps its recorded genesis hash, not the hash of a newly generated block", () => {
   expect(recordedGenesisHash([created, updated("old", [], [])], "old")).toBe("bb");
   expect(recordedGenesisHash([created, record("old")], "old")).toBe("aa");
 });
 
 test.each([
-  { channel: "leaves with it", state: [updated("old", [org9], ["Org9MSP"])], refused: true },
-  { channel: "left earlier", state: [record("old")], refused: true },
+  { channel: "is removed in the same update", state: [updated("old", [org9], ["Org9MSP"])], refused: true },
+  { channel: "was removed earlier", state: [record("old")], refused: true },
   {
-    channel: "returned without it",
+    channel: "was re-added without listing it",
     state: [record("mychannel"), updated("mychannel", [], [])],
     refused: true,
   },
   {
-    channel: "returned without it and leaves",
+    channel: "was re-added without listing it and is removed again",
     state: [record("old"), updated("old", [], [])],
     refused: true,
   },
   {
-    channel: "returned with it",
+    channel: "was re-added and lists it",
     state: [record("mychannel"), updated("mychannel", [org9], ["Org9MSP"])],
     refused: false,
   },
   {
-    channel: "removed it and leaves",
+    channel: "has already dropped it and is removed",
     state: [record("old"), updated("old", [], ["Org9MSP"])],
     refused: false,
   },
-])("removing an organisation whose channel $channel, refused: $refused", ({ state, refused }) => {
-  const rules = checkFormerChannels(plan, [...keys, ...state]).map(({ rule }) => rule);
-  expect(rules).toEqual(refused ? ["organization-in-channel"] : []);
-});
+])(
+  "an organisation is removed from the stack, and its channel $channel (refused: $refused)",
+  ({ state, refused }) => {
+    const rules = checkFormerChannels(plan, [...keys, ...state]).map(({ rule }) => rule);
+    expect(rules).toEqual(refused ? ["organization-in-channel"] : []);
+  },
+);

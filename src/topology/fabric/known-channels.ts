@@ -35,7 +35,7 @@ const updatesIn = (state: State) =>
 const recordIn = (state: State) =>
   (state.find(({ name }) => name === formerChannelsName)?.outputs.input ?? {}) as Channels;
 
-/** Returns the MSP ids that the channel's next update removes unless the stack file lists them. */
+/** Returns the MSP ids that the stack manages in a channel. The next update removes those not in the stack file. */
 const managedIn = (state: State, channel: string) =>
   updatesIn(state).find((one) => one.channel === channel)?.managed?.organizations ?? [];
 

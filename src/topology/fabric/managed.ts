@@ -23,7 +23,7 @@ export interface Applied {
 
 const checksum = (value: string | undefined) => (value === undefined ? "" : sha256(value).slice(0, 12));
 
-/** Returns revisions for the settings that an earlier release applied. Only these have the count 0. */
+/** Returns revisions for settings that were applied before revisions were recorded. Only these have a count of 0. */
 export function baselineRevisions(settings: Settings): Revisions {
   return Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, `0:${checksum(value)}`]));
 }

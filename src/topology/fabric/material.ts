@@ -19,13 +19,13 @@ export const material = {
   key: (identity: string) => `${identity}/msp/key`,
   tlsCertificate: (identity: string) => `${identity}/tls/cert`,
   tlsKey: (identity: string) => `${identity}/tls/key`,
-  /** The bare password of a peer's CouchDB. */
+  /** The plain-text password of a peer's CouchDB. */
   couchdbPassword: (peer: string) => `couchdb/${peer}/password`,
   /** CouchDB's `[admins]` section with that password. */
   couchdbAdmins: (peer: string) => `couchdb/${peer}/admins`,
   /** Certificate of a messaging cluster's CA. */
   clusterCa: (cluster: MessagingCluster) => `messaging/${cluster}/ca`,
-  /** Key (PKCS#8) and certificate of a holder in one file, the form of the JVM's PEM key stores. */
+  /** A holder's PKCS#8 key and certificate in one file, which is the format of the JVM's PEM key stores. */
   clusterPair: (cluster: MessagingCluster, holder: string) => `messaging/${cluster}/${holder}/pair`,
   clusterKey: (cluster: MessagingCluster, holder: string) => `messaging/${cluster}/${holder}/key`,
   clusterCertificate: (cluster: MessagingCluster, holder: string) => `messaging/${cluster}/${holder}/cert`,
@@ -73,7 +73,7 @@ export function nodeFiles(directory: string, organization: string, node: string)
   ];
 }
 
-/** Adds the organisation's CRL to the local MSP among these files, if they have one. */
+/** Adds the organisation's CRL to a node's files, if they include a local MSP. */
 export function withCrlFile(files: readonly PlannedFile[], organization: string): readonly PlannedFile[] {
   const path = files
     .find((file) => file.path.endsWith("/msp/config.yaml"))

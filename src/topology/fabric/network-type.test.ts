@@ -12,7 +12,7 @@ describe("engine range", () => {
     { fabric: "3.1.3", chaincode: "docker-built" as const, below: "29" },
     { fabric: "3.1.4", chaincode: "docker-built" as const, below: undefined },
   ])(
-    "Fabric $fabric with $chaincode chaincode has the upper Docker Engine bound $below",
+    "Fabric $fabric with $chaincode chaincode sets the upper limit of the Docker Engine version to $below",
     ({ fabric, chaincode, below }) => {
       const range = engineRange(fabric, chaincode);
       expect(range.minimum).toBe("20.10");

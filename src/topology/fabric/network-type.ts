@@ -26,15 +26,15 @@ const couchdbReasons: readonly KnownReason[] = [
   {
     said: /unexpected format\. db info = \[CouchDB for state database\]/,
     means:
-      "its CouchDB contains databases that it did not create. A peer needs a dedicated CouchDB that is empty at first start; peer node upgrade-dbs does not help",
+      "the peer's CouchDB contains databases that the peer did not create. A peer needs a dedicated CouchDB that is empty at first start; running peer node upgrade-dbs does not help",
   },
   {
     said: /Check the admin username and password|Status Code:401/,
-    means: "its CouchDB rejects its password",
+    means: "CouchDB rejects the peer's password",
   },
   {
     said: /unable to connect to CouchDB, check the hostname and port|error during commit to txmgr.*connection refused/,
-    means: "its CouchDB did not respond",
+    means: "the peer's CouchDB did not respond",
   },
 ];
 
@@ -89,7 +89,7 @@ export function engineRange(fabricVersion: string, chaincode: "service" | "docke
   return {
     minimum: oldestEngine,
     below: "29",
-    reason: `Fabric ${fabricVersion} builds chaincode through Docker, which engine 29 breaks (hyperledger/fabric#5350)`,
+    reason: `Fabric ${fabricVersion} builds chaincode through Docker, which fails on Docker Engine 29 (hyperledger/fabric#5350)`,
   };
 }
 

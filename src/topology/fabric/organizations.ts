@@ -5,7 +5,7 @@ import { defaultMspId, sortedEntries } from "../names.js";
 /** An orderer or a peer as written in the stack. */
 export interface WrittenNode {
   readonly role: "orderer" | "peer";
-  /** Its name below its organisation's domain, e.g. `peer0`. */
+  /** The node's name without its organisation's domain, e.g. `peer0`. */
   readonly name: string;
   readonly server: string;
   /** The explicitly configured port, if any. */

@@ -39,7 +39,7 @@ test("a package contains metadata and code, and nothing machine-specific", async
   });
 });
 
-test("the id is the label with the hash of the bytes, the same on every machine", () => {
+test("the package id consists of the label and the package hash, and is the same on every machine", () => {
   const { id, bytes } = chaincodePackage({ label: "mycc_1.0", port: 9999 });
   expect(id).toBe(`mycc_1.0:${createHash("sha256").update(bytes).digest("hex")}`);
   expect(id).toBe("mycc_1.0:d9accc5df67837e62027106ccad6a9aaa72178702e77770cc3153288643ecffd");
@@ -69,9 +69,12 @@ test("a different port produces a different package", () => {
   expect(chaincodePackage({ label: "mycc_1.0", port: 9998 }).id).not.toBe(one.id);
 });
 
-test.each(["", "_x", "a b", "a/b", "a:b"])("label %j, which Fabric refuses, is refused", (label) => {
-  expect(() => chaincodePackage({ label, port: 9999 })).toThrow("chaincode label");
-});
+test.each(["", "_x", "a b", "a/b", "a:b"])(
+  "the label %j is rejected because it is invalid in Fabric",
+  (label) => {
+    expect(() => chaincodePackage({ label, port: 9999 })).toThrow("chaincode label");
+  },
+);
 
 test("a gzip file ends with the CRC-32 and length of its content (standard check value)", () => {
   const end = Buffer.from(gzipStored(Buffer.from("123456789"))).subarray(-8);

@@ -11,7 +11,7 @@ export const chaincodeHostPlaceholder = "{{.chaincodeHost}}";
 export interface ServicePackage {
   /** `<name>_<version>`. */
   readonly label: string;
-  /** Host of the chaincode server, as a template with {@link chaincodeHostPlaceholder}. Default: the placeholder alone. */
+  /** The chaincode server host, as a template with {@link chaincodeHostPlaceholder}. Default: the placeholder. */
   readonly host?: string;
   /** Port of that server. */
   readonly port: number;
@@ -44,7 +44,7 @@ export function chaincodePackage({
   // Fabric's rule for labels: core/chaincode/persistence.
   if (!/^[A-Za-z0-9]([A-Za-z0-9_.+-])*$/.test(label))
     throw new Error(
-      `chaincode label ${JSON.stringify(label)}: letters, digits, _ . + -, starting with a letter or digit`,
+      `chaincode label ${JSON.stringify(label)} must start with a letter or digit and contain only letters, digits and _ . + -`,
     );
   const connection = json({
     address: `${host}:${port}`,

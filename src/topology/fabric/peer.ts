@@ -37,7 +37,7 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
   return sortedEntries(context.fabric.organizations).flatMap(([organization, { domain, peers, anchors }]) =>
     sortedEntries(peers).map(([short, placed]): PeerOnServer => {
       const own = rolePorts.peer;
-      const beside = (other: number) =>
+      const allocateSecondary = (other: number) =>
         context.ports.allocate(placed.server, secondaryPort(placed.port, own.grpc, other));
       const grpc = placed.port ?? context.ports.allocate(placed.server, own.grpc);
       return {
@@ -48,8 +48,8 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
         address: context.placement.addressOf(placed.server),
         logLevel: placed.logLevel,
         grpc,
-        chaincode: beside(own.chaincode),
-        operations: beside(own.operations),
+        chaincode: allocateSecondary(own.chaincode),
+        operations: allocateSecondary(own.operations),
         chaincodeHost: context.placement.guests.baseOf(placed.server, addressNumber(grpc)),
         anchor: anchors.includes(short),
       };
@@ -59,8 +59,8 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
 
 /**
  * Returns the index of the loopback address that a peer uses for its chaincodes. It derives from the peer's port and
- * must be stable, because a peer stores the address when a chaincode is installed. The default
- * ports, 1000 apart, give 1, 2, 3 …
+ * must be stable, because a peer stores the address when a chaincode is installed. The default ports are 1000 apart
+ * and map to the indexes 1, 2, 3 …
  */
 function addressNumber(grpc: number): number {
   const steps = (grpc - rolePorts.peer.grpc) / 1000;

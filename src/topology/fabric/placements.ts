@@ -35,7 +35,7 @@ export function placementsOf(fabric: FabricSettings): ServiceOnServer[] {
   ];
 }
 
-/** Transforms one map of services. @param domain domain of their names; ZooKeeper and Kafka members have none */
+/** Transforms one map of services. @param domain the services' domain; undefined for ZooKeeper and Kafka */
 type NodesEdit = <Node extends { readonly server: string }>(
   nodes: Record<string, Node>,
   domain?: string,

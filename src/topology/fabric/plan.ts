@@ -115,7 +115,7 @@ function lifetimeOf({ certificates: { duration, renewBefore } }: FabricContext["
   return { durationHours, renewBeforeHours: renewBefore === undefined ? byDefault : renewBefore / hourMs };
 }
 
-/** Returns the server pairs that dial by address: every orderer and peer dials every orderer. */
+/** Returns the pairs of servers that connect by IP address: every orderer and peer connects to every orderer. */
 function dialsOfOrderers(
   orderers: readonly OrdererMember[],
   peers: readonly PeerMember[],

@@ -43,7 +43,7 @@ const organization = {
 
 const use = { endorsingPeer: true, chaincodeQuery: true, ledgerQuery: true, eventSource: true };
 
-test("the public part names the organisation's own peers, the orderers and its channels, and no key", () => {
+test("the public profile lists the organisation's peers, the orderers and the channels, and contains no key", () => {
   expect(connectionProfile(plan, organization, "TLS CA of Org1", "TLS CA of the orderers")).toEqual({
     name: "dev-Org1",
     version: "1.0.0",

@@ -5,7 +5,7 @@ import type { PlanWithFabric } from "./with-fabric.js";
 /** Client timeouts in seconds, as in the SDKs' sample profiles. */
 const timeout = { peer: { endorser: "300" }, orderer: "300" };
 
-/** A node in a profile. Clients dial its address and verify its name, so they need no DNS. */
+/** A node in a profile. Clients connect to its IP address and verify its TLS name, so they need no DNS. */
 export interface ProfileNode {
   readonly url: string;
   /** The URL for in-cluster clients, when `url` is the external one. */
@@ -127,7 +127,7 @@ export function privateProfile(
 ): ConnectionProfile {
   const name = profile.client.organization;
   const organization = profile.organizations[name];
-  if (!organization) throw new Error(`the profile ${profile.name} lacks its organisation ${name}`);
+  if (!organization) throw new Error(`the profile ${profile.name} has no entry for organisation ${name}`);
   const { Admin: admin } = identities;
   return {
     ...profile,

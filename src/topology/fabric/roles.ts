@@ -1,6 +1,6 @@
 import type { RoleTraits } from "../model/role-traits.js";
 
-/** The ports of each role, unless another service on the server already has them. */
+/** The default ports of each role, used unless another service on the server already uses them. */
 export const rolePorts = {
   zookeeper: { client: 2181, quorum: 2888, election: 3888 },
   kafka: { client: 9092 },
@@ -34,7 +34,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { grpc: ["peer", "clients"] },
     dials: ["kafka"],
     hostOnly: ["admin", "operations"],
-    // Not /healthz: on Kafka it writes to the topic at each call, and on Raft it checks nothing.
+    // /healthz is unsuitable: on Kafka each call writes to the topic, and on Raft it checks nothing.
     health: { port: "operations", path: "/version" },
     dataPaths: ({ env }) => [env.ORDERER_FILELEDGER_LOCATION ?? "/var/hyperledger/production/orderer"],
   },
@@ -43,7 +43,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     hostOnly: ["http"],
     dataPaths: () => ["/opt/couchdb/data"],
     capabilities: switchesUser,
-    // CouchDB replaces the password in it by a hash.
+    // CouchDB replaces the password in this file with a hash.
     rewrites: ["/opt/couchdb/etc/local.d/docker.ini"],
     writes: ["/opt/couchdb/etc/local.d"],
     asked: true,
@@ -55,8 +55,8 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { grpc: ["peer", "clients"] },
     hostOnly: ["chaincode", "operations"],
     health: { port: "operations", path: "/healthz" },
-    // Otherwise /healthz checks for a Docker engine and never passes. Fabric 2.5.0 ignores an empty variable, but
-    // there any value of CORE_VM hides the whole section of core.yaml.
+    // Without these variables, /healthz checks for a Docker engine and never passes. Fabric 2.5.0 ignores the empty
+    // CORE_VM_ENDPOINT, but in that version any value of CORE_VM overrides the whole `vm` section of core.yaml.
     podEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },
     dataPaths: ({ env }) => [env.CORE_PEER_FILESYSTEMPATH ?? "/var/hyperledger/production"],
   },

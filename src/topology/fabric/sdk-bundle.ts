@@ -57,7 +57,7 @@ function readme({ user, profile, chaincodes }: Application): string {
     (name) => `- ${name}: ${chaincodes[name]?.join(", ") || "no chaincode"}`,
   );
   const inside =
-    "| `connection-inside.json` | the same for applications within the cluster. Service discovery works only there |\n";
+    "| `connection-inside.json` | the connection profile for applications inside the cluster. Service discovery works only inside the cluster |\n";
   return `# ${user} of ${organization}
 
 Anyone with \`${keyFile}\` can act as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.

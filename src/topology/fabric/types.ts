@@ -10,7 +10,7 @@ export interface PlannedOrganization {
   readonly domain: string;
   /** Whether its keys are in this stack's state. */
   readonly owner: "ours" | "foreign";
-  /** Addresses that other organisations' gossip dials first: `host:port`, by a name in the SAN. */
+  /** Anchor peers, which other organisations' peers contact first. Each host is in the peer certificate's SAN. */
   readonly anchors: readonly { readonly host: string; readonly port: number }[];
   /** Names of its peer services. */
   readonly peers: readonly string[];
@@ -34,7 +34,7 @@ export interface PlannedChaincode {
   readonly port: number;
   /** Digest of its image, version and environment. */
   readonly build: string;
-  /** The short ID of the chaincode's image, by image name. Empty if the ID does not identify the image. */
+  /** The short ID of the chaincode's image, by image name. Empty if the build is not identified by an image ID. */
   readonly imageIds: Readonly<Record<string, string>>;
   /** The package ID, `label:sha256(package)`. It is computed offline. */
   readonly packageId: string;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { addressOrNetwork } from "./network.js";
 
 test.each(["203.0.113.7", "10.0.0.0/8", "0.0.0.0/0", "2001:db8::1", "2001:db8::/32"])(
-  "%s is a network",
+  "%s is accepted as an address or network",
   (text) => {
     expect(addressOrNetwork(text)).toBe(text);
   },

@@ -1,7 +1,7 @@
 import { isOpenToAny, type Opening, publishedPorts, type ServerFirewall } from "./openings.js";
 import { type Policy, policyText, publishedText } from "./policy.js";
 
-/** Returns the name of a stack's table. nft accepts all characters of a stack name after a leading letter. */
+/** Returns the name of a stack's table. The prefix supplies the leading letter that nft requires. */
 function tableName(stack: string): string {
   return `consortium_${stack}`;
 }

@@ -84,7 +84,7 @@ test("loopback endpoints (operations, admin, chaincode) have no firewall rules",
   expect([...ports].sort()).toEqual([2181, 2888, 3888, 7050, 7051, 9092]);
 });
 
-test("a Docker network is allowed because its services connect to each other through published ports", () => {
+test("traffic from a Docker network is allowed, because its services connect to each other through published ports", () => {
   const [server] = firewallsOf(planWithoutFabric(), { operator: [], clients: [] });
   expect(server?.services).toEqual([
     { port: 6379, service: "redis redis", from: [] },

@@ -35,7 +35,7 @@ export interface ServerFirewall {
 
 /** External source networks, supplied by the user. An empty list means any address. */
 export interface ExternalSources {
-  /** Source of SSH connections as seen by the servers. Behind a jump host, this is its internal address. */
+  /** Source of SSH connections as seen by the servers. With a jump host, this is the jump host's internal address. */
   readonly operator: readonly string[];
   /** Source of application traffic. */
   readonly clients: readonly string[];
@@ -92,7 +92,7 @@ function dialledBy({ services }: Plan, { to, service: flow }: Flow): PlannedServ
 /**
  * Returns the local Docker networks from which a service is reached. Their packets pass the input rules like external
  * traffic, with a source address in that network. A host-network service is reached from its callers' Docker networks.
- * A bridged service is reached from its own network, because its neighbours use the published port.
+ * A bridged service is reached from its own network, because the other containers there use its published port.
  */
 function ownBridges({ services, bridges = [] }: Plan, dialled: PlannedService, flow: Flow): Source[] {
   const port = dialled.ports.find(({ name }) => `${dialled.name} ${name}` === flow.service);

@@ -33,8 +33,8 @@ describe("changes to a running chain", () => {
   test.each<{ change: string; to: Partial<FiscoInput>; refused: string[] }>([
     { change: "no change", to: {}, refused: [] },
     { change: "other log settings", to: { logs: { level: "error", keep: "24h" } }, refused: [] },
-    { change: "a console", to: { console: { server: "u1", agency: "union" } }, refused: [] },
-    { change: "longer certificates", to: { certificates: { validityDays: 7300 } }, refused: [] },
+    { change: "an added console", to: { console: { server: "u1", agency: "union" } }, refused: [] },
+    { change: "a longer certificate validity", to: { certificates: { validityDays: 7300 } }, refused: [] },
     { change: "another kind of SDK certificate", to: { sdkCertificate: "ec" }, refused: [] },
     {
       change: "another port",
@@ -65,18 +65,18 @@ describe("changes to a running chain", () => {
       refused: ["fisco.agencies.bank.nodes.node3"],
     },
     {
-      change: "a node of another agency",
+      change: "a node moved to another agency",
       to: {
         agencies: { union: { nodes: { ...union, node2: "b1" } }, bank: { nodes: { node3: "b2" } } },
       },
       refused: ["fisco.agencies.union.nodes.node2"],
     },
     {
-      change: "a node on another server",
+      change: "a node moved to another server",
       to: { agencies: { ...fourNodes.agencies, bank: { nodes: { node2: "b9", node3: "b2" } } } },
       refused: ["fisco.agencies.bank.nodes.node2.server"],
     },
-  ])("$change", ({ to, refused }) => {
+  ])("with $change, the refused settings are $refused", ({ to, refused }) => {
     const findings = compareFiscoGenesis(founded, recordOf({ ...fourNodes, ...to }));
     expect(findings.map(({ path }) => path)).toEqual(refused);
     for (const { remedy, rule } of findings) {
@@ -105,7 +105,7 @@ describe("changes to a running chain", () => {
     expect(compareFiscoGenesis(founded, desired).map(({ path, remedy }) => [path, remedy])).toEqual([
       [
         "fisco.agencies.union.nodes.node0",
-        "restore the state from a backup: the key exists only in the state and on the node",
+        "restore the state from a backup, because the key exists only in the state and on the node",
       ],
     ]);
   });

@@ -17,7 +17,8 @@ export const fiscoGenesisRule = {
     "FISCO-BCOS libledger/LedgerParam.cpp: a node verifies its genesis settings at every start; project rule",
 } as const satisfies RuleDescription;
 
-const genesisReason = "it is part of the genesis block, and a node does not start if that block changes";
+const genesisReason =
+  "the value is part of the genesis block, and a node does not start if that block changes";
 
 /** Returns the conflicts between the desired and the recorded genesis settings. */
 export function compareFiscoGenesis(founded: FiscoGenesisSettings, desired: DesiredFiscoGenesis): Finding[] {
@@ -48,7 +49,7 @@ function compareScalars(founded: FiscoGenesisSettings, desired: DesiredFiscoGene
     {
       path: "fisco.chainId",
       of: ({ chainId }: Frozen) => String(chainId),
-      why: "it is part of every transaction's signature",
+      why: "the chain ID is part of every transaction's signature",
       byHand: "a different ID requires a new chain",
     },
     {
@@ -99,7 +100,7 @@ function removedNodeFinding(name: string, was: GenesisNode): Finding {
     `node ${name} of the running chain is missing from the stack file; it would still count as a sealer`,
     "absent",
     show(was),
-    "restore the node; removing one is not supported yet (manually: check the remaining quorum, run removeNode in the console, wait for a block, then stop it)",
+    "restore the node, because removing a node is not supported yet. To remove it manually, check that the remaining nodes form a quorum, run removeNode in the console, wait for a block, then stop the node",
   );
 }
 
@@ -109,7 +110,7 @@ function addedNodeFinding(name: string, agency: string, known: readonly string[]
     "adding a node to a running chain is not supported yet",
     name,
     [...known].sort(byName).join(", "),
-    "remove the node; or manually: start it with the chain's genesis block, run addObserver in the console, wait until it has synchronised, then run addSealer",
+    "remove the node from the stack file. To add it manually, start it with the chain's genesis block, run addObserver in the console, wait until it has synchronised, then run addSealer",
   );
 }
 
@@ -125,7 +126,7 @@ function changedNodeFindings(
     findings.push(
       refuse(
         path,
-        `node ${name} belongs to the agency that signed its certificate`,
+        `node ${name} cannot change agencies, because its current agency signed its certificate`,
         is.agency,
         was.agency,
         back,
@@ -135,10 +136,10 @@ function changedNodeFindings(
     findings.push(
       refuse(
         `${path}.server`,
-        `node ${name} cannot move away from its data`,
+        `node ${name} cannot move to another server, because its data would stay behind`,
         is.server,
         was.server,
-        `${back}; or manually: stop it, move its volume, and never run both instances`,
+        `${back}. To move the node manually, stop it and move its volume; never run both instances at once`,
       ),
     );
   if (is.id !== undefined && was.id !== is.id)
@@ -148,7 +149,7 @@ function changedNodeFindings(
         `the key of node ${name} differs from the one in the genesis block`,
         is.id,
         was.id,
-        "restore the state from a backup: the key exists only in the state and on the node",
+        "restore the state from a backup, because the key exists only in the state and on the node",
       ),
     );
   return findings;

@@ -11,22 +11,22 @@ const order = "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"
 describe("the key derived from 32 random bytes", () => {
   test.each([
     {
-      what: "is the bytes",
+      what: "equals those bytes",
       random: "ff".padEnd(64, "0"),
       scalar: "ff".padEnd(64, "0"),
     },
     {
-      what: "is their hash if they start with a zero byte",
+      what: "is the hash of the bytes if they start with a zero byte",
       random: "00".padEnd(64, "1"),
       scalar: "94441da038ec4852177a9ae277a5d6105aa08e5f3af069f2afa564f32844edcf",
     },
     {
-      what: "is the bytes if they start with a zero digit",
+      what: "equals those bytes if only the first hex digit is zero",
       random: "0a".repeat(32),
       scalar: "0a".repeat(32),
     },
     {
-      what: "is their hash if they are not below the curve's order",
+      what: "is the hash of the bytes if their value is not below the curve's order",
       random: order,
       scalar: "3717939056ee94b1054210ce2b27284d9a8ac5e2880e326d53feb8d4cbb89907",
     },

@@ -11,9 +11,9 @@ export interface ChainKey {
 }
 
 /**
- * Derives a key from 32 random bytes. Usually the bytes are the key. One key in 256 starts with a zero byte, which 2.9
- * rejects ("Incompleted privateKey!"): it prints the scalar without leading zero bytes and requires 64 digits
- * (FISCO-BCOS libinitializer/SecureInitializer.cpp). Such input is hashed until the result is valid.
+ * Derives a key from 32 random bytes. Usually the bytes are the key. FISCO BCOS 2.9 rejects a key that starts with a
+ * zero byte ("Incompleted privateKey!"), because it drops leading zero bytes and then requires 64 digits (FISCO-BCOS
+ * libinitializer/SecureInitializer.cpp). Such input, one in 256, is hashed until the result is valid.
  */
 export function chainKey(random: Uint8Array): ChainKey {
   if (random.length !== 32) throw new Error(`a key requires 32 random bytes, got ${random.length}`);

@@ -85,7 +85,7 @@ export function generateFiscoMaterial(plan: FiscoPlan, sources: FiscoSources): R
   ]);
 }
 
-/** Sorts node IDs for the genesis file. Before 2.9 the order was part of the genesis mark. */
+/** Sorts node IDs for the genesis file. Before 2.9, their order was part of the genesis data that nodes verify. */
 function sortedNodeIds(ids: readonly string[]): string[] {
   return [...ids].sort();
 }

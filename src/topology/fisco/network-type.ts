@@ -76,14 +76,16 @@ export const fiscoNetworkType: NetworkType = {
   },
   // Certificates are derived from the genesis time and `validityDays`, so only changing `validityDays` reissues them.
   renewal: (certificate) =>
-    certificate.startsWith("fisco ") ? "raise fisco.certificates.validityDays, then pulumi up" : undefined,
+    certificate.startsWith("fisco ")
+      ? "raise fisco.certificates.validityDays, then run pulumi up"
+      : undefined,
   text: ({ networks: { fisco } }) => fisco && fiscoText(fisco),
 };
 
 /** Returns the identities of a chain's agencies and nodes. */
 function fiscoIdentities(plan: Plan): PlannedIdentity[] {
   const nodes = plan.networks.fisco?.nodes ?? [];
-  // Without fault tolerance the sealers are only checked together, after all of them have the new endpoint.
+  // A chain without fault tolerance may change endpoints, because it is checked only after all sealers are updated.
   const endpoint =
     faultTolerance(nodes.length).mayFail > 0
       ? { ports: { p2pPort: "p2p" } }
@@ -96,15 +98,15 @@ function fiscoIdentities(plan: Plan): PlannedIdentity[] {
       traits: own.map(({ name }) => `agency of ${name}`),
       within: [],
       reason: "its CA has signed the certificates of its nodes",
-      instead: "other agencies need a new chain",
+      instead: "to use different agencies, create a new chain",
     },
     ...own.map(({ name }) =>
       memberIdentity(plan, name, {
         path: `fisco.agencies.${agency}.nodes.${name}`,
         within: [`agency ${agency}`],
         ...endpoint,
-        reason: "the genesis block holds its key, and the running sealers dial its current endpoint",
-        instead: "a new machine can take over the old address (docs/guides/teardown.md)",
+        reason: "the genesis block holds its key, and the running sealers connect to its current endpoint",
+        instead: "to replace the machine, give the new one the old address (docs/guides/teardown.md)",
       }),
     ),
   ]);

@@ -17,7 +17,8 @@ export function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): 
   const own = nodePorts;
   return placements.map(({ name, agency, settings }, index) => {
     const { server, p2pPort, channelPort, rpcPort } = settings;
-    const beside = (other: number) => ports.allocate(server, secondaryPort(p2pPort, own.p2p, other));
+    const allocateSecondary = (other: number) =>
+      ports.allocate(server, secondaryPort(p2pPort, own.p2p, other));
     return {
       name,
       agency,
@@ -25,8 +26,8 @@ export function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): 
       address: placement.addressOf(server),
       rpcAddress: placement.ownAddress(),
       p2pPort: p2pPort ?? ports.allocate(server, own.p2p),
-      channelPort: channelPort ?? beside(own.channel),
-      rpcPort: rpcPort ?? beside(own.rpc),
+      channelPort: channelPort ?? allocateSecondary(own.channel),
+      rpcPort: rpcPort ?? allocateSecondary(own.rpc),
       dials: dialledBy(
         placements.map((one) => one.name),
         index,

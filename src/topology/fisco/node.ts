@@ -102,7 +102,7 @@ function material(path: string, mode: "0600" | "0644", name: string): PlannedFil
 
 /**
  * Renders `group.N.ini`, a node's group settings, with build_chain.sh's values. It is identical on every node, because
- * enable_prepare_with_txsHash and the two `…_by_tree` settings must not differ.
+ * enable_prepare_with_txsHash and the two `…_by_tree` settings must not differ between nodes.
  */
 function groupConfigFile(): string {
   return iniText({

@@ -28,7 +28,7 @@ function value(ini: string, section: string, key: string): string | undefined {
 }
 
 describe("WeFe's default chain: 2 nodes on one server", () => {
-  test("the second node's ports are offset like its configured port, as in build_chain.sh", () => {
+  test("the second node's other ports have the same offset as its configured P2P port, as in build_chain.sh", () => {
     expect(
       wefe.services.map(({ name, ports }) => [name, ports.map((p) => `${p.name} ${p.address}:${p.port}`)]),
     ).toEqual([
@@ -148,7 +148,7 @@ flush=true
     expect(value(config, "compatibility", "supported_version")).toBe("2.9.0");
   });
 
-  test("has its files, and only the owner can read keys", () => {
+  test("has the expected files, and only the owner can read its keys", () => {
     expect(
       node0.files.map(({ path, mode, source }) =>
         `${mode} ${path} ${source.kind === "text" ? "" : source.name}`.trim(),
@@ -218,7 +218,7 @@ flush=true
     expect(fileOf(quiet, "node0", "/data/run.sh")).toContain("-mmin +2160 ");
   });
 
-  test("a server with an IPv6 address is dialled in brackets", () => {
+  test("an IPv6 address is written in brackets in the peer list", () => {
     const settings = settingsOf(wefeChain);
     const { u1 } = settings.servers ?? {};
     if (!u1) throw new Error("no server u1");

@@ -111,7 +111,7 @@ describe("findings", () => {
     ]);
   });
 
-  test("the archive is not in the directory", () => {
+  test("an archive that is not in the directory is reported", () => {
     const settings = { archives: "images", references: {} };
     const archives = { "fabric-peer": { kind: "missing", path: "images/fabric-peer.tar" } } as const;
     expect(resolve({ settings, archives }).findings).toEqual([
@@ -122,12 +122,12 @@ describe("findings", () => {
         message: "no source is configured for image fabric-peer",
         found: "no file images/fabric-peer.tar",
         remedy:
-          "create it: docker save -o fabric-peer.tar IMAGE, or pin it by digest in images.references.fabric-peer",
+          "create the archive with docker save -o fabric-peer.tar IMAGE, or pin the image by digest in images.references.fabric-peer",
       },
     ]);
   });
 
-  test("only a compressed archive exists", () => {
+  test("an archive that exists only in compressed form is reported", () => {
     const archives = {
       "fabric-peer": { kind: "missing", path: "images/fabric-peer.tar", instead: "fabric-peer.tgz" },
     } as const;
@@ -136,7 +136,7 @@ describe("findings", () => {
         rule: "image-missing",
         found: "fabric-peer.tgz",
         remedy:
-          "unpack it: gunzip < fabric-peer.tgz > fabric-peer.tar, or pin it by digest in images.references.fabric-peer",
+          "unpack the archive with gunzip < fabric-peer.tgz > fabric-peer.tar, or pin the image by digest in images.references.fabric-peer",
       },
     ]);
   });
@@ -183,18 +183,18 @@ describe("findings", () => {
       {
         path: "servers.p2.arch",
         rule: "image-architecture",
-        message: "the archive of image fabric-peer is for amd64, server p2 is arm64",
+        message: "the archive of image fabric-peer is for amd64, but server p2 is arm64",
       },
       {
         path: "servers.p3.arch",
         rule: "image-architecture",
-        message: "the archive of image fabric-peer is for amd64, server p3 is arm64",
+        message: "the archive of image fabric-peer is for amd64, but server p3 is arm64",
       },
     ]);
   });
 });
 
-test("a plan needs each image once, with the servers that run it", () => {
+test("the required images of a plan list each image once, with the servers that run it", () => {
   const service = (image: string, server: string, role: "peer" | "registry") =>
     ({ image, server, role }) as Parameters<typeof neededImages>[0]["services"][number];
   const server = (name: string, arch: "amd64" | "arm64") =>

@@ -215,7 +215,7 @@ function notFound(
   name: string,
   lookup: Exclude<ArchiveLookup, { kind: "image" }> | undefined,
 ): Finding {
-  const orReference = `or pin it by digest in images.references.${name}`;
+  const orReference = `or pin the image by digest in images.references.${name}`;
   if (lookup?.kind === "unusable")
     return {
       path: "images.archives",
@@ -233,7 +233,7 @@ function notFound(
       message: `image ${name} exists only as a compressed archive`,
       found: lookup.instead,
       allowed: basename(lookup.path),
-      remedy: `unpack it: ${unpack(lookup.instead)} > ${basename(lookup.path)}, ${orReference}`,
+      remedy: `unpack the archive with ${unpack(lookup.instead)} > ${basename(lookup.path)}, ${orReference}`,
     };
   const directory = settings.archives;
   return {
@@ -245,7 +245,7 @@ function notFound(
     remedy:
       directory === undefined
         ? `set a reference by digest (registry/name@sha256:…), or put ${name}.tar (docker save) in a directory and set images.archives to it`
-        : `create it: docker save -o ${name}.tar IMAGE, ${orReference}`,
+        : `create the archive with docker save -o ${name}.tar IMAGE, ${orReference}`,
   };
 }
 
@@ -260,7 +260,7 @@ function wrongArchitectures(need: NeededImage, image: ArchiveImage, path: string
       path: `servers.${name}.arch`,
       rule: "image-architecture",
       severity: "error",
-      message: `the archive of image ${need.name} is for ${image.architecture}, server ${name} is ${arch}`,
+      message: `the archive of image ${need.name} is for ${image.architecture}, but server ${name} is ${arch}`,
       found: path,
       allowed: arch,
       remedy: `save the image for ${arch} (docker pull --platform linux/${arch} IMAGE, then docker save), or set a multi-platform image in images.references.${need.name}`,

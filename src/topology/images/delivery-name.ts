@@ -1,8 +1,9 @@
 import { sha256 } from "../sha256.js";
 
 /**
- * Returns the resource name of an image, e.g. `mycc-1f0c3a9e`. A new reference must be a new resource: after a failed
- * update, a replacement leaves a pending delete of the old image, which Docker rejects once a rollback uses that image.
+ * Returns the resource name of an image, e.g. `mycc-1f0c3a9e`. Each reference gets its own resource. If the resource
+ * were replaced instead, a failed update would leave a pending delete of the old image, and Docker rejects that delete
+ * once a rollback uses the image again.
  */
 export function imageResourceName(reference: string): string {
   return `${repositoryName(reference)}-${sha256(reference).slice(0, 8)}`;

@@ -4,7 +4,7 @@ import { sha256 } from "../sha256.js";
 export const mediaTypes = {
   manifest: "application/vnd.docker.distribution.manifest.v2+json",
   config: "application/vnd.docker.container.image.v1+json",
-  /** An uncompressed layer: its digest is its diff id. Engine 20.10 can pull it. */
+  /** An uncompressed layer, whose digest equals its diff ID. Docker Engine 20.10 can pull such layers. */
   plainLayer: "application/vnd.docker.image.rootfs.diff.tar",
   gzipLayer: "application/vnd.docker.image.rootfs.diff.tar.gzip",
 } as const;

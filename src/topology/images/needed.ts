@@ -3,11 +3,11 @@ import { byName } from "../names.js";
 
 /** An image that the plan requires, and the servers that run it. */
 export interface NeededImage {
-  /** Name in the catalogue, or a reference by digest. */
+  /** The image's name in the catalogue, or a reference by digest. */
   readonly name: string;
   /** Servers that run it. Empty on a cluster, whose nodes are not part of the plan. */
   readonly servers: readonly { readonly name: string; readonly arch: string }[];
-  /** Whether it is the image of the stack's registry, which cannot be pulled from that registry. */
+  /** Whether the stack's registry itself runs this image. Such an image cannot be pulled from that registry. */
   readonly isRegistry: boolean;
 }
 

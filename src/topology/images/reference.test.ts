@@ -39,6 +39,6 @@ test.each([
   { a: "mysql", b: "wefe/mysql", same: false },
   { a: "mysql", b: `mysql@${digest}`, same: false },
   { a: `mysql:8@${digest}`, b: `mysql@${digest}`, same: true },
-])("$a and $b are the same image: $same", ({ a, b, same }) => {
+])("sameImage returns $same for $a and $b", ({ a, b, same }) => {
   expect(sameImage(a, b)).toBe(same);
 });

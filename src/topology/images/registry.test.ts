@@ -9,7 +9,7 @@ function planned(images: object) {
   return planNetwork(settings, { stack: "demo" }).services.filter(({ role }) => role === "registry");
 }
 
-test("a stack has a registry only if it sets a server for it", () => {
+test("a stack has a registry only if the stack file assigns the registry to a server", () => {
   expect(planned({ archives: "images" })).toEqual([]);
 });
 

@@ -2,7 +2,7 @@ import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js
 import type { PlannedService } from "../model/service.js";
 import { registryPhase, registryRole } from "./registry-role.js";
 
-/** Names of the registry's certificate, key and passwords. The components create their content. */
+/** Material names of the registry's certificates, key and password file. The Pulumi components generate the content. */
 export const registryMaterial = {
   /** Certificate of the CA that signs the registry's certificate. */
   ca: "registry/ca",
@@ -34,7 +34,7 @@ export function planRegistry(context: StackBase): PlannedService | undefined {
     server: settings.server,
     image: "registry",
     command: ["serve", `${directory}/config.yml`],
-    // By default 3.x sends traces to localhost:4318 and logs an error for each.
+    // By default, Distribution 3.x sends traces to localhost:4318 and logs an error for each failed export.
     env: { OTEL_TRACES_EXPORTER: "none" },
     hosts: {},
     volumes: [dataVolume(context, name, "data", "/var/lib/registry")],

@@ -60,8 +60,11 @@ test.each([
   { name: "registry", arches: ["amd64"], found: 0 },
   { name: "wefe/board:3.8", arches: ["arm64"], found: 0 },
   { name: "wefe/board:3.8", arches: ["amd64", "arm64"], found: 1 },
-])("$name on $arches is left to other sources if no vendor archive has it", ({ name, arches, found }) => {
-  const { images, rest } = vendorImages([need(name, ...arches)], archives);
-  expect(images).toHaveLength(found);
-  expect(rest.map((one) => one.name)).toEqual([name]);
-});
+])(
+  "$name for $arches is returned as unresolved if the vendor archives lack it",
+  ({ name, arches, found }) => {
+    const { images, rest } = vendorImages([need(name, ...arches)], archives);
+    expect(images).toHaveLength(found);
+    expect(rest.map((one) => one.name)).toEqual([name]);
+  },
+);

@@ -12,16 +12,16 @@ export interface VendorImage {
 }
 
 /**
- * Finds the required images in the vendor's archives, searching only those listed for each architecture. Images that
- * are not found are returned as `rest`, to be resolved from other sources. Missing vendor images were already reported
- * when the federation was planned.
+ * Finds the required images in the vendor's archives. For each architecture, only the archives that are listed for that
+ * architecture are searched. Images that are not found are returned as `rest`, to be resolved from other sources.
+ * Missing vendor images were already reported when the federation was planned.
  */
 export function vendorImages(
   needed: readonly NeededImage[],
   archives: readonly VendorArchive[],
 ): {
   readonly images: readonly VendorImage[];
-  /** The images that were not found for every server that needs them. */
+  /** The images that are missing for at least one server that needs them. */
   readonly rest: readonly NeededImage[];
 } {
   const images = needed.flatMap(({ name, servers }) =>

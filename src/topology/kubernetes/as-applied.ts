@@ -1,6 +1,6 @@
 /**
- * Reduces a live object to the applied fields, so that fields added by the cluster are not drift. Additional list items
- * are drift, so they are kept.
+ * Reduces a live object to the fields that were applied, so that fields added by the cluster do not count as drift.
+ * Additional list items do count as drift, so they are kept.
  */
 export function asApplied(applied: unknown, live: unknown): unknown {
   if (Array.isArray(applied))
@@ -14,7 +14,7 @@ export function asApplied(applied: unknown, live: unknown): unknown {
   );
 }
 
-/** Returns the paths at which a live object differs from the applied one. Omits the values, which may be keys. */
+/** Returns the paths at which a live object differs from the applied one. Values are omitted, as they may be secret. */
 export function changedPaths(applied: unknown, live: unknown, path = ""): string[] {
   const observed = asApplied(applied, live);
   if (!isMap(applied) || !isMap(observed)) return applied === observed ? [] : [path];

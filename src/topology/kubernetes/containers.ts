@@ -19,8 +19,8 @@ export interface PodImage {
 }
 
 /**
- * Seconds before a pod with data counts as ready: twice Raft's maximum default election timeout. A drain then evicts
- * the next member, and no probe detects whether this one has caught up.
+ * Seconds before a pod with data counts as ready: twice Raft's maximum default election timeout. A drain evicts the
+ * next member as soon as this pod is ready. No probe detects whether a member has caught up, so a fixed delay is used.
  */
 export const catchUpSeconds = 20;
 
@@ -34,7 +34,7 @@ export function mountName({ container, volumes }: PlannedService, volume: Planne
   return `${container}-${volumes.indexOf(volume)}`;
 }
 
-/** Requests the full memory limit and half the CPU limit: a CPU shortage only slows a pod down. */
+/** Requests the full memory limit but only half the CPU limit, because a CPU shortage only slows a pod down. */
 function resourcesOf({ limits: { cpus, memoryMiB } }: PlannedService) {
   const memory = sizeQuantity(memoryMiB);
   return { requests: { cpu: cpuQuantity(cpus / 2), memory }, limits: { cpu: cpuQuantity(cpus), memory } };
@@ -70,8 +70,9 @@ export function containerOf(service: PlannedService, image: PodImage) {
 }
 
 /**
- * Returns the init container of a service with data. Kubernetes starts pods without running the gates, so it rejects a
- * volume that has lost its data. It also copies the service's writable image directories and the files placed in them.
+ * Returns the init container of a service with data. Kubernetes starts pods without running the gates, so the init
+ * container fails if a volume has lost its data. It also copies the image directories that the service writes to, and
+ * the planned files in those directories, to the scratch volume.
  */
 export function initContainerFor(service: PlannedService, image: PodImage) {
   const { writes = [] } = traitsOf(service.role);
@@ -122,7 +123,7 @@ function common(service: PlannedService, image: PodImage) {
   };
 }
 
-/** Mounts a subdirectory: the volume root may contain `lost+found`, which looks like data and breaks Kafka. */
+/** Mounts a subdirectory of each volume, because a `lost+found` in the root would count as data and breaks Kafka. */
 function dataMounts(service: PlannedService) {
   return service.volumes.map((volume) => ({
     name: mountName(service, volume),
@@ -135,7 +136,7 @@ function isWritten({ role }: PlannedService, { path }: PlannedFile): boolean {
   return (traitsOf(role).writes ?? []).some((folder) => path.startsWith(`${folder}/`));
 }
 
-/** Returns only a readiness probe: a liveness probe could kill a node that is replaying its ledger. */
+/** Returns only a readiness probe, because a liveness probe could kill a node that is replaying its ledger. */
 function probesOf({ role, ports, volumes }: PlannedService) {
   const { health } = traitsOf(role);
   const dialled = ports.find(({ exposure }) => exposure !== "loopback");

@@ -4,7 +4,7 @@ import { imageText } from "../plan-text/server-file.js";
 import type { PodImage } from "./containers.js";
 import type { PodImages } from "./workloads.js";
 
-/** Pulls only references by digest. Other images must be on the node, so that no registry can substitute them. */
+/** Allows pulls only for references by digest. Other images must be on the node, so no registry can replace them. */
 function podImage(image: string): PodImage {
   return { image, imagePullPolicy: image.includes("@sha256:") ? "IfNotPresent" : "Never" };
 }
@@ -21,7 +21,7 @@ export function resolvedImages(images: readonly ResolvedImage[], login: object |
   };
 }
 
-/** Returns the pod images without reading archives: the archive path replaces the ID. */
+/** Returns the pod images without reading archives. An archived image is identified by its path instead of its ID. */
 export function configuredPodImages(images: ImageSettings): PodImages {
   return { login: images.credentials !== undefined, of: ({ image }) => podImage(imageText(images, image)) };
 }

@@ -20,7 +20,7 @@ export function serviceSpec(pod: PlannedPod, ports: readonly PlannedPort[] = dia
   return {
     selector: { [labelKey.pod]: pod.name },
     ...(traitsOf(pod.main.role).reverseLookup ? { clusterIP: "None" } : {}),
-    // Members must reach each other to become ready, and the Service has no other pod.
+    // Members must reach each other before they become ready. The Service has no other pod to route to anyway.
     ...(pod.workload === "StatefulSet" ? { publishNotReadyAddresses: true } : {}),
     ports: ports.map(({ name, port }) => ({ name, port, targetPort: name })),
   };
@@ -40,8 +40,9 @@ export function routeSpec(
 }
 
 /**
- * Returns a pod's NetworkPolicy, which allows the callers in the plan's flows. It selects by role, so adding a member
- * changes no other policy. A dependent pod (a chaincode) accepts traffic only from its parent and has no egress.
+ * Returns a pod's NetworkPolicy, which allows the callers in the plan's flows. The policy selects callers by role, so
+ * adding a member changes no other policy. A dependent pod, such as a chaincode, accepts traffic only from the pod that
+ * it serves and has no egress.
  */
 export function policySpec(pod: PlannedPod) {
   const pods = (key: string, value: string) => ({ podSelector: { matchLabels: { [key]: value } } });

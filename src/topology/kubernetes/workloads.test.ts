@@ -15,7 +15,7 @@ const withCouchdb = { "fabric.organizations.Org5.stateDatabase": "couchdb" };
 const plan = clusterPlan(withCouchdb);
 const specOf = (pod: string, of = plan) => podSpec(of, podOf(of, pod), images);
 
-test("a peer's CouchDB is its sidecar, and gets none of its keys", () => {
+test("CouchDB runs as a sidecar of its peer and mounts none of the peer's keys", () => {
   const { initContainers = [], containers } = specOf("bar-org5-example-com");
   expect([...initContainers, ...containers].map(({ name }) => name)).toEqual([
     "prepare-couchdb",
@@ -133,6 +133,6 @@ test.each([
   [{ a: { b: 1 } }, {}, ["a"]],
   [{ a: [1] }, { a: [1, 2] }, ["a.1"]],
   [{ a: [1, 2] }, { a: [1] }, ["a.1"]],
-])("applied %j and found %j differ at %j", (applied, live, paths) => {
+])("the applied object %j and the live object %j differ at paths %j", (applied, live, paths) => {
   expect(changedPaths(applied, live)).toEqual(paths);
 });

@@ -31,7 +31,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
   const chosen = sortedEntries(nodes);
   return {
     automountServiceAccountToken: false,
-    // Variables such as KAFKA_PORT would be read as settings.
+    // Services would read injected variables such as KAFKA_PORT as their own settings.
     enableServiceLinks: false,
     terminationGracePeriodSeconds: all.reduce((sum, { stopSeconds }) => sum + stopSeconds, 0),
     securityContext: {
@@ -69,7 +69,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
 
 /**
  * Returns a single-pod Deployment spec. `replicas` is omitted, so that `./consortium stop` causes no diff.
- * @param hash of everything that defines the pod
+ * @param hash a hash of everything that defines the pod
  */
 export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
   return {
@@ -81,7 +81,7 @@ export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images:
   };
 }
 
-/** Returns a single-pod StatefulSet spec. A gate deletes the outdated pod once its quorum can tolerate it. */
+/** Returns a single-pod StatefulSet spec. After a spec change, a gate deletes the old pod when the quorum allows it. */
 export function statefulSetSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images: PodImages, hash: Hash) {
   return {
     serviceName: pod.name,
@@ -158,7 +158,8 @@ const preferring = (weight: number, ...terms: Term[]) => ({
 
 /**
  * Returns a pod's affinity, so that a node failure affects at most one member of a quorum. Members run on separate
- * nodes. A dependent pod, such as a chaincode, runs on its member's node. Otherwise one node could host all chaincodes.
+ * nodes. A dependent pod, such as a chaincode, runs on the same node as the member that it serves. Without that
+ * affinity, all chaincode pods could be scheduled on one node.
  */
 function affinityOf({ spread }: Pick<PlannedCluster, "spread">, { name, labels }: PlannedPod) {
   const { [labelKey.quorum]: quorum = name, [labelKey.serves]: served } = labels;

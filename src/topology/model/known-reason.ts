@@ -1,4 +1,4 @@
-/** A known exit cause, with a clearer explanation than the process logs. */
+/** A known reason why a process exits, with an explanation that is clearer than the process's own log message. */
 export interface KnownReason {
   /** The log pattern. */
   readonly said: RegExp;

@@ -5,5 +5,5 @@ export interface Lifetime {
   readonly renewBeforeHours: number;
 }
 
-/** One year, as in Fabric CA; renewed in the last 60 days. */
+/** Certificates are valid for one year, as in Fabric CA, and are renewed in their last 60 days. */
 export const defaultLifetime: Lifetime = { durationHours: 8760, renewBeforeHours: 1440 };

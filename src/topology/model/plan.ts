@@ -23,7 +23,7 @@ export interface Plan {
   readonly data: "keep" | "delete";
   /** Empty on a cluster. */
   readonly servers: readonly PlannedServer[];
-  /** Absent on servers. */
+  /** Absent if the stack runs on servers. */
   readonly cluster?: PlannedCluster;
   /** All services, including quorum members, ordered by phase, then name. */
   readonly services: readonly PlannedService[];

@@ -11,18 +11,19 @@ export interface RoleTraits {
   readonly callers?: Readonly<Record<string, readonly Caller[]>>;
   /** Ports of other roles that a service connects to if it has a host entry for `host`. */
   readonly dialsAs?: readonly { readonly role: string; readonly port: string; readonly host: string }[];
-  /** Roles that it connects to by name, and therefore needs host entries for. */
+  /** Roles that a service connects to by name. The service needs host entries for them. */
   readonly dials?: readonly string[];
   /** Ports restricted to the local server, because they expose administration or data. */
   readonly hostOnly?: readonly string[];
   /**
-   * Set if a vendor package defines the ports: they bind to loopback or the server's address, and with `anywhere` also
-   * to all addresses. By default, ports bind to the server's address, or to loopback if listed in {@link hostOnly}.
+   * Set if a vendor package defines the ports. With `on its server`, they bind to loopback or the server's address.
+   * With `anywhere`, they may also bind to all addresses. If unset, ports bind to the server's address, or to loopback
+   * if they are listed in {@link hostOnly}.
    */
   readonly published?: "on its server" | "anywhere";
   /** Returns the paths of persistent data, which may depend on the service's settings. Default: none. */
   dataPaths?(service: Pick<PlannedService, "env" | "properties">): readonly string[];
-  /** Set if its images come from a vendor package, unless the user's registry provides them. */
+  /** Set if the role's images come from a vendor package by default. The user's registry may provide them instead. */
   readonly packaged?: true;
   /** Set if the diagram shows each service's owner, because the role has several owners. */
   readonly showsOwner?: true;
@@ -35,10 +36,11 @@ export interface RoleTraits {
   readonly capabilities?: readonly string[];
   /** Set if `pulumi up` probes the service even though its plan has no readiness check. */
   readonly asked?: true;
-  /** Writable image directories, in addition to its volumes and /tmp. Everything else is read-only in a pod. */
+  /** Image directories that the service writes to, besides its volumes and /tmp. In a pod, the rest is read-only. */
   readonly writes?: readonly string[];
   /**
-   * Set if members do reverse DNS lookups. Only a headless Service provides a pod with a PTR record on every cluster.
+   * Set if members do reverse DNS lookups. They then get a headless Service, because that is the only portable way to
+   * give a pod a PTR record.
    */
   readonly reverseLookup?: true;
   /** Environment variables needed only in a pod. */

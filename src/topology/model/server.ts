@@ -20,7 +20,7 @@ export interface PlannedServer {
   readonly address: string;
   readonly ssh: SshTarget;
   readonly arch: "amd64" | "arm64";
-  /** Declared minimum architecture level. Software built for a newer level fails with "illegal instruction". */
+  /** The Arm architecture version from the stack file. Software for a later one fails with "illegal instruction". */
   readonly armLevel?: ArmLevel;
   readonly zone?: string;
   readonly cpus: number;

@@ -10,9 +10,9 @@ export interface PlannedPort {
   readonly address: string;
   /** Port in the container, when it is on a bridge network. Absent: the service itself listens on `port`. */
   readonly target?: number;
-  /** Additional calling roles in this network, beyond the role's default callers. */
+  /** Roles that connect to this port in this network, in addition to the default callers of the service's role. */
   readonly callers?: readonly string[];
-  /** Cluster whose CA must have signed the client certificate. Absent if no client certificate is required. */
+  /** The service cluster whose CA must have signed the client certificate. Absent if the port requires none. */
   readonly authority?: string;
 }
 
@@ -135,15 +135,15 @@ export interface Limits {
 }
 
 /**
- * The parts of a vendor service that contain a password. Each references the material that stores the whole part;
- * command arguments are stored as JSON. The plan masks these arguments and omits the variables.
+ * The parts of a vendor service that contain a password. Each field names the material that stores the complete value.
+ * Commands are stored as JSON arrays. The plan shows such commands masked and omits such environment variables.
  */
 export interface ServiceSecrets {
   /** Variables in addition to `env`: name → material. */
   readonly env: Readonly<Record<string, string>>;
   readonly command?: string;
   readonly entrypoint?: string;
-  /** Material with the healthcheck's `test`. */
+  /** The name of the material that stores the health check's `test`. */
   readonly healthcheck?: string;
 }
 
@@ -151,7 +151,7 @@ export interface ServiceSecrets {
 export interface PlannedService {
   /** Name in its network and in host entries, e.g. `zookeeper1`, `orderer0.example.com`. */
   readonly name: string;
-  /** Physical container name: `<stack>-<name>`; in a pod, its role. */
+  /** Physical container name: `<stack>-<name>` on a server, or the service's role in a pod. */
   readonly container: string;
   /** The owning organisation, agency or federation member. Absent for shared services such as the registry. */
   readonly owner?: string;
@@ -159,17 +159,17 @@ export interface PlannedService {
   readonly belongsTo?: string;
   /** Its numeric ID in its quorum, such as Kafka's `broker.id`. */
   readonly memberId?: number;
-  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  /** Set if one of the service's keys was revoked. Members with the new CRL may reject it until it is replaced. */
   readonly rekeyed?: true;
   /** Quorums, services or network steps that must be ready before it starts, by name. */
   readonly after?: readonly string[];
-  /** The gate that verifies it, if different from the default. */
+  /** The name of the gate that verifies the service. Default: `<name>-in-sync` or `<name>-ready`. */
   readonly proof?: string;
   /** Its role, e.g. `kafka`. The network type defines the role's traits. */
   readonly role: string;
   /** Services of one phase may start together; the next phase starts when all of them are ready. */
   readonly phase: string;
-  /** Name of the server it runs on; on a cluster, of its pod. */
+  /** The name of the service's server, or of its pod on a cluster. */
   readonly server: string;
   /** Name in the image catalogue, or a reference by digest. */
   readonly image: string;
@@ -188,7 +188,7 @@ export interface PlannedService {
   /** Its bridge network and aliases. Absent with host networking. */
   readonly bridge?: { readonly network: string; readonly aliases: readonly string[] };
   readonly binds?: readonly PlannedBind[];
-  /** Digest of the files uploaded to the server for it. A change replaces the container; a restart is not enough. */
+  /** Digest of the service's files on the server. A change replaces the container, because a restart is not enough. */
   readonly placed?: string;
   /**
    * Names of the keys and certificates among the uploaded files. If one of them changes, the container is

@@ -1,7 +1,7 @@
 import { networkIdUrn } from "../stored-names.js";
 import type { StoredResource } from "./stored-resource.js";
 
-/** Returns the spec and output of the last successful runs of a step, e.g. `formed`. */
+/** Returns the spec and last successful output of every instance of a step (such as `formed`) in the Pulumi state. */
 export function storedSteps<Spec>(
   state: readonly Partial<Pick<StoredResource, "outputs">>[],
   step: string,

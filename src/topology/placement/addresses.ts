@@ -23,7 +23,7 @@ export function addressesOf(
   ];
 }
 
-/** Describes the deployment target, or returns undefined for servers. Data cannot move between targets. */
+/** Returns `namespace NAME` for a cluster, or undefined for servers. Data cannot move between deployment targets. */
 export function describeDeploymentTarget({ cluster }: Pick<Plan, "cluster">): string | undefined {
   return cluster && `namespace ${cluster.target.namespace}`;
 }

@@ -63,7 +63,7 @@ test.each([
   "test/snapshots/stacks/bft.yaml",
   "test/snapshots/stacks/lab13.yaml",
   "test/snapshots/stacks/raft-orgs.yaml",
-])("%s plans the same network on servers and on a cluster", (file) => {
+])("%s produces the same network on servers and on a cluster", (file) => {
   const { servers, cluster } = onBoth(file);
   if (!servers.good || !cluster.good) throw new Error(JSON.stringify([servers.findings, cluster.findings]));
   expect(networkOf(cluster.good.plan)).toEqual(networkOf(servers.good.plan));
@@ -75,7 +75,7 @@ test.each([
 test.each([
   ["Pulumi.fisco4.yaml", ["fisco"]],
   ["Pulumi.wefe-prod.yaml", ["fisco", "wefe"]],
-])("%s is rejected on a cluster, once for each network", (file, paths) => {
+])("%s is rejected on a cluster, with one error for each network that requires servers", (file, paths) => {
   const errors = onBoth(file).cluster.findings.filter(({ severity }) => severity === "error");
   expect(errors.map(({ path, rule }) => [path, rule])).toEqual(paths.map((path) => [path, "servers-only"]));
 });

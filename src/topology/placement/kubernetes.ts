@@ -7,7 +7,7 @@ import type { Placement } from "./placement.js";
 const loopback = "127.0.0.1";
 const everywhere = "0.0.0.0";
 
-/** Returns the placement for a cluster. Each pod has a Service of the same name; its containers share loopback. */
+/** Returns the placement for a cluster. Each pod has a Service of the same name. A pod's containers share loopback. */
 export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespace" | "domain">): Placement {
   const addressOf = (pod: string) => `${pod}.${namespace}.svc`;
   const hostOf = (base: string, port: number) => `${base}-${port}`;

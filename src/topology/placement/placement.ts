@@ -2,8 +2,9 @@ import type { Path } from "../../config/findings.js";
 import type { PlannedPort, PlannedService } from "../model/service.js";
 
 /**
- * Determines where services listen and how they reach each other. Planners get all addresses from it. On servers, these
- * are server addresses. On a cluster, a pod replaces a server and they are Service names.
+ * Determines where services listen and how they reach each other. Planners get all addresses from this interface. On
+ * servers, it returns server addresses. On a cluster, each `server` parameter names a pod, and it returns Service
+ * names.
  */
 export interface Placement {
   /** Whether services use their server's network, and therefore bind to its address and need host entries. */
@@ -12,7 +13,7 @@ export interface Placement {
   locate(server: string): { readonly path: Path; readonly subject: string };
   /** Returns the address at which remote services reach this server. @throws Error for an unknown server */
   addressOf(server: string): string;
-  /** Returns that address and all other names of the server. Certificates must include them. */
+  /** Returns the result of {@link addressOf} and all other names of the server. Certificates must include them all. */
   namesOf(server: string): readonly string[];
   /** Returns the bind address for remote connections. */
   listenAddress(server: string): string;
@@ -35,7 +36,7 @@ export interface Placement {
 
 /** Placement of guests. A guest is an isolated process, such as a chaincode, that only one service connects to. */
 export interface Guests {
-  /** Returns the base address of a service's guests. @param number distinguishes the services on one server */
+  /** Returns the base address of a service's guests. @param number the service's index among those on its server */
   baseOf(server: string, number: number): string;
   /** Returns the host of the guest with this port. */
   hostOf(base: string, port: number): string;

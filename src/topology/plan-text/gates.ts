@@ -7,7 +7,7 @@ export interface ServiceGate {
   readonly after: readonly string[];
   /** The gate that verifies it. */
   readonly proof: string;
-  /** Quorum whose members are replaced one at a time, each in sync before the next. */
+  /** The service's quorum. Its members are replaced one at a time, and each must be in sync before the next stops. */
   readonly quorum?: string;
 }
 
@@ -21,7 +21,7 @@ export function gateOf(plan: Plan, service: PlannedService): ServiceGate {
   };
 }
 
-/** Returns the gate of a quorum or service. A network step is its own gate. */
+/** Returns the gate name of a quorum or service. Any other name refers to a network step and is returned unchanged. */
 function gateNamed({ quorums, services }: Plan, name: string): string {
   if (quorums.some((quorum) => quorum.name === name)) return `${name}-formed`;
   return services.some((service) => service.name === name) ? `${name}-ready` : name;

@@ -7,7 +7,7 @@ describe("diagram", () => {
   const linesOf = (changes: Readonly<Record<string, unknown>> = {}) =>
     renderDiagram(planNetwork(settingsWith(changes), { stack: "test" })).split("\n");
 
-  test("each role is a group with its ports, from applications down to ZooKeeper", () => {
+  test("the diagram groups services by role and lists each role's ports, from applications down to ZooKeeper", () => {
     expect(linesOf().filter((line) => line.includes("subgraph"))).toEqual([
       '  subgraph peer ["Peers: 7051"]',
       '  subgraph orderer ["Orderers: 7050"]',
@@ -30,7 +30,7 @@ describe("diagram", () => {
   });
 
   // Mermaid parses `x--` as the start of an arrow, and a node that starts with `end` as the end of a group.
-  test("names with hyphens or a leading keyword are valid nodes", () => {
+  test("names with hyphens or a leading keyword produce valid Mermaid node IDs", () => {
     const orderers = { "end--1": "o1", orderer1: "o2", orderer2: "o3" };
     expect(linesOf({ "fabric.ordering.orderers": orderers })).toContain(
       '    orderer_end__1.example.com["end--1.example.com<br/>on o1"]',

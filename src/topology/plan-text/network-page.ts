@@ -125,7 +125,7 @@ function isRole(caller: string): boolean {
   return knownRoles.has(caller);
 }
 
-/** Returns the ports that other services connect to. For a vendor package, only those with known callers. */
+/** Returns the ports that other services connect to. A vendor service's ports count only if they have known callers. */
 function privatePorts({ role, ports }: PlannedService) {
   return ports.filter(
     (port) => port.exposure !== "loopback" && (!traitsOf(role).published || callersOf(role, port).length > 0),

@@ -38,14 +38,14 @@ test("each server and the network get a file that is recognised as generated", (
 });
 
 describe("a small configuration change produces a small diff", () => {
-  test("a peer's log level changes one line for its server", () => {
+  test("changing a peer's log level changes one line in its server's file", () => {
     const peer0 = { server: "p1", logLevel: "gossip=debug:info" };
     expect(differences(filesWith({ "fabric.organizations.Org1.peers": { peer0 } }))).toEqual({
       "p1.yaml": ["-      FABRIC_LOGGING_SPEC: info", "+      FABRIC_LOGGING_SPEC: gossip=debug:info"],
     });
   });
 
-  test("a Kafka property changes its line and the file checksum for each broker", () => {
+  test("changing a Kafka property changes that property's line and the file checksum for each broker", () => {
     const line = [
       expect.stringMatching(/^- .*server.properties: 0644 sha256:/),
       '+      num.io.threads: "16"',
@@ -87,7 +87,7 @@ describe("a small configuration change produces a small diff", () => {
     expect(found["p4.yaml"]?.filter((line) => line.startsWith("-"))).toEqual([]);
   });
 
-  test("a new image digest changes one line for each server that runs it", () => {
+  test("a new image digest changes one line for each server that runs the image", () => {
     const reference = (digit: string) => `registry.example.com/fabric-orderer@sha256:${digit.repeat(64)}`;
     const found = differences(
       filesWith({ images: { archives: "images", references: { "fabric-orderer": reference("a") } } }),
@@ -105,7 +105,7 @@ test("the key order of a map does not matter", () => {
   expect(planFiles({ plan, images: settingsWith().images, files: ["Pulumi.test.yaml"] })).toEqual(before);
 });
 
-test("keys and passwords appear by name, public text by hash", () => {
+test("keys and passwords are shown by name, and public files by their hash", () => {
   const text = filesWith({ "fabric.organizations.Org1.stateDatabase": "couchdb" })["p1.yaml"] ?? "";
   const files = text.split("\n").filter((line) => /^ {6}\/\S+: 0\d{3} /.test(line));
   expect(files.map((line) => line.trim())).toEqual([
@@ -159,7 +159,7 @@ describe("a stack without a Fabric network", () => {
     files: ["Pulumi.prod.yaml"],
   });
 
-  test("has a page with its Docker networks and without Fabric sections", () => {
+  test("the network page lists the Docker networks and has no Fabric sections", () => {
     const lines = (files["network.md"] ?? "").split("\n");
     expect(lines.filter((line) => line.startsWith("## "))).toEqual([
       "## Servers",
@@ -172,7 +172,7 @@ describe("a stack without a Fabric network", () => {
     expect(lines).toContain("| p1 | prod-wefe | 172.30.0.0/16 |");
   });
 
-  test("shows additional options only for services that have them", () => {
+  test("additional options are shown only for services that have them", () => {
     expect(files["p1.yaml"]?.split("\n").slice(14)).toEqual([
       "dockerNetworks:",
       "  prod-wefe: 172.30.0.0/16",

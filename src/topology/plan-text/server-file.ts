@@ -200,7 +200,7 @@ function optionsText({ user: _, ...options }: ContainerOptions): Record<string, 
   );
 }
 
-/** Describes a file's mode and content: public text by hash, everything else by name. Secrets are never shown. */
+/** Describes a file's mode and content. Public text is shown by its hash, and all other content by name only. */
 export function fileText({ mode, source }: PlannedFile): string {
   switch (source.kind) {
     case "text":

@@ -120,7 +120,7 @@ function withPeer(stack: ReferenceStack, organization: string, peer: string, ent
   return changed;
 }
 
-test("a peer's log level changes that peer and nothing else", () => {
+test("changing a peer's log level affects only that peer", () => {
   forAnyStack((stack, plan) => {
     const server = stack.fabric.organizations.Org2?.peers?.peer0;
     const changed = withPeer(stack, "Org2", "peer0", { server, logLevel: "debug" });
@@ -179,7 +179,7 @@ test("a spare server in the inventory changes nothing", () => {
   });
 });
 
-test("a broker property changes the brokers and nothing else", () => {
+test("changing a broker property affects only the brokers", () => {
   forAnyStack((stack, plan) => {
     const changed = structuredClone(stack);
     changed.fabric.ordering.kafkaProperties = { "num.io.threads": 4 };

@@ -21,7 +21,7 @@ test("allocated ports are unique per server and never collide with claimed ports
   );
 });
 
-test("the first instance gets the default port, and each further one 1000 more", () => {
+test("the first instance gets the default port, and each further instance gets a port that is 1000 higher", () => {
   fc.assert(
     fc.property(preferred, fc.integer({ min: 1, max: 10 }), (port, count) => {
       const ports = new PortPlan();
@@ -31,7 +31,7 @@ test("the first instance gets the default port, and each further one 1000 more",
   );
 });
 
-test("servers do not take ports from each other", () => {
+test("allocating ports on one server does not affect other servers", () => {
   fc.assert(
     fc.property(fc.array(preferred, { maxLength: 20 }), (wishes) => {
       const [alone, shared] = [new PortPlan(), new PortPlan()];

@@ -32,7 +32,7 @@ test("the total requirements of the servers equal those of the services", () => 
   );
 });
 
-test("the limits of a server's services add up to its requirements", () => {
+test("the limits of a server's services add up to the server's requirements", () => {
   fc.assert(
     fc.property(plans, ({ servers, services }) => {
       for (const { name, needs } of servers) {

@@ -6,7 +6,7 @@ export function isUp(member: Member, health: Health): boolean {
   return response?.container.status === "running" && !response.expired && health.rules.serves(member, health);
 }
 
-/** Checks whether a member is down or not participating in consensus. Stopping it does not affect the quorum. */
+/** Checks whether a member is down or not participating in consensus. Stopping such a member cannot harm the quorum. */
 export function isBroken(quorum: Quorum, name: string, health: Health): boolean {
   const up = quorum.members.some((member) => member.name === name && isUp(member, health));
   return !up || (health.rules.idle?.(quorum, health).has(name) ?? false);

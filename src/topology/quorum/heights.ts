@@ -1,6 +1,6 @@
 import type { Health, Heights, UnmetCondition } from "./rules.js";
 
-/** Returns the greater of both heights for every ledger. */
+/** Merges two sets of heights, keeping the greater height of each ledger. */
 export function highest(one: Heights, other: Heights): Heights {
   const ledgers = [...new Set([...Object.keys(one), ...Object.keys(other)])];
   return Object.fromEntries(

@@ -17,7 +17,7 @@ function format(unmet: readonly UnmetCondition[]): string {
   return first ? `${first.member}: ${first.condition}` : "yes";
 }
 
-describe("a ZooKeeper server is in sync if it is or follows the only leader", () => {
+describe("a ZooKeeper server is in sync if there is exactly one leader, and the server is that leader or follows it", () => {
   test.each([
     { now: "LFF", says: "yes" },
     { now: "FLF", says: "yes" },
@@ -28,19 +28,19 @@ describe("a ZooKeeper server is in sync if it is or follows the only leader", ()
     { now: "xLF", says: "1: its container is absent" },
     { now: "SLF", says: "1: is standalone, not a follower (1 standalone, 2 leader, 3 follower)" },
     { now: "S", says: "yes" },
-  ])("member 1 of $now: $says", ({ now, says }) => {
+  ])("in state $now, the sync check of member 1 returns: $says", ({ now, says }) => {
     expect(format(notInSync(quorumOf(now.length), "1", ensemble(now), {}))).toBe(says);
   });
 
   test("a server is not in sync until the leader counts it as a synced follower", () => {
     expect(format(notInSync(quorumOf(3), "1", ensemble("FLF", 1), {}))).toBe(
-      "2: leads 1 synced followers of 2",
+      "2: is the leader, but only 1 of 2 followers are synced",
     );
     expect(format(notInSync(quorumOf(3), "1", ensemble("FLF", 2), {}))).toBe("yes");
   });
 });
 
-describe("a sealer is in sync if it is at the others' height, is connected to them, and consensus progresses", () => {
+describe("a sealer is in sync if it has reached the other sealers' height, is connected to them, and consensus progresses", () => {
   test.each([
     { now: "mmmm", target: 5, says: "yes" },
     { now: "mmmm", target: 6, says: "1: group 1: height 5 of 6" },
@@ -50,16 +50,19 @@ describe("a sealer is in sync if it is at the others' height, is connected to th
     { now: "xmmm", target: 5, says: "1: its container is absent" },
     { now: "mmmx", target: 5, says: "yes" },
     { now: "iixx", target: 5, says: "yes" },
-  ])("sealer 1 of $now, at height $target: $says", ({ now, target, says }) => {
-    expect(format(notInSync(quorumOf(now.length), "1", sealers(now), { "group 1": target }))).toBe(says);
-  });
+  ])(
+    "in state $now with target height $target, the sync check of sealer 1 returns: $says",
+    ({ now, target, says }) => {
+      expect(format(notInSync(quorumOf(now.length), "1", sealers(now), { "group 1": target }))).toBe(says);
+    },
+  );
 
   test.each([
     { now: "mmmm", says: "yes" },
     { now: "mmma", says: "1: is connected to 2 of 3 other sealers that are up" },
     { now: "iiii", says: "1: does not take part in consensus: height and view are stalled" },
     { now: "mmmx", says: "4: its container is absent" },
-  ])("$now bootstrapped: $says", ({ now, says }) => {
+  ])("in state $now, the bootstrap check returns: $says", ({ now, says }) => {
     expect(format(unmetQuorumConditions(quorumOf(now.length), sealers(now)))).toBe(says);
   });
 });
@@ -80,11 +83,14 @@ describe("a broker is in sync when it is registered and all replicas on live bro
       says: "3: is not in sync for sys-0 (in sync: 2, 4, replicas: 2, 3, 4)",
     },
     { up: "123", copies: ["ch: 124/12"], says: "yes" },
-  ])("broker 1 with $up up, $copies: $says", ({ up, copies, says }) => {
-    expect(format(notInSync(quorumOf(4, 2), "1", brokers(4, up, ...copies), {}))).toBe(says);
-  });
+  ])(
+    "with brokers $up up and replicas $copies, the sync check of broker 1 returns: $says",
+    ({ up, copies, says }) => {
+      expect(format(notInSync(quorumOf(4, 2), "1", brokers(4, up, ...copies), {}))).toBe(says);
+    },
+  );
 
-  test("a broker that another one does not see yet is not in sync", () => {
+  test("a broker is not in sync until every other broker lists it", () => {
     const all = brokers(2, "12");
     const without = brokers(2, "2");
     const second = without.members["2"];
@@ -111,9 +117,12 @@ describe("orderers and peers are in sync once they reach the other members' earl
     { kind: "peer" as const, own: { ch: 8 }, says: "1: channel ch: height 8 of 9" },
     { kind: "peer" as const, own: { ch: 9 }, says: "yes" },
     { kind: "peer" as const, own: {}, says: "yes" },
-  ])("$kind at heights $own with targets sys 3 and ch 9 returns: $says", ({ kind, own, says }) => {
-    expect(format(notInSync(quorumOf(2), "1", ledgers(kind, own, {}), { sys: 3, ch: 9 }))).toBe(says);
-  });
+  ])(
+    "with target heights sys=3 and ch=9, the sync check of the $kind at $own returns: $says",
+    ({ kind, own, says }) => {
+      expect(format(notInSync(quorumOf(2), "1", ledgers(kind, own, {}), { sys: 3, ch: 9 }))).toBe(says);
+    },
+  );
 
   test("the target is the greatest height among the other members", () => {
     const health = ledgers("orderer", { ch: 99 }, { ch: 7, sys: 2 }, { ch: 9 });
@@ -121,7 +130,7 @@ describe("orderers and peers are in sync once they reach the other members' earl
   });
 });
 
-describe("a peer is in sync when gossip has discovered as many peers as on another member", () => {
+describe("a peer is in sync when it has discovered as many peers through gossip as another member has", () => {
   test.each<{ known: (number | undefined)[]; says: string }>([
     { known: [2, 2], says: "yes" },
     { known: [3, 2], says: "yes" },
@@ -129,7 +138,7 @@ describe("a peer is in sync when gossip has discovered as many peers as on anoth
     { known: [undefined, 2], says: "1: channel ch: gossip sees 0 of 2 other peers" },
     { known: [0, undefined], says: "yes" },
     { known: [0], says: "yes" },
-  ])("$known: $says", ({ known, says }) => {
+  ])("with discovered peer counts $known, the sync check of peer 1 returns: $says", ({ known, says }) => {
     expect(format(notInSync(quorumOf(known.length), "1", gossiping(...known), {}))).toBe(says);
   });
 });
@@ -162,7 +171,7 @@ describe("the gate that follows an updated member does not run the next member's
   });
 });
 
-describe("on a chain without fault tolerance, the gate between sealers only waits for each to run", () => {
+describe("on a chain without fault tolerance, the gate after a sealer waits only until that sealer is running", () => {
   test.each([
     { now: "am", member: "1", says: "yes" },
     { now: "sm", member: "1", says: "1: is running but not ready (connection refused)" },
@@ -188,7 +197,7 @@ describe("a rolling update does not wait if the next container is absent", () =>
 describe("a quorum is bootstrapped when every member is up and in sync", () => {
   test.each<{ size: number; health: Health; says: string }>([
     { size: 3, health: ensemble("LFF", 2), says: "yes" },
-    { size: 3, health: ensemble("LFF", 1), says: "1: leads 1 synced followers of 2" },
+    { size: 3, health: ensemble("LFF", 1), says: "1: is the leader, but only 1 of 2 followers are synced" },
     { size: 3, health: ensemble("LFx"), says: "3: its container is absent" },
     {
       size: 3,
@@ -205,7 +214,7 @@ describe("a quorum is bootstrapped when every member is up and in sync", () => {
     },
     { size: 2, health: ledgers("peer", {}, {}), says: "yes" },
     { size: 2, health: ledgers("orderer", { ch: 1 }, undefined), says: "2: its container is absent" },
-  ])("$size members: $says", ({ size, health, says }) => {
+  ])("the bootstrap check of $size members returns: $says", ({ size, health, says }) => {
     expect(format(unmetQuorumConditions(quorumOf(size), health))).toBe(says);
   });
 });

@@ -2,7 +2,7 @@ import { downMembers, isBroken, isUp, whyDown } from "./health.js";
 import { inRolloutOrder } from "./rollout.js";
 import type { Health, Heights, Quorum, UnmetCondition } from "./rules.js";
 
-/** Returns the unmet conditions for a member to be in sync. Empty if it is. */
+/** Returns the conditions that a member must still meet to be in sync. Empty if the member is in sync. */
 export function notInSync(
   quorum: Quorum,
   name: string,
@@ -30,7 +30,7 @@ export function rolloutBlockers(
   // Do not wait if the next member is already down. This member might not sync until that one is replaced, and
   // replacing a broken member does not reduce availability.
   if (["absent", "exited", "restarting"].includes(health.members[next]?.container.status ?? "")) return [];
-  // A renewed member rejects members with expired certificates, so it may not be ready until they are renewed too.
+  // A renewed member rejects members with expired certificates, so it may not be ready until those are renewed too.
   const renewing = after.some((other) => health.members[other]?.expired) && isBroken(quorum, next, health);
   if (renewing && health.members[name]?.container.status === "running") return [];
   if (isBroken(quorum, next, health) || health.rules.verifiedTogether?.(quorum, health))
@@ -43,11 +43,11 @@ export function rolloutBlockers(
  * @param order the rollout order. Default: the planned order
  */
 export function plannedAfter({ members }: Quorum, name: string, order?: readonly string[]): string[] {
-  const turns = inRolloutOrder(members, order);
-  return turns.slice(turns.indexOf(name) + 1);
+  const rolloutNames = inRolloutOrder(members, order);
+  return rolloutNames.slice(rolloutNames.indexOf(name) + 1);
 }
 
-/** Returns the unmet conditions for a healthy quorum: every member is up and, if it replicates, in sync. */
+/** Returns the conditions that a quorum must still meet: all members must be up, and replicated data in sync. */
 export function unmetQuorumConditions(quorum: Quorum, health: Health): readonly UnmetCondition[] {
   const down = downMembers(quorum, health);
   return down.length > 0 ? down : health.rules.unmetSyncConditions(quorum, health);

@@ -41,12 +41,12 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
     {
       now: "mmmx",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
     {
       now: "mmms",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
     { now: "mmmx", changing: "41", says: "ok" },
     { now: "xxxx", changing: "1234", says: "ok" },
@@ -54,24 +54,24 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
     {
       now: "mmmmmxx",
       changing: "1",
-      says: "1 cannot be stopped now: 4 of 7 would be left, 5 must agree on a block",
+      says: "1 cannot be stopped now: 4 of 7 sealers would be left, but 5 must agree on a block",
     },
     { now: "mm", changing: "12", says: "ok, interrupted" },
     { now: "m", changing: "1", says: "ok, interrupted" },
-    // These chains have halted already, and only replacing a member can repair them.
+    // These chains have already halted, and only replacing a member can repair them.
     { now: "mx", changing: "1", says: "ok" },
     { now: "aa", changing: "12", says: "ok" },
     { now: "mmaa", changing: "34", says: "ok" },
     {
       now: "mmma",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
     { now: "mmma", changing: "41", says: "ok" },
     {
       now: "mmmb",
       changing: "1",
-      says: "1 cannot be stopped now: 2 of 4 would be left, 3 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 4 sealers would be left, but 3 must agree on a block",
     },
     { now: "mmmb", changing: "4", says: "ok" },
   ])("replacing members $changing in state $now returns: $says", ({ now, changing, says }) => {
@@ -88,7 +88,7 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
     });
   });
 
-  test("the on-chain sealer list counts: with one of four removed, there is no fault tolerance", () => {
+  test("the quorum size follows the on-chain sealer list, so removing one of four sealers removes fault tolerance", () => {
     const left = ["1", "2", "3"];
     const says = Object.fromEntries(
       ["1", "2", "3", "4"].map((name) => [
@@ -110,24 +110,27 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
       added: "down",
       peers: [],
       now: "mmmm",
-      says: "1 cannot be stopped now: 3 of 5 would be left, 4 must agree on a block",
+      says: "1 cannot be stopped now: 3 of 5 sealers would be left, but 4 must agree on a block",
     },
     {
       added: "connected, or mistaken for the unresponsive member",
       peers: ["5"],
       now: "mmms",
-      says: "1 cannot be stopped now: 2 of 5 would be left, 4 must agree on a block",
+      says: "1 cannot be stopped now: 2 of 5 sealers would be left, but 4 must agree on a block",
     },
-  ])("an added sealer counts while it is connected: $added of $now: $says", ({ peers, now, says }) => {
-    const own = ["1", "2", "3", "4"].filter((_, i) => now[i] === "m");
-    const all = Object.fromEntries(
-      own.map((name) => [
-        name,
-        { sealers: ["1", "2", "3", "4", "5"], peers: [...own.filter((other) => other !== name), ...peers] },
-      ]),
-    );
-    expect(verdict(4, withReadings(sealers(now), all), "1")).toBe(says);
-  });
+  ])(
+    "an added sealer counts only while it is connected: with $added in state $now, the check returns: $says",
+    ({ peers, now, says }) => {
+      const own = ["1", "2", "3", "4"].filter((_, i) => now[i] === "m");
+      const all = Object.fromEntries(
+        own.map((name) => [
+          name,
+          { sealers: ["1", "2", "3", "4", "5"], peers: [...own.filter((other) => other !== name), ...peers] },
+        ]),
+      );
+      expect(verdict(4, withReadings(sealers(now), all), "1")).toBe(says);
+    },
+  );
 });
 
 describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
@@ -147,14 +150,14 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1",
-      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
+      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
     },
     { up: "234", copies: ["ch: 124/24"], changing: "1234", says: "ok" },
     {
       up: "123",
       copies: ["ch: 124/12"],
       changing: "1234",
-      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
+      says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
     },
     { up: "4", copies: [], changing: "4", says: "4 cannot be stopped now: no other broker is up" },
   ])(
@@ -164,11 +167,11 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
     },
   );
 
-  test("order matters: once a down broker is restarted first, its replicas count as in sync", () => {
+  test("if a down broker is restarted first, its replicas count as in sync for the later restarts", () => {
     const health = brokers(4, "123", "ch: 124/12");
     expect(verdict(4, health, "4123", 2)).toBe("ok");
     expect(verdict(4, health, "1423", 2)).toBe(
-      "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
+      "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
     );
   });
 
@@ -176,7 +179,7 @@ describe("Kafka keeps enough in-sync replicas while one broker is down", () => {
     expect(verdict(1, brokers(1, "1", "ch: 1/1"), "1", 1)).toBe("ok, interrupted");
   });
 
-  test("topics without spare replicas do not block a rolling update", () => {
+  test("topics without redundant replicas do not block a rolling update", () => {
     expect(verdict(3, brokers(3, "123", "ch: 12/12"), "123", 2)).toBe("ok, interrupted");
   });
 
@@ -193,7 +196,7 @@ function pick<T>(of: Readonly<Record<string, T>>, name: string): Record<string, 
   return value === undefined ? {} : { [name]: value };
 }
 
-describe("orderers on Kafka and peers need another one up", () => {
+describe("a Kafka orderer or a peer may restart only while another one is up", () => {
   test.each([
     { kind: "orderer" as const, now: [{ ch: 5 }, { ch: 5 }, { ch: 5 }], changing: "123", says: "ok" },
     { kind: "orderer" as const, now: [{ ch: 5 }, undefined, undefined], changing: "23", says: "ok" },
@@ -231,7 +234,7 @@ test("a refusal lists the members to restore", () => {
   });
 });
 
-describe("stopped members are down simultaneously, and those already down have no impact", () => {
+describe("selected members stop simultaneously, and stopping a member that is already down has no impact", () => {
   test.each<{ title: string; size: number; health: Health; stopping: string; loses: string[] }>([
     { title: "1 of 3 ZooKeeper servers", size: 3, health: ensemble("LFF"), stopping: "1", loses: [] },
     {
@@ -268,7 +271,7 @@ describe("stopped members are down simultaneously, and those already down have n
       size: 4,
       health: brokers(4, "1234", "ch: 123/123"),
       stopping: "12",
-      loses: ["ch-0 would have 1 in-sync replicas, 2 must stay"],
+      loses: ["ch-0 would have 1 in-sync replicas, but needs 2"],
     },
     {
       title: "2 brokers of which one holds the partition",
@@ -289,7 +292,7 @@ describe("stopped members are down simultaneously, and those already down have n
       size: 4,
       health: sealers("mmma"),
       stopping: "1",
-      loses: ["2 of 4 would be left, 3 must agree on a block"],
+      loses: ["2 of 4 sealers would be left, but 3 must agree on a block"],
     },
     {
       title: "the one of four sealers that is cut off",
@@ -305,7 +308,7 @@ describe("stopped members are down simultaneously, and those already down have n
       stopping: "12",
       loses: ["no other peer is up"],
     },
-  ])("$title: $loses", ({ size, health, stopping, loses }) => {
+  ])("stopping $title has the impact $loses", ({ size, health, stopping, loses }) => {
     expect(lossOfStopping(quorumOf(size, 2), health, [...stopping])).toEqual(loses);
   });
 });
@@ -319,41 +322,41 @@ test.each([
     says: "ok",
   },
   {
-    title: "the other brokers may be restarted after it",
+    title: "the other brokers may be restarted after a broker that never catches up",
     up: "1234",
     partition: "ch: 123/12",
     going: "312",
     says: "ok",
   },
   {
-    title: "a killed broker that is still in the ISR does not count",
+    title: "a killed broker does not count as in sync, even if it is still in the ISR",
     up: "124",
     partition: "ch: 123/123",
     going: "1",
-    says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, 2 must stay",
+    says: "1 cannot be stopped now: ch-0 would have 1 in-sync replicas, but needs 2",
   },
 ])("$title", ({ up, partition, going, says }) => {
   expect(verdict(4, brokers(4, up, partition), going, 2)).toBe(says);
 });
 
 test.each([
-  { title: "all are up", health: ensemble("LFF"), member: "2", stops: true },
-  { title: "another is down", health: ensemble("LFx"), member: "2", stops: false },
-  { title: "it is down itself", health: ensemble("sxx"), member: "1", stops: true },
-  { title: "it is unreachable and may be up", health: ensemble("L?x"), member: "2", stops: false },
+  { title: "all members are up", health: ensemble("LFF"), member: "2", stops: true },
+  { title: "another member is down", health: ensemble("LFx"), member: "2", stops: false },
+  { title: "the member itself is down", health: ensemble("sxx"), member: "1", stops: true },
+  { title: "the member is unreachable and may be up", health: ensemble("L?x"), member: "2", stops: false },
   {
-    title: "it was removed, and the other peer is up",
+    title: "the peer was removed and the other peer is up",
     health: ledgers("peer", { ch: 5 }),
     member: "2",
     stops: true,
   },
   {
-    title: "it was removed, and the other peer is down",
+    title: "the peer was removed and the other peer is down",
     health: ledgers("peer", undefined),
     member: "2",
     stops: false,
   },
-])("the quorum check before a deletion, when $title: $stops", ({ health, member, stops }) => {
+])("the quorum check before a deletion returns $stops when $title", ({ health, member, stops }) => {
   const quorum = quorumOf(Object.keys(health.members).length);
   expect(obstaclesToStopping(quorum, health, member).length === 0).toBe(stops);
 });
@@ -362,6 +365,6 @@ test.each([
   { rules: ensemble("").rules, sizes: [1, 2] },
   { rules: sealers("").rules, sizes: [1, 2, 3] },
   { rules: ledgers("peer").rules, sizes: [1] },
-])("the preview announces an outage for $sizes $rules.members", ({ rules, sizes }) => {
+])("the preview warns of an outage for $rules.members if their number is in $sizes", ({ rules, sizes }) => {
   expect([1, 2, 3, 4].filter((size) => unavoidableOutage(quorumOf(size), rules))).toEqual(sizes);
 });

@@ -48,7 +48,7 @@ export function mayRestart(quorum: Quorum, health: Health, order: readonly strin
       }
       for (const warning of loss.warnings) warnings.add(warning);
     }
-    // The effect of restarting a degraded member is known only at the check before the next member.
+    // The simulation cannot predict whether a degraded member recovers. The next member's quorum check decides that.
     if (degraded.includes(name)) break;
     // A member on an unreachable server does not recover.
     if (health.members[name]?.container.status === "unknown") continue;
@@ -69,9 +69,9 @@ export function lossOfStopping(
 ): readonly string[] {
   const up = upMembers(quorum, health);
   const idle = idleMembers(quorum, health);
-  const going = stopping.filter((name) => up.has(name));
-  if (going.every((name) => idle.has(name))) return [];
-  const { refused, warnings } = health.rules.lossWithout(going, { quorum, health, up, idle });
+  const stoppingLive = stopping.filter((name) => up.has(name));
+  if (stoppingLive.every((name) => idle.has(name))) return [];
+  const { refused, warnings } = health.rules.lossWithout(stoppingLive, { quorum, health, up, idle });
   return refused === undefined ? warnings : [refused];
 }
 
@@ -81,7 +81,7 @@ export function lossWithout(quorum: Quorum, health: Health, name: string): Loss 
   return health.rules.lossWithout([name], { quorum, health, up, idle: idleMembers(quorum, health) });
 }
 
-/** Checks whether a required quorum member is running but failed this probe. Such a member might only be slow. */
+/** Checks whether a member that the quorum needs is running but failed this probe. The member might only be slow. */
 export function unconfirmedFailure(quorum: Quorum, health: Health, name: string): boolean {
   const member = quorum.members.find((one) => one.name === name);
   const { container, expired } = health.members[name] ?? {};
@@ -89,7 +89,7 @@ export function unconfirmedFailure(quorum: Quorum, health: Health, name: string)
   return lossWithout(quorum, health, name).refused !== undefined;
 }
 
-/** Returns the reasons a member may not stop now. For a removed member, the rest must work without it. */
+/** Returns the reasons why a member may not stop now. A removed member may stop only if the rest work without it. */
 export function obstaclesToStopping(quorum: Quorum, health: Health, name: string): readonly UnmetCondition[] {
   const down = downMembers(quorum, health);
   if (quorum.members.every((member) => member.name !== name)) {
@@ -111,9 +111,10 @@ export function obstaclesToStopping(quorum: Quorum, health: Health, name: string
 /** Returns an outage warning if a quorum of this size cannot stay available while one member is replaced. */
 export function unavoidableOutage(quorum: Quorum, rules: QuorumRules): string | undefined {
   const names = quorum.members.map(({ name }) => name);
-  const walk = { quorum, health: { rules, members: {} }, up: new Set(names), idle: new Map() };
-  return (names.length === 1 ? interruption(1, rules.members) : rules.lossWithout(names.slice(0, 1), walk))
-    .warnings[0];
+  const simulation = { quorum, health: { rules, members: {} }, up: new Set(names), idle: new Map() };
+  return (
+    names.length === 1 ? interruption(1, rules.members) : rules.lossWithout(names.slice(0, 1), simulation)
+  ).warnings[0];
 }
 
 function upMembers(quorum: Quorum, health: Health): Set<string> {

@@ -35,12 +35,12 @@ describe("unready members restart first, the leader last, and the rest in planne
       chosen: "12",
       order: "21",
     },
-  ])("$title: $order", ({ size, health, chosen, order: expected }) => {
+  ])("in the case $title, the restart order is $order", ({ size, health, chosen, order: expected }) => {
     expect(order(size, health, chosen)).toBe(expected);
   });
 });
 
-test("every position has a reason", () => {
+test("the restart order gives a reason for each member's position", () => {
   expect(restartOrder(quorumOf(4), brokers(4, "234"), ["1", "2", "3"])).toEqual([
     { member: "1", reason: "first (not ready): its container is absent" },
     { member: "3", reason: "healthy, in planned order" },

@@ -19,7 +19,7 @@ test.each([
   // The broken member is updated first.
   { joining: [], permission: { ok: true } },
 ])(
-  "replacing the only running peer while adding $joining is allowed: $permission.ok",
+  "replacing the only running peer while adding $joining returns ok=$permission.ok",
   ({ joining, permission }) => {
     const health: Health<PeerResponse> = {
       rules: peerRules,
@@ -38,7 +38,10 @@ test.each([
   { up: "1234", joining: ["5"], order: ["1", "2", "3", "4", "5"] },
   { up: "124", joining: ["5"], order: ["3", "2", "4", "1", "5"] },
   { up: "1234", joining: [], order: ["5", "2", "3", "4", "1"] },
-])("a new broker starts last and a broken one first: up $up, new $joining", ({ up, joining, order }) => {
-  const quorum = quorumOf(5);
-  expect(inRolloutOrder(quorum.members, rolloutOrder(quorum, brokers(5, up), joining))).toEqual(order);
-});
+])(
+  "with brokers $up up and $joining joining, a broken broker is updated first and a new one last",
+  ({ up, joining, order }) => {
+    const quorum = quorumOf(5);
+    expect(inRolloutOrder(quorum.members, rolloutOrder(quorum, brokers(5, up), joining))).toEqual(order);
+  },
+);

@@ -12,8 +12,8 @@ export interface Rollout {
 }
 
 /**
- * Returns the new members that start only after the others were updated. Until then, the others cannot resolve their
- * host names, so they cannot register.
+ * Returns the new members that must start after the existing members were updated. Before that update, the existing
+ * members cannot resolve the new host names, so the new members could not register.
  */
 export function startingLast({ rules }: Health, joining: readonly string[]): readonly string[] {
   return rules.onlyGrows ? joining : [];
@@ -61,15 +61,15 @@ export function mayRollOut(quorum: Quorum, health: Health, rollout: Rollout): Re
       refused: `${joining.join(", ")} cannot join while a member is down`,
       remedy: `restore first, or remove from the stack in a separate update: ${stayDown.join(", ")}`,
     };
-  const turns = inRolloutOrder(quorum.members, rolloutOrder(quorum, health, rollout.joining));
-  // A new peer joins its channels only after the rolling update, so it provides no redundancy during it.
-  const useless = health.rules.voteless ? [] : joining;
+  const rolloutNames = inRolloutOrder(quorum.members, rolloutOrder(quorum, health, rollout.joining));
+  // A new peer joins its channels only after the rolling update, so it adds no redundancy during that update.
+  const notYetServing = health.rules.voteless ? [] : joining;
   const permission = mayRestart(
     quorum,
     health,
-    turns.filter((name) => changing.includes(name) && !useless.includes(name)),
+    rolloutNames.filter((name) => changing.includes(name) && !notYetServing.includes(name)),
   );
-  // A container deleted by an interrupted update must be recreated. The quorum check still protects the others.
+  // A container that an interrupted update deleted must be recreated. The quorum check still guards the other members.
   const missing = changing.some((name) => statusOf(name) === "absent" && !rollout.joining.includes(name));
   if (!permission.ok && missing && joining.length === 0) return { ok: true, warnings: [permission.refused] };
   if (permission.ok || joining.length === 0 || stayDown.length > 0) return permission;

@@ -6,9 +6,9 @@ export interface Member {
   readonly name: string;
   /** Its numeric ID, such as Kafka's `broker.id`. */
   readonly id?: number;
-  /** One of its keys was revoked. Until it is replaced, members that already have the CRL may reject it. */
+  /** Set if one of the member's keys was revoked. Members with the new CRL may reject it until it is replaced. */
   readonly rekeyed?: true;
-  /** Hash of its planned container, if passed to the gate. */
+  /** The hash of the member's planned container spec, if the gate received it. */
   readonly spec?: string;
 }
 
@@ -27,7 +27,7 @@ export interface MemberProbeResult {
   readonly container: ContainerState;
   /** The reason the last probe failed. */
   readonly problem?: string;
-  /** Expiry time of its expired certificate, ISO 8601. It counts as down, because new connections to it fail. */
+  /** Set if the member's certificate has expired (ISO 8601). The member counts as down, as new connections fail. */
   readonly expired?: string;
   /** Heights of its ledgers. Absent if it has none. */
   readonly heights?: Heights;
@@ -82,15 +82,16 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   readonly refill: string;
   /**
    * Restrictions on a member that lost its data. Default: only the operator's confirmation is required.
-   * - `never starts empty`: it cannot be confirmed; `refill` describes the alternative.
-   * - `let in by the others`: it gets new keys and regains its vote only at the end of the update that recreates it. A
-   *   majority must have their data, and no other member may change in that update. A backup cannot be used, because
-   *   it lacks the member's later acknowledgements.
+   * - `never starts empty`: the member cannot start with empty volumes, even with confirmation. `refill` describes the
+   *   alternative.
+   * - `let in by the others`: the member gets new keys and regains its vote only at the end of the update that
+   *   recreates it. A majority must still have their data, and no other member may change in that update. A backup
+   *   cannot be used, because it lacks the acknowledgements that the member sent after the backup was taken.
    */
   readonly afterLoss?: "never starts empty" | "let in by the others";
   /** Set if an empty member reads its data from another quorum. Default: from the other members. */
   readonly refillsExternally?: true;
-  /** Returns how many of `size` members may start empty together, even if the rest lack a quorum. Default: 0. */
+  /** Returns how many of `size` members may start with empty volumes even if the rest lack a quorum. Default: 0. */
   maxEmpty?(size: number): number;
   /** Returns a member's non-ledger data that no other live member has, e.g. `partition mychannel-0`. */
   unreplicated?(quorum: Quorum, member: Member, health: Health<A>): readonly string[];
@@ -98,7 +99,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   recovery?(survivor: string): string;
   /** Set if members cannot be removed and a new member must have the highest ID. */
   readonly onlyGrows?: true;
-  /** `pulumi up` replaces the leader last, because each election stops the service. Default: the planned order. */
+  /** Set if `pulumi up` replaces the leader last, as each election interrupts the service. Default: planned order. */
   readonly leaderLast?: true;
   /** Returns the ledgers in which a live member is not yet a voter. Absent if voting is not per ledger. */
   voteless?(member: Member, health: Health<A>): readonly string[];
@@ -117,7 +118,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   /** Returns the live members that are missing from at least one of their channels or partitions. */
   degraded?(quorum: Quorum, health: Health<A>): readonly string[];
   /** Returns the impact of stopping these live members. */
-  lossWithout(unreachable: readonly string[], walk: RestartSimulation<A>): Loss;
+  lossWithout(unreachable: readonly string[], simulation: RestartSimulation<A>): Loss;
   /**
    * Returns the unmet conditions for removing member `name`. `health` includes that member if it is up.
    */
@@ -137,7 +138,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   ): readonly UnmetCondition[];
   /** Returns the unmet conditions for a quorum whose members are all up, e.g. out-of-sync replicas. */
   unmetSyncConditions(quorum: Quorum, health: Health<A>): readonly UnmetCondition[];
-  /** Returns the role of a live member in one word. Default: serves. */
+  /** Returns the role of a live member in one word. Default: `serves`. */
   part?(member: Member, quorum: Quorum, health: Health<A>): string;
   /** Returns how long to keep probing for evidence that the members work, in milliseconds. Default: 0. */
   probeTimeoutMs?(quorum: Quorum, health: Health<A>): number;

@@ -18,7 +18,7 @@ import type { Health, Quorum } from "./rules.js";
 export const running: ContainerState = { status: "running", restarts: 0 };
 const absentContainer: ContainerState = { status: "absent", restarts: 0 };
 
-/** Members `1`…`n` by name and id. */
+/** Builds a quorum whose members have the names and IDs 1 to `size`. */
 export function quorumOf(size: number, minInSync?: number): Quorum {
   const members = Array.from({ length: size }, (_, i) => ({ name: String(i + 1), id: i + 1 }));
   return minInSync === undefined ? { members } : { members, minInSync };
@@ -45,8 +45,8 @@ export function ensemble(modes: string, syncedFollowers?: number): Health {
 }
 
 /**
- * Brokers: ids that are up, and partitions `topic: replicas / in-sync ids`, e.g. `ch: 123/12`, the same on all brokers.
- * The first broker leads.
+ * Builds Kafka brokers from the IDs that are up and from partitions written as `topic: replicas/in-sync IDs`, e.g.
+ * `ch: 123/12`. All brokers report the same partitions. The first broker that is up is the controller.
  */
 export function brokers(size: number, up: string, ...partitions: string[]): Health<KafkaResponse> {
   const digits = (text: string) => [...text].map(Number);
@@ -68,8 +68,8 @@ export function brokers(size: number, up: string, ...partitions: string[]): Heal
 }
 
 /**
- * Orderers or peers: their heights by channel, `undefined` for one that is down, `starting` for an orderer that has not
- * posted to channel `ch` yet.
+ * Builds orderers or peers from their heights by channel. `undefined` is a member that is down. `starting` is an
+ * orderer that has not posted to channel `ch` yet.
  */
 export function ledgers(
   kind: "orderer" | "peer",

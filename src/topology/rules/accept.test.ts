@@ -28,8 +28,8 @@ test.each([
     accepted: ["kafka-plaintxt"],
     says: ['accept[0]: not a warning ID: did you mean "kafka-plaintext"?'],
   },
-  { accepted: ["single-zone", "zzz"], says: ["accept[1]: not a warning ID: remove it"] },
-])("accepting $accepted: $says", ({ accepted, says }) => {
+  { accepted: ["single-zone", "zzz"], says: ["accept[1]: not a warning ID: remove the entry"] },
+])("accepting $accepted reports $says", ({ accepted, says }) => {
   const found = runRules([acceptRule(known)], accepted, ["accept"]);
   expect(found.map(({ path, message, remedy }) => `${path}: ${message}: ${remedy}`)).toEqual(says);
 });
@@ -39,10 +39,13 @@ test.each([
   { accepted: ["kafka-plaintext"], paths: [] },
   { accepted: ["kafka-plaintext", "single-zone"], paths: ["[1]"] },
   { accepted: ["kafka-plaintext", "kafka-plaintext"], paths: ["[1]"] },
-])("with a kafka-plaintext finding, accepting $accepted is redundant at: $paths", ({ accepted, paths }) => {
-  const findings = [{ rule: "kafka-plaintext" }];
-  expect(runRules([acceptUnused], { accepted, findings }).map(({ path }) => path)).toEqual(paths);
-});
+])(
+  "if only kafka-plaintext occurs, accepting $accepted reports unused entries at $paths",
+  ({ accepted, paths }) => {
+    const findings = [{ rule: "kafka-plaintext" }];
+    expect(runRules([acceptUnused], { accepted, findings }).map(({ path }) => path)).toEqual(paths);
+  },
+);
 
 test("an accepted warning is suppressed, but an error with the same ID is not", () => {
   const found = [finding("kafka-plaintext", "warning"), finding("kafka-plaintext", "error")];

@@ -20,7 +20,9 @@ export function acceptRule(
             message: isError ? "an error cannot be accepted" : "not a warning ID",
             found: id,
             allowed: [...warnings].sort().join(", "),
-            remedy: isError ? "remove it and fix the error" : (suggestion(id, warnings) ?? "remove it"),
+            remedy: isError
+              ? "remove it and fix the error"
+              : (suggestion(id, warnings) ?? "remove the entry"),
           }),
         ];
       });
@@ -35,8 +37,8 @@ export interface Acceptance {
 }
 
 /**
- * An unused entry is harmless now, so it is only a warning. But it would hide the warning if it later occurred for
- * another reason.
+ * An unused entry is only a warning, because it is harmless at present. However, the entry would hide its warning if
+ * that warning later occurred for another reason.
  */
 export const acceptUnused: Rule<Acceptance> = {
   id: "accept-unused",
@@ -52,7 +54,7 @@ export const acceptUnused: Rule<Acceptance> = {
           message: again ? "duplicate entry" : "the stack does not produce this warning",
           found: id,
           allowed: "warnings that validate reports for this stack, each listed once",
-          remedy: "remove it; add it again if the warning occurs and you have reviewed it",
+          remedy: "remove the entry; add it again if the warning occurs and you have reviewed the warning",
         }),
       ];
     });
@@ -60,8 +62,8 @@ export const acceptUnused: Rule<Acceptance> = {
 };
 
 /**
- * Removes accepted warnings and reports unused `accept` entries. Those are reported only if there are no errors,
- * because an error may prevent other rules from running.
+ * Removes accepted warnings and reports unused `accept` entries. Unused entries are reported only if there are no
+ * errors, because an error may prevent other rules from running.
  */
 export function applyAcceptList(findings: readonly Finding[], accepted: readonly string[]): Finding[] {
   const unused = hasErrors(findings) ? [] : runRules([acceptUnused], { accepted, findings }, ["accept"]);

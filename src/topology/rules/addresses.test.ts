@@ -42,7 +42,7 @@ describe("address usable", () => {
     { address: "::", ok: false },
     { address: "fe80::1", ok: false },
     { address: "ff02::1", ok: false },
-  ])("other servers can reach the address $address: $ok", ({ address, ok }) => {
+  ])("the address $address is classified as reachable=$ok", ({ address, ok }) => {
     const settings = settingsWith({ "servers.k1.address": address });
     expect(pathsOf(addressUsable, settings)).toEqual(ok ? [] : ["servers.k1.address"]);
   });
@@ -64,7 +64,7 @@ describe("bridge subnet", () => {
       found: ["Docker network prod-wefe, 172.30.0.0/16"],
     },
     { bridges: [wefe("172.30.0.0/16"), wefe("172.30.0.0/16", "p2")], found: [] },
-  ])("$bridges: $found", ({ bridges, found }) => {
+  ])("the Docker networks $bridges produce the findings $found", ({ bridges, found }) => {
     const complaints = runRules([bridgeSubnet], { ...planWithoutFabric(), bridges });
     expect(complaints.map((one) => one.found)).toEqual(found);
   });
@@ -117,8 +117,11 @@ describe("host entries", () => {
       address: "10.9.9.9",
       says: ["zookeeper1 cannot resolve kafka1: 10.9.9.9"],
     },
-  ])("$service resolves $name to $address: $says", ({ service, name, address, says }) => {
-    const found = runRules([hostEntries], entry(service, name, address));
-    expect(found.map((finding) => `${finding.message}: ${finding.found}`)).toEqual(says);
-  });
+  ])(
+    "a host entry of $service that maps $name to $address produces the findings $says",
+    ({ service, name, address, says }) => {
+      const found = runRules([hostEntries], entry(service, name, address));
+      expect(found.map((finding) => `${finding.message}: ${finding.found}`)).toEqual(says);
+    },
+  );
 });

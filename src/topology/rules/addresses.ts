@@ -81,12 +81,12 @@ export const bridgeSubnet: Rule<Plan> = {
     "project rule: a server cannot reach remote addresses that are inside the subnet of a local bridge network",
   check({ bridges = [], servers, services }, at) {
     const hosts = servers.map((host) => ({ ...host, network: parseNetwork(host.address) }));
-    // Most Docker networks have the same subnet.
+    // Caches the servers that each subnet shadows, because most Docker networks have the same subnet.
     const hiddenBy = new Map<string, typeof hosts>();
     const byServer = groupedBy(bridges, ({ server }) => server);
     return bridges.flatMap((bridge) => {
       const { server, name, subnet } = bridge;
-      const complain = (found: string, allowed: string) =>
+      const subnetFinding = (found: string, allowed: string) =>
         at(["servers", server], {
           message: `Docker network ${name} cannot have subnet ${subnet}`,
           found,
@@ -99,7 +99,7 @@ export const bridgeSubnet: Rule<Plan> = {
       const widest = Math.min(28, 32 - Math.ceil(Math.log2(members + 3)));
       if (!desired || desired.bits > widest)
         return [
-          complain(subnet, `an IPv4 network in CIDR notation, /${widest} or larger to fit the services`),
+          subnetFinding(subnet, `an IPv4 network in CIDR notation, /${widest} or larger to fit the services`),
         ];
       const clashes = (network: Network | undefined) => network !== undefined && overlaps(network, desired);
       const hidden = hiddenBy.get(subnet) ?? hosts.filter(({ network }) => clashes(network));
@@ -110,10 +110,10 @@ export const bridgeSubnet: Rule<Plan> = {
         .filter((other) => clashes(parseNetwork(other.subnet)));
       return [
         ...hidden.map((one) =>
-          complain(`server ${one.name} at ${one.address}`, "a subnet that contains no server address"),
+          subnetFinding(`server ${one.name} at ${one.address}`, "a subnet that contains no server address"),
         ),
         ...others.map((one) =>
-          complain(`Docker network ${one.name}, ${one.subnet}`, "subnets that do not overlap"),
+          subnetFinding(`Docker network ${one.name}, ${one.subnet}`, "subnets that do not overlap"),
         ),
       ];
     });

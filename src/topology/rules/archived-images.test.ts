@@ -25,7 +25,7 @@ test.each([
   { tags: ["hyperledger/fabric-peer:2.4.9"], ok: false },
   { tags: ["fabric-peer:approved"], ok: true },
   { tags: [], ok: true },
-])("an archive tagged $tags is valid for Fabric 2.5: $ok", ({ tags, ok }) => {
+])("for Fabric 2.5, an archive tagged $tags is classified as valid=$ok", ({ tags, ok }) => {
   const findings = checkArchivedImages(settingsWith({ "fabric.version": "2.5" }), {
     "fabric-peer": archive("fabric-peer", tags),
     "fabric-orderer": { kind: "missing", path: "images/fabric-orderer.tar" },

@@ -4,9 +4,9 @@ import type { ArchiveLookup } from "../images/archive-image.js";
 import { networkTypes } from "../networks.js";
 
 /**
- * Validates archived images by their tags, using the rules for references. An archive of the wrong version is rejected
- * before any upload.
- * @param archives by name in the catalogue
+ * Validates the tags of archived images with the rules for `images.references`. An archive of the wrong version is
+ * therefore rejected before any upload.
+ * @param archives the archives, keyed by the image's name in the catalogue
  */
 export function checkArchivedImages(
   settings: LoadedSettings,

@@ -41,6 +41,6 @@ test.each<[string, unknown, string?]>([
     { type: "LoadBalancer", annotations: { "pulumi.com/skipAwait": "true" } },
     '.annotations["pulumi.com/skipAwait"]',
   ],
-])("%s: %j produces one finding at that path", (...[path, value, below = ""]) => {
+])("setting %s to %j produces one finding at that path", (...[path, value, below = ""]) => {
   expect(checkedOnCluster({ [path]: value }).findings.map((finding) => finding.path)).toEqual([path + below]);
 });

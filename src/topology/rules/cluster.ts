@@ -5,7 +5,7 @@ import { inPods } from "../placement/in-pods.js";
 import { groupedBy } from "../services-on.js";
 import { type Rule, repeated } from "./rule.js";
 
-/** A StatefulSet labels its pod with its name, a hyphen and a hash of up to 10 characters. Labels allow 63. */
+/** A StatefulSet labels its pod with its name, a hyphen and a 10-character hash. A label may have 63 characters. */
 const longestName = 52;
 
 const serversOnly: Rule<LoadedSettings> = {
@@ -22,7 +22,7 @@ const serversOnly: Rule<LoadedSettings> = {
         at([key], {
           ...about,
           message: "this network runs on servers only",
-          remedy: "move it to a separate stack with servers",
+          remedy: "move this network to a separate stack that runs on servers",
         }),
       );
     if (!settings.images.registry) return networks;
@@ -31,7 +31,8 @@ const serversOnly: Rule<LoadedSettings> = {
       at(["images", "registry"], {
         ...about,
         message: "cluster nodes do not trust the stack's registry",
-        remedy: "remove it; list the images in images.references, or import the archives on every node",
+        remedy:
+          "remove images.registry; list the images in images.references, or import the archives on every node",
       }),
     ];
   },
@@ -41,7 +42,8 @@ const podName: Rule<LoadedSettings> = {
   id: "pod-name",
   severity: "error",
   holds: `on a cluster, each node's full name must start with a letter, have at most ${longestName} characters, and stay unique when dots are replaced by hyphens`,
-  source: "Kubernetes: Service names are RFC 1035 labels; the label controller-revision-hash of StatefulSets",
+  source:
+    "Kubernetes: Service names are RFC 1035 labels, and the controller-revision-hash label includes the StatefulSet's name",
   check(settings, at) {
     if (!settings.cluster) return [];
     const pods = networkTypes
@@ -62,12 +64,12 @@ const podName: Rule<LoadedSettings> = {
         return refuse(
           "the pod name is too long",
           `at most ${longestName} characters`,
-          `shorten its name or its domain by ${surplus} character${surplus === 1 ? "" : "s"}`,
+          `shorten the node's name or its domain by ${surplus} character${surplus === 1 ? "" : "s"}`,
         );
       if (!/^[a-z]/.test(pod.server))
-        return refuse("invalid Service name", "a name that starts with a letter", "rename it");
+        return refuse("invalid Service name", "a name that starts with a letter", "rename the node");
       return twice.includes(pod)
-        ? refuse("duplicate pod name", "a unique name for each pod", "rename it")
+        ? refuse("duplicate pod name", "a unique name for each pod", "rename the node")
         : [];
     });
   },
@@ -89,7 +91,7 @@ const diskRole: Rule<LoadedSettings> = {
           message: "not a role that stores data",
           found: role,
           allowed: known.join(", "),
-          remedy: suggestion(role, known) ?? "remove it",
+          remedy: suggestion(role, known) ?? "remove the entry",
         }),
       );
   },

@@ -35,7 +35,7 @@ test.each([
     found: ["/opt/couchdb/data in the container"],
   },
   { service: "mycc-mychannel-peer0.org1.example.com", edit: { volumes: [] }, found: [] },
-])("reports $found for $service with $edit", ({ service, edit, found }) => {
+])("the rule reports $found for $service with $edit", ({ service, edit, found }) => {
   const plan = planWith(service, () => edit, couchdb);
   expect(runRules([dataVolume], plan).map((finding) => finding.found)).toEqual(found);
 });

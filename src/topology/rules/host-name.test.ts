@@ -14,7 +14,7 @@ test.each([
   "ip6-localhost",
   "ip6-allnodes",
   "host.docker.internal",
-])("%s bypasses its host entry", (name) => {
+])("%s is reported because it would not resolve through its host entry", (name) => {
   expect(hostNameProblem(name)).toBeTypeOf("string");
 });
 

@@ -40,7 +40,7 @@ test.each([
     console: true,
     paths: ["fisco-console"],
   },
-])("a chain's images also need a source: $images, console $console", ({ images, console, paths }) => {
+])("a chain's images need a source too: images=$images, console=$console", ({ images, console, paths }) => {
   const { console: one, ...nodes } = wefeChain;
   const stack = settingsOf(wefeStack({}, { images, fisco: console ? { ...nodes, console: one } : nodes }));
   expect(runRules([imageSource], stack).map(({ path }) => path)).toEqual(
@@ -60,7 +60,7 @@ test.each([
   { change: {}, paths: [] },
   { change: { "servers.k1.arch": "arm64" }, paths: ["images.archives"] },
   { change: { "servers.k1.arch": "arm64", images: { references } }, paths: [] },
-])("archives are for one architecture: %j", ({ change, paths }) => {
+])("all servers that receive archives must have the same architecture: %j", ({ change, paths }) => {
   expect(pathsOf(archiveArchitecture, settingsWith(change) as FabricStack)).toEqual(paths);
 });
 
@@ -80,20 +80,23 @@ test.each([
     images: {},
     paths: ["images.archives"],
   },
-] as const)("the vendor's archives are for each architecture: $why", ({ on, images, paths }) => {
-  const stack = settingsOf(
-    wefeStack(
-      { package: { path: "wefe.tar", sha256, images } },
-      {
-        servers: Object.fromEntries(
-          Object.entries(serversOf({ u1: undefined, m1: undefined, f1: undefined }) ?? {}).map(
-            ([name, server]) => [name, name === on ? { ...server, arch: "arm64-v8.2" } : server],
+] as const)(
+  "with vendor archives for each architecture, the rule reports $paths for $why",
+  ({ on, images, paths }) => {
+    const stack = settingsOf(
+      wefeStack(
+        { package: { path: "wefe.tar", sha256, images } },
+        {
+          servers: Object.fromEntries(
+            Object.entries(serversOf({ u1: undefined, m1: undefined, f1: undefined }) ?? {}).map(
+              ([name, server]) => [name, name === on ? { ...server, arch: "arm64-v8.2" } : server],
+            ),
           ),
-        ),
-        fisco: { ...wefeChain, agencies: { union: { nodes: { node0: "u1", node1: "f1" } } } },
-        images: { archives: "images", registry: { server: "u1" } },
-      },
-    ),
-  );
-  expect(runRules([archiveArchitecture], stack).map(({ path }) => path)).toEqual(paths);
-});
+          fisco: { ...wefeChain, agencies: { union: { nodes: { node0: "u1", node1: "f1" } } } },
+          images: { archives: "images", registry: { server: "u1" } },
+        },
+      ),
+    );
+    expect(runRules([archiveArchitecture], stack).map(({ path }) => path)).toEqual(paths);
+  },
+);

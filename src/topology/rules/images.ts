@@ -59,7 +59,7 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
     if (architectures.length < 2) return [];
     return [
       at(["images", "archives"], {
-        message: "archives support one architecture, but the servers use two architectures",
+        message: "images.archives can hold only one architecture, but the servers use two architectures",
         found: architectures.join(" and "),
         allowed: "servers of one architecture, or images by reference",
         remedy: "use multi-platform images in images.references instead",

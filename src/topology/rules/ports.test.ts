@@ -29,19 +29,22 @@ describe("port exposure", () => {
       paths: ["servers.p1"],
     },
     { service: "peer0.org1.example.com", name: "grpc", to: { port: 65536 }, paths: ["servers.p1"] },
-  ])("reports $paths when port $name of $service binds to $to", ({ service, name, to, paths }) => {
+  ])("the rule reports $paths when port $name of $service binds to $to", ({ service, name, to, paths }) => {
     expect(pathsOf(portExposure, moved(service, name, to))).toEqual(paths);
   });
 
   test.each([
     { peers: 56, paths: [] },
     { peers: 57, paths: ["servers.p1"] },
-  ])("$peers peers on one server have ports below 65536: $paths", ({ peers, paths }) => {
-    // The 57th operations port would be 9443 + 56 * 1000 = 65443; the 58th 66443. peer0 is already on that server.
-    const more = Object.fromEntries(Array.from({ length: peers }, (_, n) => [`extra${n}`, "p1"]));
-    const settings = settingsWith({ "fabric.organizations.Org1.peers": { peer0: "p1", ...more } });
-    expect(pathsOf(portExposure, planNetwork(settings, { stack: "test" }))).toEqual(paths);
-  });
+  ])(
+    "with $peers additional peers on one server, ports above 65535 are reported at $paths",
+    ({ peers, paths }) => {
+      // The 57th operations port would be 9443 + 56 * 1000 = 65443; the 58th 66443. peer0 is already on that server.
+      const more = Object.fromEntries(Array.from({ length: peers }, (_, n) => [`extra${n}`, "p1"]));
+      const settings = settingsWith({ "fabric.organizations.Org1.peers": { peer0: "p1", ...more } });
+      expect(pathsOf(portExposure, planNetwork(settings, { stack: "test" }))).toEqual(paths);
+    },
+  );
 });
 
 describe("port own", () => {
@@ -85,7 +88,7 @@ describe("port twice", () => {
     { change: { "fabric.organizations.Org1.peers.peer1": "p1" }, paths: [] },
     { change: { "fabric.channels.mychannel.chaincodes": twoChaincodes() }, paths: [] },
     { change: { "fabric.channels.mychannel.chaincodes": twoChaincodes(9999, 9998) }, paths: [] },
-    // Reported once, although it affects all three peers.
+    // The conflict is reported once, although it affects all three peers.
     { change: { "fabric.channels.mychannel.chaincodes": twoChaincodes(9999, 9999) }, paths: ["servers.p3"] },
     {
       change: {

@@ -120,15 +120,15 @@ export const portTwice: Rule<Plan> = {
           .map(({ service, port }) => `${service.name} (${port.name})`)
           .join(" and ")}${others.length > 0 ? `; the same conflict exists on ${others.join(", ")}` : ""}`,
         allowed: "one service per port",
-        remedy: "set a different `port` for one of them, or remove the explicit port",
+        remedy: "set a different `port` for one of the services, or remove the explicit port",
       });
     });
   },
 };
 
 /**
- * Returns a key that groups collisions with the same cause. Dependent services such as chaincodes use the same port
- * next to each owner.
+ * Returns a key that groups collisions with the same cause. For example, a chaincode uses the same port on the server
+ * of each of its peers, so one setting can cause a collision on several servers.
  */
 function settingOf(group: readonly Claim[]): string {
   const beside = group.every(({ service }) => service.belongsTo !== undefined);

@@ -40,7 +40,7 @@ export function referenced(name: string): RequiredImage {
 }
 
 /** Creates a finding of the current rule, at a path relative to the rule's subject. */
-export type At = (path: Path, complaint: Violation) => Finding;
+export type At = (path: Path, violation: Violation) => Finding;
 
 /** A validation rule for part of the configuration, as a pure function. */
 export interface Rule<Subject> extends RuleDescription {
@@ -54,11 +54,11 @@ export function runRules<Subject>(
   base: Path = [],
 ): Finding[] {
   return rules.flatMap(({ id, severity, check }) =>
-    check(subject, (path, complaint) => ({
+    check(subject, (path, violation) => ({
       path: formatPath([...base, ...path]),
       rule: id,
       severity,
-      ...complaint,
+      ...violation,
     })),
   );
 }

@@ -54,7 +54,7 @@ describe("server fits", () => {
       paths: ["servers.p1.cpus", "servers.p1.memory", "servers.p1.disk"],
     },
   ])(
-    "reports $paths for a production peer and its chaincode on $cpus CPUs, $memory and $disk",
+    "the rule reports $paths for a production peer and its chaincode on $cpus CPUs, $memory of memory and $disk of disk",
     ({ cpus, memory, disk, paths }) => {
       const settings = settingsWith({
         "servers.p1.cpus": cpus,
@@ -65,7 +65,7 @@ describe("server fits", () => {
     },
   );
 
-  test("the finding lists the tier rows with their counts", () => {
+  test("the finding lists the size and instance count of each role", () => {
     const settings = settingsWith({
       "servers.k1.memory": "8GiB",
       "fabric.ordering.kafka.kafka2": { server: "k1", id: 2 },
@@ -89,7 +89,7 @@ describe("server fits", () => {
   test.each([
     { tier: "production", remedy: "or choose a lower tier than production" },
     { tier: "trial", remedy: "or use a larger server" },
-  ])("the remedy in $tier is applicable: $remedy", ({ tier, remedy }) => {
+  ])("in tier $tier, the remedy includes $remedy", ({ tier, remedy }) => {
     const settings = settingsWith({ tier, "servers.p1.memory": "600MiB" });
     const [finding] = runRules([serverFits], planNetwork(settings, { stack: "test" }));
     expect(finding?.remedy).toMatch(new RegExp(`${remedy}$`));

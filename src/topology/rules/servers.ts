@@ -65,7 +65,7 @@ const figures = [
   { key: "disk", of: "diskMiB", show: (amount: number) => formatSize(amount * MiB), what: "disk" },
 ] as const;
 
-/** Compares the sum of the services' tier rows with the server's declared capacity. */
+/** Compares the total tier sizes of a server's services with the server's declared capacity. */
 export const serverFits: Rule<Plan> = {
   id: "server-fits",
   severity: "error",
@@ -99,7 +99,7 @@ export const serverFits: Rule<Plan> = {
   },
 };
 
-/** `2 x production/kafka 6GiB, production/zookeeper 2GiB`. */
+/** Formats the rows, e.g. `2 x production/kafka 6GiB, production/zookeeper 2GiB`. */
 function sumOf(
   rows: readonly NeedRow[],
   of: (typeof figures)[number]["of"],

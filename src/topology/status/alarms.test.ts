@@ -29,7 +29,7 @@ test.each<[Partial<ObservedServer>, ...string[]]>([
   expect(Object.keys(alarms)).toEqual(expected.map((one) => one.split(" ")[1]));
 });
 
-test("a node is reported once for all its pods", () => {
+test("a node is reported only once, even if it runs several pods", () => {
   const pod = observedServer({ node: "n1", memoryPercent: 85 });
   expect(machinesAtRisk({ servers: { one: pod, other: pod } }).map(({ subject }) => subject)).toEqual([
     "node n1",

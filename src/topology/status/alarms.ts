@@ -20,7 +20,7 @@ export const commonAlarms = {
   },
   "node-restarted": {
     cause: "the machine restarted or lost power in the last 10 minutes",
-    action: "if this was unexpected, check its system log",
+    action: "if the restart was unexpected, check the machine's system log",
   },
   "node-memory": {
     cause: "memory usage exceeds 80 %; above 90 % the kernel may start killing processes",
@@ -44,16 +44,16 @@ export const commonAlarms = {
     cause:
       "the container was removed or cannot be created: a volume or file is missing, or a quota or policy blocks it",
     action:
-      "fix the reported cause, then run pulumi up --refresh: it recreates the container, or prints the recovery command for a lost volume",
+      "fix the reported cause, then run pulumi up --refresh, which recreates the container or prints the recovery command for a lost volume",
   },
   "volume-emptied": {
     cause:
       "the service's data is lost; starting the service with an empty volume and its existing identity can harm the quorum",
-    action: "./consortium replace SERVICE",
+    action: "run ./consortium replace SERVICE",
   },
   "claim-terminating": {
     cause:
-      "its PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod terminates",
+      "the service's PersistentVolumeClaim was deleted; Kubernetes releases the volume as soon as the pod terminates",
     action:
       "do not delete the pod or drain its node; run the commands printed with this alarm, which retain the volume and bind it again",
   },
@@ -65,16 +65,18 @@ export const commonAlarms = {
   "start-failed": {
     cause:
       "the container is in a crash loop: wrong settings or version, corrupt data, or insufficient memory",
-    action: "./consortium logs SERVICE; if a change caused it, revert the change and run pulumi up",
+    action:
+      "run ./consortium logs SERVICE; if a change caused the crash, revert the change and run pulumi up",
   },
-  stopped: { cause: "the container was stopped manually", action: "./consortium start SERVICE" },
+  stopped: { cause: "the container was stopped manually", action: "run ./consortium start SERVICE" },
   restarted: {
     cause: "the container exited and was restarted in the last 10 minutes",
-    action: "if it recurs, compare its memory usage with its limit: ./consortium stats",
+    action:
+      "if the restarts continue, run ./consortium stats and compare the container's memory usage with its limit",
   },
   unhealthy: {
-    cause: "the service is not ready: it is starting, overloaded, or missing a dependency",
-    action: "./consortium logs SERVICE; if it hangs, ./consortium restart SERVICE",
+    cause: "the service is not ready because it is starting, is overloaded, or is missing a dependency",
+    action: "run ./consortium logs SERVICE; if the service hangs, run ./consortium restart SERVICE",
   },
   "outside-address": {
     cause:

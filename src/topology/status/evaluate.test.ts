@@ -35,8 +35,8 @@ test("a network without problems is healthy", () => {
   });
 });
 
-describe("a server", () => {
-  test("that is unreachable is reported once, and its services are unknown", () => {
+describe("servers", () => {
+  test("an unreachable server is reported once, and its services have the state `unknown`", () => {
     const { k1, ...servers } = healthyServers();
     const given = { servers, away: { k1: "10.0.0.14: cannot be reached" } };
     expect(findings(given)).toEqual(["bad k1: 10.0.0.14: cannot be reached"]);
@@ -50,7 +50,7 @@ describe("a server", () => {
     expect(report.notShown).toEqual(["data from k1 (no response)"]);
   });
 
-  test("whose Docker does not respond still reports its full disk", () => {
+  test("a full disk is reported even if Docker does not respond on that server", () => {
     const servers = withServer("k1", {
       containers: [],
       engineProblem: "no answer within 20 s",
@@ -58,12 +58,12 @@ describe("a server", () => {
     });
     expect(findings({ servers })).toEqual([
       "bad k1: Docker does not respond: no answer within 20 s",
-      "bad k1: /var/lib/docker is 100 % full, 1 MiB free: free up space or expand it",
+      "bad k1: /var/lib/docker is 100 % full, 1 MiB free: free up space or expand the disk",
     ]);
   });
 });
 
-describe("a container", () => {
+describe("containers", () => {
   test.each([
     {
       as: { status: "exited", exitCode: 137, outOfMemory: true },
@@ -71,7 +71,7 @@ describe("a container", () => {
     },
     {
       as: { status: "exited", exitCode: 2, startProblem: "no space left on device" },
-      says: "bad kafka1 on k1: exited, exit status 2; Docker cannot start it: no space left on device; fix the cause, then run ./consortium start",
+      says: "bad kafka1 on k1: exited, exit status 2; Docker cannot start the container: no space left on device; fix the cause, then run ./consortium start",
     },
     { as: { status: "restarting", exitCode: 1 }, says: "bad kafka1 on k1: restarting, exit status 1" },
     { as: { health: "unhealthy" }, says: "bad kafka1 on k1: Docker's health check fails" },
@@ -79,18 +79,18 @@ describe("a container", () => {
     { as: { restarts: 3, upSeconds: 12 }, says: "warn kafka1 on k1: Docker restarted it 12 s ago" },
     { as: { restarts: 3, upSeconds: 600 }, says: undefined },
     { as: { health: "healthy" }, says: undefined },
-  ])("$as: $says", ({ as, says }) => {
+  ])("a container with $as produces the finding $says", ({ as, says }) => {
     const servers = withServer("k1", { containers: [container("dev-kafka1", as)] });
     expect(findings({ servers })).toEqual(says === undefined ? [] : [says]);
   });
 
-  test("that is absent is unhealthy", () => {
+  test("an absent container is unhealthy", () => {
     expect(findings({ servers: withServer("k1", { containers: [] }) })).toEqual([
       "bad kafka1 on k1: its container is absent",
     ]);
   });
 
-  test("that is not in the plan is a warning, unless it belongs to an admin operation", () => {
+  test("a container that is not in the plan produces a warning, unless it belongs to an admin operation", () => {
     const servers = withServer("k1", {
       containers: [
         container("dev-kafka1"),
@@ -105,7 +105,7 @@ describe("a container", () => {
 });
 
 describe("ZooKeeper", () => {
-  test("reports the leader and followers", () => {
+  test("the report lists the leader and the followers", () => {
     const report = statusOf(
       plan,
       plan.services,
@@ -115,7 +115,7 @@ describe("ZooKeeper", () => {
     expect(report.good).toBe(true);
   });
 
-  test("without a leader is unhealthy", () => {
+  test("an ensemble without a leader is unhealthy", () => {
     expect(findings({ quorums: [quorum("zookeeper", ensemble("FFF"))] })).toEqual([
       "bad zookeeper: 1: 0 leaders (1 follower, 2 follower, 3 follower)",
     ]);
@@ -123,7 +123,7 @@ describe("ZooKeeper", () => {
 });
 
 describe("Kafka", () => {
-  test("reports controller, brokers and replicas", () => {
+  test("the report lists the controller, the brokers and the replicas", () => {
     const health = brokers(4, "1234", "ch: 123/123", "sys: 234/234");
     const report = statusOf(
       plan,
@@ -141,13 +141,13 @@ describe("Kafka", () => {
     });
   });
 
-  test("a down broker leaves partitions under-replicated, and too many block writes", () => {
+  test("one down broker leaves partitions under-replicated, and too many down brokers prevent writes", () => {
     expect(findings({ quorums: [quorum("kafka", brokers(4, "14", "ch: 124/14", "sys: 234/4"), 2)] })).toEqual(
       [
         "bad kafka: 2: its container is absent",
         "bad kafka: 3: its container is absent",
         "bad kafka: these partitions have fewer than 2 in-sync replicas and reject writes: sys-0",
-        "bad kafka: under-replicated: ch-0",
+        "bad kafka: these partitions are under-replicated: ch-0",
       ],
     );
   });
@@ -175,7 +175,7 @@ describe("ledgers", () => {
     { bar: { mychannel: 8 }, says: [] },
     { bar: { mychannel: 7 }, says: ["bad bar.org5.example.com: channel mychannel: height 7 of 8"] },
     { bar: {}, says: ["bad bar.org5.example.com: has not joined channel mychannel; pulumi up joins it"] },
-  ])("$bar with an initial maximum height of 8: $says", ({ bar, says }) => {
+  ])("with a target height of 8, a peer at heights $bar produces the findings $says", ({ bar, says }) => {
     expect(findings({ quorums: [peers(bar)], heights: { mychannel: 8 } })).toEqual(says);
   });
 
@@ -235,30 +235,33 @@ describe("a file system with data", () => {
     { usedPercent: 84, says: [], good: true },
     {
       usedPercent: 85,
-      says: ["warn k1: /data is 85 % full, 700 MiB free: free up space or expand it"],
+      says: ["warn k1: /data is 85 % full, 700 MiB free: free up space or expand the disk"],
       good: true,
     },
     {
       usedPercent: 94,
-      says: ["warn k1: /data is 94 % full, 700 MiB free: free up space or expand it"],
+      says: ["warn k1: /data is 94 % full, 700 MiB free: free up space or expand the disk"],
       good: true,
     },
     {
       usedPercent: 95,
-      says: ["bad k1: /data is 95 % full, 700 MiB free: free up space or expand it"],
+      says: ["bad k1: /data is 95 % full, 700 MiB free: free up space or expand the disk"],
       good: false,
     },
-  ])("$usedPercent % used: $says", ({ usedPercent, says, good }) => {
-    const disks = [
-      { path: "/data", sizeKiB: 4_194_304, freeKiB: 716_800, usedPercent, volumes: ["dev-kafka1-data"] },
-    ];
-    const servers = withServer("k1", { disks });
-    expect(findings({ servers })).toEqual(says);
-    expect(statusOf(plan, plan.services, healthyObservation({ servers })).good).toBe(good);
-  });
+  ])(
+    "a file system that is $usedPercent % full produces the findings $says",
+    ({ usedPercent, says, good }) => {
+      const disks = [
+        { path: "/data", sizeKiB: 4_194_304, freeKiB: 716_800, usedPercent, volumes: ["dev-kafka1-data"] },
+      ];
+      const servers = withServer("k1", { disks });
+      expect(findings({ servers })).toEqual(says);
+      expect(statusOf(plan, plan.services, healthyObservation({ servers })).good).toBe(good);
+    },
+  );
 });
 
-describe("a certificate", () => {
+describe("certificates", () => {
   const at = (notAfter: string) =>
     withServer("p1", {
       certificates: [
@@ -271,20 +274,23 @@ describe("a certificate", () => {
     {
       notAfter: "2025-06-30T23:00:00.000Z",
       says: [
-        "warn certificate peer0.org1.example.com tls: expires in 29 days, 2025-06-30T23:00:00.000Z; pulumi up renews it with the same key",
+        "warn certificate peer0.org1.example.com tls: expires in 29 days, 2025-06-30T23:00:00.000Z; run pulumi up to renew the certificate with the same key",
       ],
     },
     {
       notAfter: "2025-05-31T00:00:00.000Z",
       says: [
-        "bad certificate peer0.org1.example.com tls: expired 2025-05-31T00:00:00.000Z; pulumi up renews it with the same key",
+        "bad certificate peer0.org1.example.com tls: expired 2025-05-31T00:00:00.000Z; run pulumi up to renew the certificate with the same key",
       ],
     },
-  ])("until $notAfter on 1 June: $says", ({ notAfter, says }) => {
-    expect(findings({ servers: at(notAfter) })).toEqual(says);
-  });
+  ])(
+    "on 1 June, a certificate that is valid until $notAfter produces the findings $says",
+    ({ notAfter, says }) => {
+      expect(findings({ servers: at(notAfter) })).toEqual(says);
+    },
+  );
 
-  test("is read from its server if present, otherwise from the outputs, and sorted by expiry", () => {
+  test("certificates are read from their servers if present, otherwise from the outputs, and are sorted by expiry", () => {
     const { certificates } = statusOf(
       plan,
       plan.services,

@@ -116,12 +116,12 @@ function quorumFindings(
   quorums: readonly ObservedQuorum[],
   statuses: readonly ServiceStatus[],
 ): StatusFinding[] {
-  const output = badServices(statuses);
+  const alreadyReported = badServices(statuses);
   const evaluated = networkStatusRules.flatMap(({ quorumTypes = [] }) => quorumTypes);
   const others = quorums.filter(({ health }) => !evaluated.includes(health.rules.kind));
   return others.flatMap(({ name, quorum, health }) =>
     unmetQuorumConditions(quorum, health)
-      .filter(({ member }) => !output.has(member))
+      .filter(({ member }) => !alreadyReported.has(member))
       .map(({ member, condition }) => ({
         level: "bad" as const,
         subject: `${name}: ${member}`,
@@ -156,7 +156,7 @@ function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
           {
             level,
             subject: server,
-            says: `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand it`,
+            says: `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand the disk`,
             alarm: "disk-full",
           },
         ],
@@ -165,14 +165,14 @@ function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
 
 /** Returns the certificates found on the servers, plus those only in the outputs, such as user certificates. */
 function certificatesOf(plan: Plan, { servers, outputs, now }: Observation): CertificateStatus[] {
-  const ends = new Map(Object.entries(outputs?.certificates ?? {}));
-  const held = new Map<string, string>();
+  const expiries = new Map(Object.entries(outputs?.certificates ?? {}));
+  const onServers = new Map<string, string>();
   for (const { certificates } of Object.values(servers))
     for (const { name, notAfter } of certificates) {
-      const other = held.get(name);
-      if (other === undefined || notAfter < other) held.set(name, notAfter);
+      const other = onServers.get(name);
+      if (other === undefined || notAfter < other) onServers.set(name, notAfter);
     }
-  return [...new Map([...ends, ...held])]
+  return [...new Map([...expiries, ...onServers])]
     .map(([name, notAfter]): CertificateStatus => {
       const left = (Date.parse(notAfter) - now.getTime()) / dayMs;
       const daysLeft = Math.floor(left);
@@ -217,7 +217,7 @@ function notShown({ outputs, servers, away, notAsked = [] }: Observation): strin
   const noEngine = Object.entries(servers)
     .filter(([, { engineProblem }]) => engineProblem !== undefined)
     .map(([server]) => server);
-  const silent = [...Object.keys(away), ...noEngine];
+  const unresponsive = [...Object.keys(away), ...noEngine];
   return [
     ...(outputs?.certificates
       ? []
@@ -225,7 +225,7 @@ function notShown({ outputs, servers, away, notAsked = [] }: Observation): strin
           "user and CA certificates that are stored only in the stack outputs, because the outputs could not be read",
         ]),
     ...notAsked,
-    ...(silent.length === 0 ? [] : [`data from ${silent.join(", ")} (no response)`]),
+    ...(unresponsive.length === 0 ? [] : [`data from ${unresponsive.join(", ")} (no response)`]),
   ];
 }
 

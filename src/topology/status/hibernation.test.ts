@@ -24,7 +24,7 @@ describe("a hibernated network", () => {
     );
   const stopped: ObservedQuorum = quorum("zookeeper", ensemble("xxx"));
 
-  test("has no findings but is not healthy", () => {
+  test("a hibernated network has no findings but does not count as healthy", () => {
     const report = statusOf(
       plan,
       plan.services,
@@ -38,7 +38,7 @@ describe("a hibernated network", () => {
     );
   });
 
-  test("still reports absent containers, running containers and unreachable servers", () => {
+  test("absent containers, running containers and unreachable servers are still reported", () => {
     const { k1, k2, p1, ...servers } = hibernated();
     if (!k2 || !p1) throw new Error("no such servers");
     expect(
@@ -58,7 +58,7 @@ describe("a hibernated network", () => {
     ]);
   });
 
-  test("uses the latest record if the servers disagree", () => {
+  test("the latest hibernation record is used if the servers' records differ", () => {
     const { k1, ...servers } = hibernated();
     if (!k1) throw new Error("no such server");
     const later = { since: "2026-02-02T03:04:05.000Z", by: "ben@desk" };

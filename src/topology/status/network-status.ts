@@ -12,12 +12,12 @@ export interface NetworkStatusRules {
   readonly quorumTypes?: readonly string[];
   /** The alarms that are specific to this network type. */
   readonly alarms?: Alarms;
-  /** Returns its parts of the report by key, e.g. `kafka`. Empty if the stack has no such network. */
+  /** Returns the network's parts of the report by key, e.g. `kafka`. Empty if the stack has no such network. */
   parts(plan: Plan, observed: Observation): Readonly<Record<string, unknown>>;
   /** Renders those parts as text, one line each. */
   lines(parts: Readonly<Record<string, unknown>>): readonly string[];
-  /** Returns its findings. @param said services that already have a `bad` finding */
-  findings(plan: Plan, observed: Observation, output: ReadonlySet<string>): readonly StatusFinding[];
-  /** Reports lagging ledgers. Under load, a second probe may show that they have caught up. */
+  /** Returns the network's findings. @param alreadyReported the services that already have a `bad` finding */
+  findings(plan: Plan, observed: Observation, alreadyReported: ReadonlySet<string>): readonly StatusFinding[];
+  /** Reports lagging ledgers. On a network under load, a second probe may show that the ledgers have caught up. */
   behind?(plan: Plan, observed: ObservedQuorums): readonly StatusFinding[];
 }

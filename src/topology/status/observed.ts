@@ -41,7 +41,7 @@ export interface ObservedDisk {
 
 /** A certificate in a container's file. */
 export interface ObservedCertificate {
-  /** As in the stack's output: `peer0.org1.example.com tls`, `ca.org1.example.com`. */
+  /** The certificate's name in the stack outputs, e.g. `peer0.org1.example.com tls`, `ca.org1.example.com`. */
   readonly name: string;
   readonly container: string;
   /** Expiry time, ISO 8601. */
@@ -70,12 +70,12 @@ export interface ObservedServer {
   readonly node?: string;
   /** Memory usage of the machine in percent, excluding reclaimable memory. */
   readonly memoryPercent?: number;
-  /** Machine uptime in seconds, if the stack's services existed before the boot. */
+  /** Machine uptime in seconds. Set only if the stack's services already existed before the machine last booted. */
   readonly bootedSeconds?: number;
   readonly containers: readonly ObservedContainer[];
   readonly disks: readonly ObservedDisk[];
   readonly certificates: readonly ObservedCertificate[];
-  /** The hibernation record of the network that owns the server. Absent if it is awake. */
+  /** The hibernation record of the network that owns the server. Absent if the network is not hibernated. */
   readonly sleep?: ObservedHibernation;
   /** The record of that network's migration. Absent when there was none. */
   readonly migration?: ObservedMigration;
@@ -100,18 +100,18 @@ export interface PublicOutputs extends Readonly<Record<string, unknown>> {
 
 /** One complete observation of a network. */
 export interface Observation {
-  /** By server. Unreachable servers are in `away` instead. */
+  /** The state of each reachable server. Unreachable servers are listed in `away`. */
   readonly servers: Readonly<Record<string, ObservedServer>>;
   /** Unreachable servers, with the reason. */
   readonly away: Readonly<Record<string, string>>;
   readonly quorums: readonly ObservedQuorum[];
-  /** Greatest height of each channel when the observation started. Every ledger must reach it by the end. */
+  /** The greatest height of each channel at the start of the observation. Every member must reach it by the end. */
   readonly heights: Readonly<Record<string, number>>;
   /** Probe errors by service, for services outside any quorum. */
   readonly unanswered: Readonly<Record<string, string>>;
   /** Services that responded to a client call. */
   readonly answered?: readonly string[];
-  /** Other skipped checks, with the reason. */
+  /** Checks that were skipped, each with the reason. */
   readonly notAsked?: readonly string[];
   /** The non-secret stack outputs. Absent if they could not be read. */
   readonly outputs?: PublicOutputs;

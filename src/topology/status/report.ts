@@ -14,7 +14,7 @@ export interface StatusFinding {
   readonly alarm?: string;
 }
 
-/** The status of one service: one line. */
+/** The status of one service, printed as one line. */
 export interface ServiceStatus {
   readonly service: string;
   readonly role: string;
@@ -22,7 +22,7 @@ export interface ServiceStatus {
   /** Docker's container state, `absent`, or `unknown` if the server or Docker does not respond. */
   readonly state: string;
   readonly level: Level;
-  /** Its current role (`leader`, `controller`, `serves`), `asleep`, or a description of its problem. */
+  /** The service's current role (`leader`, `controller`, `serves`), `asleep` if hibernated, or its problem. */
   readonly says: string;
   /** Name of the alarm that it raises. */
   readonly alarm?: string;
@@ -53,7 +53,7 @@ export interface StatusReport extends Readonly<Record<string, unknown>> {
   readonly stack: string;
   /** Whether the network is healthy. False if it is hibernated or a check was skipped (`notShown`). */
   readonly good: boolean;
-  /** The time and user of the hibernation. Absent if the network is awake. */
+  /** When the network was hibernated, and by which user. Absent if the network is not hibernated. */
   readonly hibernated?: ObservedHibernation;
   readonly services: readonly ServiceStatus[];
   /** Block heights by ledger, then by member. */

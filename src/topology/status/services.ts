@@ -42,9 +42,9 @@ function evaluateService(
   observed: Observation,
 ): ServiceVerdict {
   if (!container) return { level: "bad", says: "its container is absent", alarm: "create-failed" };
-  const sleeps = hibernationOf(observed) !== undefined;
-  if (sleeps && !runs(container)) return { level: "good", says: "asleep" };
-  if (sleeps)
+  const isHibernated = hibernationOf(observed) !== undefined;
+  if (isHibernated && !runs(container)) return { level: "good", says: "asleep" };
+  if (isHibernated)
     return { level: "bad", says: "is running although the network is hibernated; run ./consortium wake" };
   if (container.obstacle)
     return { level: "bad", says: container.obstacle.says, alarm: container.obstacle.kind };
@@ -62,7 +62,7 @@ function evaluateService(
     const next =
       problem === undefined
         ? ""
-        : `; Docker cannot start it: ${problem}; fix the cause, then run ./consortium start`;
+        : `; Docker cannot start the container: ${problem}; fix the cause, then run ./consortium start`;
     return {
       level: "bad",
       says: `${container.status}, exit status ${container.exitCode}${why}${next}`,
@@ -70,11 +70,11 @@ function evaluateService(
     };
   }
   const runner = observed.servers[service.server]?.node === undefined ? "Docker" : "the kubelet";
-  const trouble = notReadyReasonOf(service, observed);
-  if (trouble !== undefined) return { level: "bad", says: trouble, alarm: "unhealthy" };
+  const notReadyReason = notReadyReasonOf(service, observed);
+  if (notReadyReason !== undefined) return { level: "bad", says: notReadyReason, alarm: "unhealthy" };
   if (container.health === "unhealthy")
     return { level: "bad", says: `${runner}'s health check fails`, alarm: "unhealthy" };
-  // Docker may run its first health check long after the readiness check, so the latter takes precedence.
+  // Docker may run its first health check long after the readiness check, so the readiness check takes precedence.
   if (container.health === "starting" && !service.ready?.length)
     return { level: "warn", says: "Docker's health check has not passed yet" };
   if (container.restarts > 0 && (container.upSeconds ?? 0) < settledSeconds)

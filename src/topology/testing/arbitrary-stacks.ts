@@ -33,7 +33,7 @@ function numbered(entries: readonly [string, string][], ports: readonly (number 
   );
 }
 
-/** Explicit ports. Some are default ports of other roles, which must then be reallocated. */
+/** Generates explicit ports. Some are default ports of other roles, so those roles must be given other ports. */
 const ownPorts = fc.shuffledSubarray(
   [9092, 10_092, 2181, 2888, 7050, 7051, 7052, 8443, 9443, 5984, 20_100, 20_101],
   {

@@ -5,8 +5,8 @@ import type { PlannedService } from "../model/service.js";
 import { thirteenServers } from "./stack.js";
 
 /**
- * A service that uses every option a package may request. It borrows a Fabric role, because every role needs tier rows,
- * callers and rules.
+ * A service that uses every option a package may request. It has a Fabric role only because every service needs a role
+ * with tier sizes, callers and rules.
  */
 export const bridgedService: PlannedService = {
   name: "mysql",

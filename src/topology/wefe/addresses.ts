@@ -54,8 +54,9 @@ export function resolveFederationAddresses(
 }
 
 /**
- * Selects the node that the union dials. Nodes accept only SDKs of their own agency. The console's agency is used,
- * because it deploys the union's contracts. Prefers a node on the union's server, then the agency's first node.
+ * Selects the chain node that the union connects to. Nodes accept only SDKs of their own agency. The console's agency
+ * is used, because the console deploys the union's contracts. A node on the union's server is preferred. Otherwise the
+ * agency's first node is used.
  */
 function chainOf(
   { nodes, sdks, groupId }: FiscoPlan,
@@ -85,10 +86,10 @@ export type HostResolution =
   | { readonly kind: "address"; readonly address: string }
   /** The name is not known. */
   | { readonly kind: "unknown" }
-  /** The name refers to the chain, but the union has none. Reported by the rule wefe-chain-missing. */
+  /** The name refers to the chain, but the union has no chain. The rule wefe-chain-missing reports this. */
   | { readonly kind: "no-chain" };
 
-/** Resolves a name in `extra_hosts` by the catalogue. `written` is the value in the vendor's file. */
+/** Looks up an `extra_hosts` name in the service catalogue. `written` is the value in the vendor's file. */
 export function resolveHost(
   name: string,
   written: string,
@@ -104,9 +105,9 @@ export function resolveHost(
 }
 
 /**
- * Returns the address of a middleware service: an existing instance, otherwise the local or the union's server.
- * If an existing union is known only by host name, the union's names in a member's files resolve to the member's own
- * server, as with `init compose --all` (WeFe deployment manual, 4).
+ * Returns the address of a middleware service: the configured existing instance, or else the side's own server or the
+ * union's server. If the URL of an existing union has a host name instead of an IP address, the union's middleware
+ * names resolve to the member's own server, as with `init compose --all` (WeFe deployment manual, 4).
  */
 function addressOfMiddleware(
   what: Middleware,

@@ -80,7 +80,7 @@ test("contracts that import different files of the same name are rejected", () =
     ["A", "B"],
   );
   expect(findings.map(({ message }) => message)).toEqual([
-    "the package has several files Table.sol, and they differ",
+    "the package has several files named Table.sol with different content",
   ]);
 });
 

@@ -90,11 +90,11 @@ function missing(name: string): Finding {
 
 function conflictingSources(name: string, paths: readonly string[]): Finding {
   return settingFinding("wefe-contract-source", "wefe.package", {
-    message: `the package has several files ${name}, and they differ`,
+    message: `the package has several files named ${name} with different content`,
     found: paths.join(", "),
     allowed: "one file, or identical files",
     remedy:
-      "ask the vendor which one to deploy; extract the package, keep only that file, and set wefe.package.path to the directory",
+      "ask the vendor which file to deploy; extract the package, keep only that file, and set wefe.package.path to the directory",
   });
 }
 
@@ -103,7 +103,8 @@ function importOutsideDirectory(file: string, written: string): Finding {
     message: "the contract imports a file outside its directory",
     found: `import "${written}"`,
     allowed: `import "./NAME.sol"`,
-    remedy: "ask the vendor how to deploy it: the console compiles only files in one directory",
+    remedy:
+      "ask the vendor how to deploy this contract, because the console compiles only files in one directory",
   });
 }
 
@@ -130,5 +131,5 @@ const comment = String.raw`\/\/[^\n\r]*|\/\*[\s\S]*?\*\/`;
 const text = String.raw`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`;
 const imported = String.raw`\bimport\b(?:[^"';/]|${comment})*?(?<quote>["'])(?<path>[^"'\n]*)\k<quote>`;
 
-/** Comments come first and string literals are matched too, so that no import inside of them is found. */
+/** Matches import statements. It also matches comments and string literals, so that imports inside them are skipped. */
 const statements = new RegExp(`${comment}|${imported}|${text}`, "g");

@@ -9,13 +9,13 @@ describe("sources of the contracts that the union's services look up", () => {
       .filter(({ path }) => path.endsWith(".sol"))
       .map(({ path, mode }) => [path, mode]);
 
-  test("are copied from the package into the console", async () => {
+  test("the sources are copied from the package into the console", async () => {
     const { plan } = await planOf(wefeStack());
     expect(sourcesIn(plan)).toHaveLength(15);
     expect(sourcesIn(plan)[0]).toEqual([`${solidity}/BloomFilterContract.sol`, "0644"]);
   });
 
-  test("recreate only the console when they change", async () => {
+  test("changing a source recreates only the console", async () => {
     const { plan: before } = await planOf(wefeStack());
     const { plan: after } = await planOf(wefeStack(), (read) => {
       const changed = (text: string | undefined) =>
@@ -28,7 +28,7 @@ describe("sources of the contracts that the union's services look up", () => {
     expect(changed.map(({ name }) => name)).toEqual(["fisco-console"]);
   });
 
-  test("are not required with an existing chain", async () => {
+  test("the sources are not required if the union uses an existing chain", async () => {
     const existing = { fisco: "10.9.9.9" };
     const { plan, findings } = await planOf(wefeStack({ union: { server: "u1", existing } }), (read) => ({
       ...read,
@@ -41,7 +41,7 @@ describe("sources of the contracts that the union's services look up", () => {
     expect(sourcesIn(plan)).toEqual([]);
   });
 
-  test("are reported if missing", async () => {
+  test("missing sources are reported", async () => {
     const { findings } = await planOf(wefeStack(), (read) => ({
       ...read,
       files: {

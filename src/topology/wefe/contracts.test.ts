@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { unionContracts } from "./contracts.js";
 
-test("union and manager together look up 15 contracts, each once", () => {
+test("the union and manager services together require 15 distinct contracts", () => {
   expect(unionContracts).toHaveLength(15);
   expect(new Set(unionContracts).size).toBe(15);
   expect(unionContracts[0]).toBe("MemberContract");

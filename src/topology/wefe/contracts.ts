@@ -1,6 +1,6 @@
 /**
  * Contracts that WeFe's services look up in the chain's name service when they start (tianmiantech/WeFe 2.5.0,
- * ContractName.java). We assume that 3.8 looks up the same ones.
+ * ContractName.java). We assume that WeFe 3.8 looks up the same contracts.
  */
 
 /** Contracts that the union service looks up. It exits if one is missing. */

@@ -31,7 +31,7 @@ test.each([
   ["location /manager-service/ proxy_pass", false],
   ["tokenizer", false],
   ["block.chain.certPath", false],
-])("%s names a credential: %s", (key, credential) => {
+])("for the key %s, namesCredential returns %s", (key, credential) => {
   expect(namesCredential(key)).toBe(credential);
 });
 
@@ -49,7 +49,7 @@ test.each([
   { key: "url", value: "jdbc:mysql://mysql.service:3306/a?useUnicode=true", credential: false },
   { key: "JAVA_OPTS", value: "-Xmx1g -Dnacos.password=nacos1", credential: true },
   { key: "JAVA_OPTS", value: "-Xms256m -Xmx1024m", credential: false },
-])("$key=$value: $credential", ({ key, value, credential }) => {
+])("for $key=$value, isCredential returns $credential", ({ key, value, credential }) => {
   expect(isCredential(key, value)).toBe(credential);
 });
 
@@ -67,7 +67,7 @@ test.each([
   ["wget -q -O- http://127.0.0.1:8080/service/alive | grep -q spend", undefined],
   ["nc -z 127.0.0.1 27017", undefined],
   ["PGPASSWORD=secret1 psql -c 'select 1'", "PGPASSWORD=*** psql -c 'select 1'"],
-])("%s", (text, masked = text) => {
+])("credentials, and nothing else, are masked in %s", (text, masked = text) => {
   expect(maskText(text)).toBe(masked);
 });
 

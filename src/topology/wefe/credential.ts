@@ -1,13 +1,13 @@
 /**
  * Detects passwords, keys and tokens in a vendor's package. The package is closed source, so detection is by name.
- * Ambiguous values count as credentials: they are only hidden, and still work.
+ * An ambiguous value counts as a credential. That is harmless, because it is only hidden and still works.
  */
 
 /** Words in a key that mean a credential, also at the end of a longer word (`MYSQLPASSWORD`, `requirepass`). */
 const wordPattern =
   /(?:passwords?|passwd|passphrase|pwd|secrets?|tokens?|credentials?|apikey|accesskey)$|^(?:pass|private|auth|authorization|masterauth)$|(?<!by|com)pass$/;
 
-/** Words that make a following `key` a credential, unlike a public key, a primary key or a map key. */
+/** Words that mark a credential if `key` follows them. Other uses, such as public key or primary key, do not match. */
 const keyKinds =
   /^(?:access|aes|api|app|des|encrypt|encryption|jwt|master|private|rsa|secret|sign|signing|sm4|ssh)$/;
 
@@ -47,7 +47,7 @@ const mask = "***";
 
 /**
  * Patterns that find a credential in a text, e.g. a command, a URL or Java options. The last group is the credential.
- * Each starts at a word boundary and ends before its next possible start, so that matching takes linear time.
+ * Each pattern starts at a word boundary and stops before its next possible match, so that matching takes linear time.
  */
 const credentialPatterns: readonly RegExp[] = [
   // scheme://user:PASSWORD@host
@@ -85,12 +85,12 @@ function maskPairs(text: string): string {
   let masked = "";
   let at = 0;
   for (const { 0: whole, 1: key = "", 2: separator = "", index } of text.matchAll(keys)) {
-    // The key may have been part of the value before it.
+    // Skip a key that is part of the previous masked value.
     if (index < at) continue;
     const from = index + whole.length;
     // Two words in a row are a pair only if the first is an option: `--requirepass PASSWORD`.
     const paired = /\S/.test(separator) || (key.startsWith("-") && text[from] !== "-");
-    // The value is read last: it may be as long as the text.
+    // Read the value only for a credential key, because a value may be as long as the whole text.
     const value = paired && namesCredential(key) ? valueAt(text, from) : "";
     if (value === "" || booleanValues.test(value) || reference.test(value)) continue;
     masked += text.slice(at, from) + mask;
@@ -104,7 +104,7 @@ function valueAt(text: string, from: number): string {
   return values.exec(text)?.[0] ?? "";
 }
 
-/** Joins a command's words for matching. It is whitespace, so that an option's value is still found. */
+/** The separator that joins a command's words. It is whitespace, so that the patterns still match `--option value`. */
 const wordSeparator = "\f";
 
 /**

@@ -48,7 +48,7 @@ export const wefePlanRules = [
     severity: "error",
     holds:
       "the package must contain exactly one Solidity source file for each contract that the union requires",
-    source: "WeFe, ContractName.java, lists 15 contracts. Their source files are located by file name",
+    source: "WeFe's ContractName.java lists 15 contracts. Their source files are located by file name",
   },
   {
     id: "wefe-contract-import",

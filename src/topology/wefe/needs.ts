@@ -58,7 +58,7 @@ function excessOverUnionSizing(
   return [{ name: `${names}: excess over the union's sizing`, count: 1, cpus: 0, memoryMiB, diskMiB: 0 }];
 }
 
-/** Returns the sizing name for the sides on one server, e.g. `trial/wefe union + trial/wefe member`. */
+/** Returns the display name of one server's sizing, e.g. `trial/wefe union + trial/wefe member`. */
 export function sideRowName(sides: readonly { readonly side: WefeSide; readonly tier: string }[]): string {
   return sides.map(({ side, tier }) => `${tier}/wefe ${side}`).join(" + ");
 }

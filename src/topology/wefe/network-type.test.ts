@@ -34,7 +34,7 @@ describe("chain limits", () => {
     ["production", 2, 2.5 * GiB, 32],
     ["production", 4, 1.25 * GiB, 32],
   ] as const)(
-    "%s, %i nodes on the union's server: %d MiB each, and the server needs %d GiB",
+    "in tier %s, each of %i nodes on the union's server gets %d MiB, and the server needs %d GiB",
     async (tier, nodes, each, needed) => {
       const { plan } = await planOf(besideUnion(tier, nodes));
       const given = plan.services
@@ -46,7 +46,7 @@ describe("chain limits", () => {
   );
 
   test.each(["trial", "economy", "production"] as const)(
-    "%s: the union and WeFe's default two nodes fit within the union's sizing",
+    "in tier %s, the union and WeFe's two default chain nodes fit within the union's sizing",
     async (tier) => {
       const { plan } = await planOf(besideUnion(tier, 2));
       const given = plan.services
@@ -56,7 +56,7 @@ describe("chain limits", () => {
     },
   );
 
-  test("nodes that exceed the union's sizing are reported with the extra memory", async () => {
+  test("if the nodes exceed the union's sizing, the finding states the additional memory", async () => {
     const stack = besideUnion("economy", 4);
     const { plan } = await planOf({
       ...stack,

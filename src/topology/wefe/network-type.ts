@@ -16,11 +16,11 @@ import { wefeStackRules } from "./rules/index.js";
 import { wefeText } from "./text.js";
 
 /**
- * The roles of a federation. Services dial WeFe's own host names, which resolve to servers. The planner creates a
+ * The roles of a federation. Services connect to WeFe's own host names, which resolve to servers. The planner creates a
  * volume for each data path in the compose files.
  */
 const wefeRoles: Readonly<Record<string, RoleTraits>> = {
-  // Only its own server dials it (WeFe deployment manual, 3.3, 5, 7.13).
+  // Only services on the same server connect to a data service (WeFe deployment manual, 3.3, 5, 7.13).
   "wefe-data": { title: "WeFe data", packaged: true, published: "on its server" },
   "wefe-service": {
     title: "WeFe services",
@@ -97,11 +97,11 @@ export const wefeNetworkType: NetworkType = {
     ),
   needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),
   preflight({ services, networks: { wefe } }, server) {
-    const ours = services.some(
+    const runsWefe = services.some(
       (service) => service.server === server && Object.hasOwn(wefeRoles, service.role),
     );
-    if (!ours) return {};
-    // Every member has a flow service, a union has none.
+    if (!runsWefe) return {};
+    // Every member runs the wefe-flow service, and the union does not.
     const flow = wefe?.members.some((member) => member.server === server);
     return { vendorPackage: "wefe", ...(flow ? { wefeFlow: true } : {}) };
   },

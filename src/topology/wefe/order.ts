@@ -59,13 +59,13 @@ export function cycleFindings(
   services: readonly SideService[],
   after: Readonly<Record<string, readonly string[]>>,
 ): Finding[] {
-  const circle = findCycle(after);
+  const cycle = findCycle(after);
   const vendorOf = (name: string | undefined) => services.find((one) => one.name === name)?.vendor;
-  const at = circle.findIndex((name, index) => {
-    const next = vendorOf(circle[(index + 1) % circle.length])?.name;
+  const at = cycle.findIndex((name, index) => {
+    const next = vendorOf(cycle[(index + 1) % cycle.length])?.name;
     return vendorOf(name)?.dependsOn.some(({ service }) => service === next);
   });
-  const [first, second, ...others] = [...circle.slice(at), ...circle.slice(0, at)];
+  const [first, second, ...others] = [...cycle.slice(at), ...cycle.slice(0, at)];
   const vendor = vendorOf(first);
   if (vendor === undefined) return [];
   return [
@@ -96,9 +96,9 @@ function findCycle(after: Readonly<Record<string, readonly string[]>>): readonly
 }
 
 /**
- * Returns a service's readiness checks: HTTP if a path is known, otherwise TCP. On a published port Docker itself
- * accepts the connection, so the package's container health check is more meaningful. The first `inside` check detects
- * containers that cannot reach their own server (WeFe deployment manual, 7.6).
+ * Returns a service's readiness checks: HTTP if a path is known, otherwise TCP. On a published port, Docker itself
+ * accepts the TCP connection, so the container health check from the package is more meaningful. Data services also get
+ * an `inside` check, which detects containers that cannot reach their own server (WeFe deployment manual, 7.6).
  * @param own the address of the service's server
  */
 export function readyChecks(
@@ -122,7 +122,7 @@ export function readyChecks(
       ]
     : [
         { kind: "tcp", ...at },
-        // Data services start first. Containers on the same server dial them at the server's address.
+        // Data services start first. Containers on the same server connect to them at the server's address.
         ...(catalogue.stage === "data" && vendor.attachment.kind === "bridge"
           ? [{ kind: "inside" as const, ...at }]
           : []),

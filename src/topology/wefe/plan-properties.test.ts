@@ -80,7 +80,7 @@ describe("properties", () => {
     return plan.services;
   };
 
-  /** Returns the names of the services for which `of` differs. */
+  /** Returns the names of the services for which `of` returns different values in the two plans. */
   const changedIn = (
     before: Plan["services"],
     after: Plan["services"],
@@ -112,12 +112,12 @@ describe("properties", () => {
                 `${name}-wefe-board-service`,
                 `${name}-wefe-gateway`,
               ]),
-              // Chain and union services that dial their own server. Mongo dials nothing.
+              // Chain and union services that connect to their own server. MongoDB connects to no other service.
               ...["fisco-console", "node0", "node1", "union-wefe-blockchain-data-sync"],
               ...["union-wefe-manager-service", "union-wefe-manager-website", "union-wefe-union-service"],
             ].sort(),
           );
-          // Only the union's own services listen or are probed on its address.
+          // Only the union's own services listen on the union's address or are probed at it.
           expect(changedIn(before, after, listens).filter((name) => name.startsWith("member"))).toEqual([]);
           expect(changedIn(before, after, listens)).toContain("union-mongo");
         },

@@ -207,7 +207,7 @@ test.each([
   { channelPort: 20_300, key: "removed", findings: ["wefe-chain-port"] },
   { channelPort: 20_200, key: "removed", findings: [] },
 ])(
-  "node at channel port $channelPort, key $key: $findings",
+  "a node with channel port $channelPort and the property key $key produce the findings $findings",
   async ({ channelPort, key, findings: expected }) => {
     const stack = wefeStack(
       {},
@@ -260,20 +260,20 @@ function depending(on: Readonly<Record<string, string>>) {
 describe("a dependency cycle is reported at the compose file that causes it", () => {
   test.each([
     {
-      title: "against the stages",
+      title: "that contradicts the stage order",
       on: { mysql: "wefe-board-service" },
       path: "wefe.package: mysql/docker-compose.yml:4 services.mysql.depends_on",
       found: /^alpha-mysql waits for alpha-wefe-board-service waits for alpha-mysql$/,
       remedy: /^remove wefe-board-service from depends_on/,
     },
     {
-      title: "among services of a stage",
+      title: "among the services of one stage",
       on: { redis: "nacos", nacos: "redis" },
       path: "wefe.package: redis/docker-compose.yml:4 services.redis.depends_on",
       found: /^alpha-redis waits for alpha-nacos waits for alpha-redis$/,
       remedy: /^remove nacos from depends_on/,
     },
-  ])("$title", async ({ on, path, found, remedy }) => {
+  ])("a cycle $title is reported", async ({ on, path, found, remedy }) => {
     const { findings } = await planOf(wefeStack(), depending(on));
     expect(findings).toEqual([
       expect.objectContaining({
@@ -329,13 +329,18 @@ describe("package validation", () => {
   test.each([
     { title: "every image is present", tags: undefined, arches: ["amd64"] as const, rules: [] },
     {
-      title: "no archive for the architecture",
+      title: "the architecture has no archive",
       tags: undefined,
       arches: ["arm64"] as const,
       rules: ["package-image-missing"],
     },
-    { title: "no image", tags: [], arches: ["amd64"] as const, rules: ["package-image-missing"] },
-  ])("$title", async ({ tags, arches, rules }) => {
+    {
+      title: "the archive has no image",
+      tags: [],
+      arches: ["amd64"] as const,
+      rules: ["package-image-missing"],
+    },
+  ])("if $title, the findings are $rules", async ({ tags, arches, rules }) => {
     const { findings } = await planOf(wefeStack({ members: {} }), (read) => ({
       ...read,
       archives: archivesOf(
@@ -404,7 +409,7 @@ describe("package validation", () => {
   });
 });
 
-test("ARM before v8.2 uses the vendor's older images, and the plan records the change", async () => {
+test("an Arm server older than v8.2 uses the vendor's older images, and the plan records the change", async () => {
   const servers = serversOf({ u1: undefined, m1: undefined });
   const arm = (level: string) =>
     Object.fromEntries(
@@ -464,7 +469,7 @@ test("the union and each member have separate tiers, and optional parts add to a
   ]);
 });
 
-test("an existing union is used, and none of its services is created", async () => {
+test("if the union already exists, members use it and none of its services is created", async () => {
   const url = "http://10.0.0.9:8086/union-service/";
   const { plan, wefe, findings } = await planOf(wefeStack({ union: { url } }, { fisco: undefined }));
   expect(findings).toEqual([]);
@@ -476,7 +481,7 @@ test("an existing union is used, and none of its services is created", async () 
   ]);
 });
 
-test("if the union's URL has a host name, its middleware names resolve to the member's own server", async () => {
+test("if the union's URL has a host name, the union's middleware names resolve to the member's own server", async () => {
   const { plan, findings } = await planOf(
     wefeStack({ union: { url: "https://public.example/union-service/" } }, { fisco: undefined }),
     (read) => ({
@@ -527,7 +532,7 @@ describe("a file that is changed for one service", () => {
     { mounted: boardConfig, recreated: true },
     { mounted: `${boardConfig}/application.properties`, recreated: true },
     { mounted: "wefe-board-service/docker-compose.yml", recreated: false },
-  ])("recreates another service that mounts $mounted: $recreated", async ({ mounted, recreated }) => {
+  ])("another service that mounts $mounted has recreated=$recreated", async ({ mounted, recreated }) => {
     const before = await placedOf("http://10.0.0.8:8086/union-service/", mounted);
     const after = await placedOf("http://10.0.0.9:8086/union-service/", mounted);
     expect(after.placed !== before.placed).toBe(recreated);
@@ -586,7 +591,7 @@ test.each([
   { subnet: "10.0.0.0/24", complaints: 2 },
   { subnet: "172.30.0.0/27", complaints: 0 },
   { subnet: "172.30.0.0/28", complaints: 1 },
-])("reports $complaints findings for subnet $subnet", async ({ subnet, complaints }) => {
+])("subnet $subnet produces $complaints findings", async ({ subnet, complaints }) => {
   // After Docker's reserved addresses, a /28 fits the union's 5 services but not a member's 12.
   const { plan } = await planOf(
     wefeStack(

@@ -24,7 +24,7 @@ import { type DeployedSide, deployedSidesOf, servicesToDeploy, unionName } from 
 import type { WefeChange, WefePlan, WefeSidePlan } from "./types.js";
 
 /**
- * Plans a WeFe federation: its union and members. Each runs its services on a single server.
+ * Plans a WeFe federation. The union and each member run all their services on a single server.
  */
 export function wefePlanner(context: WefeContext): NetworkPlanner {
   return { claimPorts: () => claimPorts(context), plan: (before) => wefePart(context, before) };
@@ -213,8 +213,8 @@ function planBridges({ stack, wefe, vendorPackage }: WefeContext, servers: reado
 }
 
 /**
- * Returns the connections between servers. Members dial the union, its manager website and each other's gateways.
- * WeFe's documentation lists no others.
+ * Returns the connections between servers. Members connect to the union, the union's manager website and each other's
+ * gateways. WeFe's documentation lists no other connections.
  */
 function dialsOf(
   sides: readonly DeployedSide[],

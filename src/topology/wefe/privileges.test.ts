@@ -42,7 +42,7 @@ test.each<{ asks: string; options: ContainerOptions; found?: string }>([
     found: "security_opt seccomp=unconfined",
   },
   { asks: "the group of Docker's socket", options: { groups: ["docker"] }, found: "group_add docker" },
-])("a service that requests $asks: $found", ({ options, found }) => {
+])("a service that requests $asks produces the finding $found", ({ options, found }) => {
   const findings = privilegeFindings(service(options), without);
   expect(findings.map(({ path, found }) => `${path.split(".").at(-1)} ${found}`)).toEqual(
     found ? [found] : [],
@@ -64,10 +64,10 @@ test.each([
   { by: "wefe-flow", source: "wefe-gateway", access: "write", granted: ["wefe-flow"], refused: false },
   { by: "wefe-flow", source: "wefe-gateway", access: "read", granted: [], refused: false },
   { by: "wefe-flow", source: "wefe-gateway/config", access: "write", granted: [], refused: false },
-  // It runs on another server.
+  // The union service runs on another server.
   { by: "wefe-union-service", source: "wefe-gateway", access: "write", granted: [], refused: false },
 ] as const)(
-  "wefe-gateway/config is mounted and $by may $access $source, granted to $granted: refused $refused",
+  "if wefe-gateway/config is mounted, $by has $access access to $source and $granted is granted, then refused=$refused",
   async ({ by, source, access, granted, refused }) => {
     const stack = wefeStack({
       package: {

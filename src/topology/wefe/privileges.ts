@@ -43,7 +43,7 @@ export function privilegeFindings(vendor: VendorService, { rights }: WefeSetting
         message: `${vendor.name} could take control of its server`,
         found,
         allowed: "no host privileges, unless the stack file grants them to the service",
-        remedy: `if you trust its image as much as the server: wefe.package.rights: { ${key}: [${vendor.name}] }`,
+        remedy: `if you trust this image with root access to the server, set wefe.package.rights: { ${key}: [${vendor.name}] }`,
       }),
     );
 }
@@ -73,7 +73,7 @@ export function nestedBindFindings(
       message: `${name} could redirect a bind mount to any path of its server`,
       found: nested.join("; "),
       allowed: "no bind mount source below a writable bind mount, unless the stack file grants it",
-      remedy: `mount the outer directory with :ro, or if you trust its image as much as the server: wefe.package.rights: { volumes: [${name}] }`,
+      remedy: `mount the outer directory with :ro; or, if you trust this image with root access to the server, set wefe.package.rights: { volumes: [${name}] }`,
     });
   });
 }

@@ -8,7 +8,7 @@ const byHand = (steps: readonly { readonly what: string }[]) =>
   steps.filter(({ what }) => what === "rename IAM's root organisation");
 
 describe("IAM's root organisation", () => {
-  test("is named automatically in the member's MySQL once IAM is ready", async () => {
+  test("the name is set automatically in the member's MySQL once IAM is ready", async () => {
     const { wefe, findings } = await planOf(member());
     expect(findings).toEqual([]);
     expect(wefe.rootOrganizations).toEqual([
@@ -17,20 +17,20 @@ describe("IAM's root organisation", () => {
     expect(byHand(wefe.byHand)).toEqual([]);
   });
 
-  test("keeps its name if none is configured", async () => {
+  test("the name is unchanged if the stack file does not set one", async () => {
     const { wefe } = await planOf(wefeStack());
     expect(wefe.rootOrganizations).toEqual([]);
     expect(byHand(wefe.byHand)).toEqual([]);
   });
 
-  test("is a manual step with an existing MySQL", async () => {
+  test("setting the name is a manual step if the member uses an existing MySQL", async () => {
     const { wefe, findings } = await planOf(member({ existing: { mysql: "10.9.9.9" } }));
     expect(findings).toEqual([]);
     expect(wefe.rootOrganizations).toEqual([]);
     expect(byHand(wefe.byHand)).toHaveLength(1);
   });
 
-  test("is a manual step, with a warning, if the package's MySQL has no root password in its environment", async () => {
+  test("setting the name is a manual step, with a warning, if the package's MySQL has no root password variable", async () => {
     const { wefe, findings } = await planOf(member(), (read) => ({
       ...read,
       services: read.services.map((one) =>

@@ -46,9 +46,10 @@ export function rootOrganizationsOf(
 
 function noPassword({ vendor, side }: SideService): Finding {
   return wefeFinding("wefe-root-organization", vendor.place, `services.${vendor.name}.environment`, {
-    message: `the root organisation of ${side.name} must be named manually: ${vendor.name} has no root password in its environment`,
+    message: `the root organisation of ${side.name} must be named manually, because ${vendor.name} has no root password in its environment`,
     found: `no ${passwordVariable}`,
     allowed: passwordVariable,
-    remedy: "follow the plan's manual steps with this release's password, then accept this warning",
+    remedy:
+      "follow the plan's manual steps, using the MySQL root password of this WeFe release, then accept this warning",
   });
 }

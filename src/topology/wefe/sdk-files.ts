@@ -12,24 +12,24 @@ import type { GeneratedConfig } from "./types.js";
 export interface SdkFiles {
   readonly placed: readonly GeneratedConfig[];
   readonly uploaded: readonly PlannedFile[];
-  /** Data mounts that would hold only these files and are omitted. */
+  /** Data mounts that are omitted, because they would hide the files that are uploaded into the container. */
   readonly instead: readonly VendorMount[];
   readonly findings: readonly Finding[];
 }
 
-/** A properties file of a service that dials the chain. */
+/** A properties file of a service that connects to the chain. */
 export interface ChainProperties {
   readonly file: string;
   readonly text: string;
 }
 
-/** Keys about the chain. In the open source, the group that the data-sync follows is `contract.data-sync-group-id`. */
+/** Matches chain-related keys. In open-source WeFe, data-sync's group key is `contract.data-sync-group-id` instead. */
 const chainKeyPattern = /chain|sdk|fisco/i;
 const folderKey = /cert-?path$/i;
 const portKey = /channel-?port$/i;
 const groupKey = /group-?_?id$/i;
 
-/** FISCO BCOS's default channel port, which an SDK dials if no other is set. */
+/** FISCO BCOS's default channel port, which an SDK connects to if no other port is set. */
 const defaultChannelPort = 20_200;
 
 /** Plans the SDK files in the directories that the service's properties specify. */

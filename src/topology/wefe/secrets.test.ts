@@ -69,7 +69,7 @@ test.each([
   { path: "a/application.properties", text: "# which database\ndb.mysql.username=wefe\n", hidden: false },
   { path: "a/standalone.yaml", text: "redis:\n  password: wefepass\n", hidden: true },
   { path: "a/webapp.conf", text: "location / { proxy_pass http://10.0.0.1:85; }\n", hidden: false },
-])("$path with $text is hidden: $hidden", ({ path, text, hidden }) => {
+])("$path with the content $text is classified as hidden=$hidden", ({ path, text, hidden }) => {
   const source = { kind: "text", text } as const;
   const placement = {
     server: "m1",
@@ -98,7 +98,7 @@ test("a changed value is shown without its password", () => {
 });
 
 describe("credentials of the package", () => {
-  test("are collected from environment variables and properties files", async () => {
+  test("credentials are collected from environment variables and properties files", async () => {
     expect([...knownCredentials(await fixturePackage())].sort()).toEqual(["wefe2020", "wefepass"]);
   });
 });

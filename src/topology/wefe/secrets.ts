@@ -33,8 +33,8 @@ export function knownCredentials({
     ...properties.flatMap(({ path }) => [...readProperties(files.text(path) ?? "")]),
   ];
   const names = new Set(services.flatMap(({ name, folder }) => [name, folder]));
-  // Skip URLs with a password, which are not repeated elsewhere, and short values and service names, which occur
-  // inside many words.
+  // Skip URLs that contain a password, because they are not repeated elsewhere. Also skip short values and service
+  // names, because they occur inside many unrelated words.
   const repeated = pairs.filter(
     ([key, value]) =>
       value.length >= 4 && !names.has(value) && maskText(value) === value && isCredential(key, value),

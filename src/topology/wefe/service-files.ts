@@ -163,7 +163,7 @@ function configsOf(files: PackageFiles, one: SideService, where: FederationAddre
 /** The character that replaces bytes that are not UTF-8. */
 const undecoded = "\ufffd";
 
-/** Reports a changed file that is not UTF-8: rewriting would corrupt it. Unchanged files are uploaded as they are. */
+/** Reports a changed file that is not UTF-8, which rewriting would corrupt. Unchanged files may have any encoding. */
 function notUtf8(file: string, text: string): Finding {
   const line = text.slice(0, text.indexOf(undecoded)).split("\n").length;
   return keyFinding("overlay-encoding", { file, line }, "", {

@@ -39,7 +39,7 @@ const roles: Readonly<Record<WefeStage, { readonly role: string; readonly phase:
   websites: { role: "wefe-website", phase: "wefe-website" },
 };
 
-/** Minimum grace period for a data service to flush to disk. Docker's 10 s suit stateless services. */
+/** The minimum time for a data service to flush to disk when it stops. Docker's default of 10 s may be too short. */
 const dataStopSeconds = 60;
 
 /** Returns the name of a federation's Docker network, which is the same on all its servers. */
@@ -163,7 +163,7 @@ function portsOf(one: SideService, where: FederationAddresses) {
           wefeFinding("wefe-port-address", vendor.place, `services.${vendor.name}.ports`, {
             message: `${vendor.name} is published on a machine-specific address`,
             found: from,
-            allowed: "all addresses, or a loopback one",
+            allowed: "all addresses, or a loopback address",
             remedy: `remove the address from the compose file: ${port.published}:${port.target}`,
           }),
         );
@@ -220,7 +220,7 @@ function limitsOf({ vendor, side, catalogue }: SideService): Limits {
   const { memoryMiB = share.memoryMiB, cpus, openFiles: written } = vendor.limits;
   return {
     memoryMiB: Math.min(memoryMiB, share.memoryMiB),
-    // A share is a weight, not a limit. If the vendor's file has a limit, it is kept.
+    // The CPU share is applied as a weight, not as a limit. If the vendor's file sets a CPU limit, that limit is kept.
     ...(cpus === undefined ? { cpus: share.cpus, cpuWeight: share.cpuWeight } : { cpus }),
     openFiles: written ?? openFiles[side.tier],
   };
@@ -255,7 +255,7 @@ function platformOf({ settings }: WefeContext, { vendor, side }: SideService): F
   if (vendor.platform === undefined || arch.startsWith(vendor.platform)) return [];
   return [
     wefeFinding("wefe-platform", vendor.place, `services.${vendor.name}.platform`, {
-      message: `${vendor.name} is for ${vendor.platform}, server ${side.server} is ${arch}`,
+      message: `${vendor.name} requires ${vendor.platform}, but server ${side.server} is ${arch}`,
       found: vendor.platform,
       allowed: arch,
       remedy:
@@ -286,7 +286,7 @@ export function sideServices(
   });
 }
 
-/** Names of the ports with known callers, by service and number. The roles' `callers` list the callers. */
+/** Names of the ports that have known callers, by service and port number. The role traits list those callers. */
 const known: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   "wefe-union-service": { 8086: "union" },
   "wefe-manager-service": { 8085: "manager" },

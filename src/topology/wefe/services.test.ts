@@ -6,7 +6,7 @@ const names = (side: "union" | "member", parts?: Parameters<typeof servicesOf>[1
   servicesOf(side, parts).map(({ name }) => name);
 
 describe("each side lists its services in start order", () => {
-  test("the union, as `upstart --center` lists it", () => {
+  test("the union has the services that `upstart --center` lists", () => {
     expect(names("union")).toEqual([
       "mongo",
       "wefe-union-service",
@@ -16,7 +16,7 @@ describe("each side lists its services in start order", () => {
     ]);
   });
 
-  test("a member, as `upstart --member` lists it: 12 services", () => {
+  test("a member has the 12 services that `upstart --member` lists", () => {
     expect(names("member")).toEqual([
       "mysql",
       "clickhouse",

@@ -66,7 +66,7 @@ const both = ["amd64", "arm64"] as const;
 const x86 = ["amd64"] as const;
 const listens: WefeHealth = { kind: "tcp", source: assumed("no other external check is known") };
 
-/** Union and manager look up 10 of the 15 contracts each. */
+/** The union service and the manager service each look up 10 of the 15 contracts. */
 const contracts: WefeNeed = {
   service: "chain",
   why: "looks up its 10 contracts at startup and exits if one is missing or a transaction gets no receipt",
@@ -240,7 +240,7 @@ export interface WefeHostName {
   readonly name: string;
   /** The target service. `own`: the server itself. */
   readonly answers: "mysql" | "redis" | "clickhouse" | "mongo" | "chain" | "own";
-  /** Known ports that are dialled by this name, besides those in the package. */
+  /** Known ports that services connect to under this name, in addition to those in the package. */
   readonly dialled: readonly { readonly by: string; readonly port: number; readonly source: WefeSource }[];
 }
 
@@ -266,7 +266,7 @@ export const wefeHostNames: readonly WefeHostName[] = [
 /** An image to use on servers where the package's own does not run. */
 export interface OldArmImage {
   readonly service: string;
-  /** Name that the vendor gives it. Its archive is a separate download. */
+  /** The vendor's name for the image. Its archive is a separate download. */
   readonly image: string;
   readonly when: string;
   readonly source: WefeSource;
@@ -304,14 +304,14 @@ export const defaultCredentials: readonly DefaultCredential[] = [
     of: "iam-portal-web",
     username: "superAdmin",
     password: "Ab$123456",
-    change: "after the first login, in the portal",
+    change: "change the password in the portal after the first login",
     source: manual("5"),
   },
   {
     of: "mysql",
     username: "wefe",
     password: "wefepass",
-    change: "in MySQL and in the package configuration of every service that uses it",
+    change: "change the password in MySQL and in the package configuration of every service that uses it",
     source: manual("of federated SQL, 6"),
   },
 ];

@@ -38,7 +38,7 @@ test.each([
     text: "machines: [{ ip: 10.0.0.7 }]\n",
     keys: ["machines[0].ip"],
   },
-])("$service", ({ service, text, keys }) => {
+])("addresses are written to the settings file of $service", ({ service, text, keys }) => {
   const [overlaid, ...others] = overlayService(service, files, at);
   expect(others).toEqual([]);
   expect(overlaid).toMatchObject({ text, findings: [], original: files.text(overlaid?.file ?? "") });
@@ -49,7 +49,7 @@ describe("the portal's proxy configuration is unchanged", () => {
   test.each([
     { union: "10.0.0.7", why: "the union is on the same server" },
     { union: undefined, why: "the union is external" },
-  ])("$why", ({ union }) => {
+  ])("nothing changes if $why", ({ union }) => {
     const { union: _, ...rest } = at;
     const addresses = union === undefined ? rest : { ...rest, union };
     expect(overlayService("iam-portal-web", files, addresses)).toMatchObject([{ changes: [], findings: [] }]);

@@ -9,7 +9,7 @@ import type { PackageFiles } from "./package/types.js";
 export interface WefeAddresses {
   /** Server of this service. */
   readonly own: string;
-  /** A server of the chain that this union's services dial. Absent for members. */
+  /** The address of the chain node that the union's services connect to. Absent for members. */
   readonly chain?: string;
   /** `http://HOST:8086/union-service/`. */
   readonly unionUrl: string;
@@ -52,7 +52,7 @@ const unionUrl: WefeSetting = {
   value: ({ unionUrl }) => unionUrl,
 };
 
-/** Proxies manager requests to the union's server, if it is a different one (WeFe deployment manual, 7.13). */
+/** Proxies manager requests to the union's server, unless that is the local server (WeFe deployment manual, 7.13). */
 function toUnion(location: string, port: Upstream["port"]): WefeSetting {
   return {
     kind: "nginx",

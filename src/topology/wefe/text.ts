@@ -25,12 +25,12 @@ export function wefeText(wefe: WefePlan, services: readonly PlannedService[]): N
     afterPhases: [
       ...(onChain.length > 0
         ? [
-            `The contracts are deployed through the console once the chain has consensus (\`${contractsStep}\`); ${onChain.join(", ")} start after them.\n`,
+            `The step \`${contractsStep}\` deploys the contracts through the console once the chain has consensus. These services start afterwards: ${onChain.join(", ")}.\n`,
           ]
         : []),
       ...wefe.rootOrganizations.map(
         ({ member, name, after }) =>
-          `IAM's root organisation of ${member} is named ${name} in its MySQL (\`${member}-root-organization\`), after ${after.join(", ")}.\n`,
+          `The step \`${member}-root-organization\` sets the name of the IAM root organisation to ${name} in the MySQL database of member ${member}. It waits for ${after.join(", ")}.\n`,
       ),
     ],
   };
@@ -66,7 +66,9 @@ function sides(wefe: WefePlan): string {
         ]
       : []),
     ...(both
-      ? ["\nBoth sides on one server need the larger sizing, and 32 GiB (WeFe deployment manual, 7.1).\n"]
+      ? [
+          "\nA server that runs both the union and a member needs the larger of their sizings, and at least 32 GiB of memory (WeFe deployment manual, 7.1).\n",
+        ]
       : []),
   ].join("");
 }
@@ -76,7 +78,7 @@ function rowText({ row }: WefeSidePlan): string {
   return `${cpus} CPUs, ${formatSize(memoryMiB * mebibyte)}, disk ${formatSize(diskMiB * mebibyte)}`;
 }
 
-/** Renders the changes, grouping identical ones: a member has the same address in ten services. */
+/** Renders the overridden values. Identical changes share a row, because ten services use the same member address. */
 function changes(wefe: WefePlan): string {
   const groups = new Map<string, WefeChange[]>();
   for (const change of wefe.changes) {

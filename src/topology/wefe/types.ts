@@ -1,4 +1,4 @@
-/** A WeFe federation as plain data, known after the package is read and before any server is contacted. */
+/** The plan of a WeFe federation as plain data. It is computed from the package without contacting any server. */
 
 import type { CommonTier } from "../../config/enums.js";
 import type { WefeHardware, WefeSide } from "../../config/wefe/tiers.js";
@@ -15,7 +15,7 @@ export interface VendorPackage {
   /** The Compose services of the union and members that this stack deploys. */
   readonly services: readonly VendorService[];
   readonly networks: readonly VendorNetwork[];
-  /** The image archives. Absent if not read: they are large, and only needed for image delivery. */
+  /** The image archives. Absent unless images must be delivered, because the archives are large and slow to read. */
   readonly archives?: readonly VendorArchive[];
 }
 
@@ -32,7 +32,7 @@ export interface WefePlacement {
   readonly server: string;
   /** Absolute directory on the server. */
   readonly root: string;
-  /** Files and directories of the package, copied recursively. No source is below another. */
+  /** Files and directories of the package, copied recursively. No source is inside another source's directory. */
   readonly sources: readonly string[];
   /** Generated files, which override the sources at the same path. */
   readonly texts: readonly GeneratedConfig[];
@@ -51,11 +51,11 @@ export interface WefeSidePlan {
   readonly row: WefeHardware;
   /** Names of its services in the plan, in the order in which they start. */
   readonly services: readonly string[];
-  /** The services that optional parts add. They need resources beyond `row`. */
+  /** Services of optional WeFe components. Their resource needs are not included in `row`. */
   readonly optional: readonly string[];
 }
 
-/** The union: deployed by this stack, or an existing one of which only the URL is known. */
+/** The union. `placed`: this stack deploys it. `there`: it already exists, and only its URL is known. */
 export type WefeUnionPlan =
   | (WefeSidePlan & { readonly kind: "placed"; readonly url: string })
   | { readonly kind: "there"; readonly url: string };

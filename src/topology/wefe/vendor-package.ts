@@ -27,7 +27,7 @@ export interface PackageParts extends Pick<VendorPackage, "kind"> {
   readonly files: PackageFiles;
   /** Checksums that the stack pins. */
   readonly pins: Pins;
-  /** Its image archives and the findings about them. Absent when they were not read. */
+  /** The package's image archives and the findings about them. Absent if the archives were not read. */
   readonly images?: { readonly archives: readonly VendorArchive[]; readonly findings: readonly Finding[] };
 }
 

@@ -48,7 +48,7 @@ test("a new network type needs only its own modules and a few lines in four regi
   });
 });
 
-test("every layer supports the new type: rule, plan, sizes, flows, order, page, quorum, step and component", () => {
+test("every layer supports the new network type: rules, plan, sizes, flows, start order, plan page, quorums, steps and components", () => {
   const output = execFileSync(process.execPath, ["--import", "tsx", "test/architecture/toy/check.ts"], {
     cwd: copy,
     encoding: "utf8",

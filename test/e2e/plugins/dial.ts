@@ -1,4 +1,4 @@
-/** Connects to the server in `TARGET` as a gate does: through the broker if there is one, otherwise directly. */
+/** Connects to the server in `TARGET` as a gate does: through the SSH broker if one is running, otherwise directly. */
 import { dial } from "../../../src/runtime/ssh/index.js";
 
 const connection = await dial(JSON.parse(process.env.TARGET ?? ""));

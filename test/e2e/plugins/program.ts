@@ -1,4 +1,4 @@
-/** A small stack that uses every resource type of the fallback providers. `spec.json` beside it configures it. */
+/** A small stack that uses every resource type of the fallback providers. It reads its settings from `spec.json`. */
 import { readFileSync } from "node:fs";
 import * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";

@@ -8,14 +8,14 @@ export interface Spec {
   };
   readonly image: string;
   readonly colour: string;
-  /** MiB. */
+  /** Memory limit in MiB. */
   readonly memory: number;
   /** The container is healthy when this file exists in it. */
   readonly healthyFile: string;
-  /** Seconds. */
+  /** Seconds to wait for the container to become healthy. */
   readonly waitTimeout: number;
   readonly second: boolean;
-  /** A secret that must not appear anywhere. Empty for none. */
+  /** A secret that must not appear anywhere. If empty, no secret is uploaded. */
   readonly marker: string;
   /** A directory on the server. */
   readonly scratch: string;

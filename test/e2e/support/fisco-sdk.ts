@@ -30,7 +30,7 @@ export class FiscoSdk {
     this.#classPath = classPath;
   }
 
-  /** Downloads the SDK and compiles the program. Cached by version and source checksum. */
+  /** Downloads the SDK and compiles the test program. The result is cached by version and source checksum. */
   static async build(version: string): Promise<FiscoSdk> {
     await requireJava();
     const created = cachePath("fisco-sdk", `${version}-${(await computeChecksum([folder])).slice(0, 12)}`);
@@ -50,7 +50,7 @@ export class FiscoSdk {
 
   /**
    * Queries group 1 from a console directory, which holds `conf/config.toml` and the certificates it references.
-   * @param contract looked up in the name service
+   * @param contract the contract to look up in the Contract Name Service (CNS)
    */
   query(place: string, sdkCertificate: "rsa" | "ec", contract: string): Promise<ProcessResult> {
     return tryRun(

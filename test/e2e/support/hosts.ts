@@ -31,7 +31,7 @@ export async function onHosts(
 
 /**
  * Restarts a host's Docker daemon with defaults that it merges into every new container.
- * @returns a function that removes them again
+ * @returns a function that removes these defaults
  */
 export async function setDaemonDefaults(host: string): Promise<() => Promise<void>> {
   const defaults = {
@@ -47,7 +47,7 @@ export async function setDaemonDefaults(host: string): Promise<() => Promise<voi
   return () => restartAfter("rm /etc/docker/daemon.json");
 }
 
-/** Returns the containers, volumes, networks, images and files left on each host. Empty for a clean host. */
+/** Returns the containers, volumes, networks, images and files left on each host. A clean host has an empty string. */
 export function findLeftovers(
   hosts: readonly string[] = referenceHostNames,
 ): Promise<Record<string, string>> {
@@ -116,7 +116,7 @@ export function newLogins(
   );
 }
 
-/** A container's downtime in milliseconds: from its exit to the next start under the same name. */
+/** A container's downtime, from its exit until a container with the same name starts. Times are in milliseconds. */
 export interface Downtime {
   readonly name: string;
   readonly from: number;

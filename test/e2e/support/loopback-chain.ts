@@ -39,7 +39,7 @@ export class LoopbackChain {
     this.#material = generateChainMaterial(plan);
   }
 
-  /** Plans a chain, writes the node files and starts the nodes in sequence. Each dials the earlier ones at startup. */
+  /** Plans a chain, writes the node files and starts the nodes in sequence. Each node connects to the earlier ones. */
   static async start(sdkCertificate: "rsa" | "ec"): Promise<LoopbackChain> {
     const chain = new LoopbackChain(await planChain(sdkCertificate));
     try {
@@ -79,7 +79,7 @@ export class LoopbackChain {
       .sort();
   }
 
-  /** `address:port` of union's nodes, as its SDKs dial them. */
+  /** The `address:port` endpoints that SDKs use to connect to the nodes of the `union` agency. */
   get peers(): readonly string[] {
     return this.#sdk("union").peers;
   }
@@ -95,7 +95,7 @@ export class LoopbackChain {
     return sdkFilesOf(this.#sdk(agency), this.#otherChain);
   }
 
-  /** Writes union's planned console files, with optional overrides. Returns the console's directory. */
+  /** Writes the console files of the `union` agency, with optional overrides. Returns the console's directory. */
   console(instead: Partial<SdkFiles> = {}): string {
     const folder = join(this.#folder, `console-${this.#consoles++}`);
     const service = this.#plan.services.find(({ role }) => role === "fisco-console");
@@ -105,7 +105,7 @@ export class LoopbackChain {
     return folder;
   }
 
-  /** Waits until all nodes are connected, then registers a contract in the name service, in block 1 of every node. */
+  /** Waits until all nodes are connected, registers a contract in CNS, and waits until every node has that block. */
   async register(entry: CnsEntry): Promise<void> {
     const others = this.nodeIds.length - 1;
     await this.#untilAll("getPeers", z.array(z.unknown()).length(others));

@@ -12,7 +12,7 @@ const pauseMs = 300;
 
 /**
  * Samples all local processes, including those of lab hosts, several times a second and records their command lines.
- * Every user on a server can read process arguments.
+ * Secrets must not appear there, because every user on a server can read process arguments.
  */
 export class ProcessWatch {
   /** Host by the PID of its init process. */
@@ -21,7 +21,7 @@ export class ProcessWatch {
   /** PID and command line pairs that are already recorded. */
   readonly #known = new Set<string>();
   readonly #timer: NodeJS.Timeout;
-  #looking = false;
+  #scanning = false;
 
   private constructor(hosts: ReadonlyMap<number, string>) {
     this.#hosts = hosts;
@@ -45,7 +45,7 @@ export class ProcessWatch {
     );
   }
 
-  /** Stops and returns the observed command lines, space-separated, by host and for {@link operatorsMachine}. */
+  /** Stops sampling and returns the observed command lines for each host and for {@link operatorsMachine}. */
   stop(): ReadonlyMap<string, readonly string[]> {
     clearInterval(this.#timer);
     return new Map([...this.#seen].map(([machine, lines]) => [machine, [...lines]]));
@@ -53,8 +53,8 @@ export class ProcessWatch {
 
   async #probe(): Promise<void> {
     // On a busy machine a scan may take longer than the interval.
-    if (this.#looking) return;
-    this.#looking = true;
+    if (this.#scanning) return;
+    this.#scanning = true;
     const pids = (await readdir("/proc")).filter((entry) => /^\d+$/.test(entry)).map(Number);
     for (const pid of pids) {
       const words = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
@@ -65,7 +65,7 @@ export class ProcessWatch {
       const lines = this.#seen.get(machine) ?? new Set();
       this.#seen.set(machine, lines.add(words.replaceAll("\0", " ").trim()));
     }
-    this.#looking = false;
+    this.#scanning = false;
   }
 }
 

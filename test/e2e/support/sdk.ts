@@ -6,8 +6,9 @@ import { tryRun } from "../../../src/runtime/process.js";
 import type { LabStack } from "./stack.js";
 
 /**
- * Runs the sample in a new bundle's README with an empty environment. It resolves packages from the checkout.
- * @returns the address that it dialled
+ * Writes an SDK bundle and runs the sample program from its README with an empty environment. The program resolves
+ * packages from the checkout.
+ * @returns the address that the program connected to
  */
 export async function callWithBundle(stack: LabStack): Promise<string> {
   const folder = cachePath("stacks", stack.name, "sdk");

@@ -128,7 +128,7 @@ async function writeEvidence(
   const steps = await inParallel(3, shown, async ([place, command], nth) => {
     const { stdout, stderr } = await command();
     const file = join(folder, `${nth}.txt`);
-    // An error without stdout does not count as searched output.
+    // A command that printed only an error leaves an empty file, which is reported as not searched.
     await writeFile(file, stdout === "" ? "" : `${stdout}${stderr}`);
     return searchStep(`printed: ${place}`, here, [file]);
   });
@@ -149,7 +149,7 @@ async function searchLocalMachine(
   shown: readonly string[],
 ): Promise<SearchResult[]> {
   const steps = [
-    // Runs first, while the marker is the only file that the search has added to the temporary directory.
+    // Search this directory first, before the search adds files other than its control marker to it.
     searchStep("temporary directory of all commands", here, [stack.temporary]),
     searchStep("state, its history and its backups", here, [stateFolder]),
     searchStep("Pulumi workspaces", here, [join(pulumiHome, "workspaces")]),

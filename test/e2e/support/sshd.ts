@@ -8,7 +8,7 @@ import type { SshTarget } from "../../../src/runtime/ssh/target.js";
 import { freePort, sshdConfig } from "../../../src/runtime/ssh/test-sshd.js";
 import { sha256 } from "../../../src/topology/sha256.js";
 
-// Leftovers of a killed run are removed by name, and another checkout's tests may run concurrently.
+// The name is unique per checkout, because leftover containers are removed by name and checkouts may run concurrently.
 const name = `consortium-lab-sshd-${sha256(checkoutPath()).slice(0, 8)}`;
 
 /** The local machine as a server: OpenSSH in a container of the lab's host image, with the local Docker engine. */

@@ -32,7 +32,7 @@ export interface Configuration {
 /** Login for an unused registry. Its password is a secret that the tests plant. */
 const planted = { address: "registry.invalid", username: "reader" } as const;
 
-/** A stack of the real program on the lab, driven by the real CLI. */
+/** A stack that deploys the real Pulumi program to the lab and is operated through the real CLI. */
 export class LabStack {
   readonly name: string;
   /** Log file with the output of all commands, for the secret search. */
@@ -117,7 +117,7 @@ export class LabStack {
     return this.#spawnPulumi("pulumi", ["-C", this.#folder, ...args]);
   }
 
-  /** Starts `./consortium ARGS --file FILE` in the same way. */
+  /** Starts `./consortium ARGS --file FILE` without waiting, like {@link spawnPulumi}. */
   spawnConsortium(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
     return this.#spawnPulumi("./consortium", [...args, ...this.stackOptions]);
   }

@@ -3,9 +3,9 @@ import { changeOrdererLogLevel, type Edit, mychannelOf, organizationOf } from ".
 
 /** A valid edit that can be applied and reverted at any time. */
 export interface ReversibleEdit {
-  /** The quorum whose members it replaces. */
+  /** The quorum whose members the edit replaces. */
   readonly rolls?: string;
-  /** @param id unique per use: a removed node's volume is retained, so its name is not reused */
+  /** @param id a number that makes new node names unique. Names cannot be reused, because volumes are retained */
   edit(id: number): Edit;
 }
 

@@ -13,7 +13,8 @@ export interface RequiredMembers {
 }
 
 /**
- * Replays Docker events and returns each stop that took a working quorum down. Shares no code with the product.
+ * Replays Docker events and returns each stop that made a working quorum unavailable. This check is deliberately
+ * independent of the production code.
  * @param before members that were running before the first event
  */
 export function quorumLosses(
@@ -34,7 +35,7 @@ export function quorumLosses(
         )
         .map(
           ({ name, needed }) =>
-            `stopping ${member} left ${needed - 1} of ${name} running; ${needed} are needed`,
+            `stopping ${member} left ${needed - 1} members of ${name} running; ${needed} are needed`,
         );
     });
 }

@@ -10,7 +10,7 @@ const choices = {
   mistakes: ["typo"],
 };
 
-test("a seed gives the same steps, also in a shorter run, and every run ends with healing", () => {
+test("the same seed produces the same steps, even in a shorter run, and every run ends with a heal step", () => {
   fc.assert(
     fc.property(fc.nat(), (seed) => {
       const long = drawSteps(seededRandom(seed), 30, choices);
@@ -41,7 +41,7 @@ test.each([
   { before: "bc", events: "die b", losses: 0 },
   { before: "abc", events: "die a, kill b", losses: 1 },
 ])(
-  "with $before running, $events causes $losses quorum losses by a command",
+  "with members $before running, the events $events contain $losses quorum losses caused by a command",
   ({ before, events, losses }) => {
     const history = events.split(", ").map((event, timeMs) => {
       const [action = "", member = ""] = event.split(" ");

@@ -45,7 +45,7 @@ class Run {
   /** Persistent faults by member. */
   readonly #faults = new Map<string, Fault>();
   readonly #revoked: UserCredentials[];
-  /** Removed from the stack file once applied. The removal must not undo the revocation. */
+  /** A pending revocation. Once applied, it is removed from the stack file, which must not undo the revocation. */
   #revocation: Revocation[] | undefined;
   #converged = true;
 
@@ -112,7 +112,7 @@ class Run {
     });
   }
 
-  /** On a healthy network an update must succeed. With a fault it may fail, and a blocked gate gets Ctrl-C. */
+  /** Runs `pulumi up`, which must succeed on a healthy network. During a fault, a blocked gate is interrupted. */
   async #up(interruption?: Interruption, ...args: string[]): Promise<string> {
     await this.#write();
     const { how = "ctrl-c", delayMs = 0, at } = interruption ?? {};
@@ -153,7 +153,7 @@ class Run {
     await this.#write((config) => useArchives(config, archives));
     const when = (line: string) => waitedSeconds(line) >= 15;
     const { code } = await interruptUp(this.#testEnv.stack, { how: "ctrl-c", delayMs: 0, when });
-    if (code === 0) throw new Error(`a build of ${image} that exits at start was applied`);
+    if (code === 0) throw new Error(`the update succeeded although the ${image} image exits at startup`);
     await this.#load.waitForCommits(5, 60);
     return `failed; rollback ${await this.#up()}`;
   }
@@ -205,7 +205,7 @@ class Run {
     return "done";
   }
 
-  /** All orderers but the leader lose their disks. @returns the leader; undefined if the network is not healthy */
+  /** Deletes the data of all orderers but the leader. @returns the leader, or undefined if the network is unhealthy */
   async #loseQuorum(): Promise<string | undefined> {
     if (!this.#healthy) return undefined;
     const testEnv = this.#testEnv;
@@ -254,7 +254,7 @@ class Run {
   }
 }
 
-/** Revokes Eve of Org1 in the channel only, without recording it in the stack. */
+/** Revokes Org1's user Eve in the channel configuration only, without recording the revocation in the stack. */
 async function revokeManually(testEnv: TestEnvironment): Promise<UserCredentials> {
   const user = userOf(await testEnv.operations(), "Org1", "Eve");
   const { stdout } = await testEnv.stack.pulumiUnlogged(
@@ -284,9 +284,9 @@ function randomised(on: EnvironmentName): Scenario {
   return {
     name,
     title:
-      "stack edits, mistakes, interruptions, commands and member faults, drawn from the seed, under load",
+      "a random sequence of stack file edits, mistakes, interruptions, commands and member faults runs under load",
     holds:
-      "nothing is lost, block hashes are equal, no command takes a quorum down, revocations stay, and up converges",
+      "no transaction is lost, block hashes match, no command takes a quorum down, revocations stay in effect, and up converges",
     starts: "nothing",
     testEnv: on,
     async run(stage) {

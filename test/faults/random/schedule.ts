@@ -3,7 +3,7 @@ import { pickRandom, type Random } from "../seeded-random.js";
 /** An interruption of `pulumi up`. */
 export interface Interruption {
   readonly how: "kill" | "ctrl-c";
-  /** After the first member of a rolling update, or at the nth resource operation. */
+  /** When to interrupt: after a rolling update has replaced its first member, or at the nth resource operation. */
   readonly at: "first member" | number;
   readonly delayMs: number;
 }
@@ -24,7 +24,7 @@ export type Step =
 export interface Choices {
   /** Member names by quorum. */
   readonly quorums: Readonly<Record<string, readonly string[]>>;
-  /** Valid edits by name, each with the quorum whose members it replaces. */
+  /** Valid edits by name. `rolls` is the quorum whose members the edit replaces. */
   readonly edits: Readonly<Record<string, { readonly rolls?: string }>>;
   readonly mistakes: readonly string[];
   /** Set if `recover-quorum` supports the orderers. */
@@ -34,14 +34,14 @@ export interface Choices {
 /**
  * Draws `count` steps, ending with `heal`. They depend only on the seed, and a shorter run is a prefix of a longer one.
  * Until the next `heal`, each quorum gets at most one persistent fault and the network loses at most one disk.
- * `lose quorum` includes its recovery.
+ * A `lose quorum` step also recovers the quorum.
  */
 export function drawSteps(chance: Random, count: number, choices: Choices): Step[] {
   const { quorums, edits, mistakes, recoverable } = choices;
   const applied = new Set<string>();
   const faulty = new Map<string, string>();
   let interrupted = false;
-  // Most bugs need several events on the same quorum, so most steps target the previous quorum.
+  // Most bugs need several events on the same quorum, so most steps target the same quorum as the previous step.
   let focus = pickRandom(chance, Object.keys(quorums));
 
   const edit = (): Step => {

@@ -49,7 +49,7 @@ function removeLastConsenter(configBlock: Uint8Array): common.ConfigUpdate {
   return update;
 }
 
-/** Requires the Fabric 3.1 binaries. */
+/** This scenario requires the Fabric 3.1 binaries. */
 export const bftChanged: Scenario = episodeScenario(
   {
     name: "bft-changed",

@@ -24,13 +24,13 @@ const batchAtOrderersOnly: Episode = {
     const before = await countLogins(testEnv.hosts);
     await applyChange(batchChanged).run(stage);
     const reached = Object.keys(newLogins(before, await countLogins(testEnv.hosts))).join(", ");
-    findings.expect(!reached.includes("s4"), "the batch size change logged in to s4, which has no orderer");
-    findings.note(`the batch size change logged in to ${reached}`);
+    findings.expect(!reached.includes("s4"), "the batch size update logged in to s4, which has no orderer");
+    findings.note(`the batch size update logged in to ${reached}`);
   },
 };
 
 const joinRefusedWhileMemberDown: Episode = {
-  title: "a fourth consenter is refused while one of three is stopped",
+  title: "adding a fourth consenter is refused while one of the three consenters is stopped",
   interrupts: true,
   async run({ testEnv, findings }) {
     await testEnv.stack.consortium("stop", "orderer1.example.com", "--yes");

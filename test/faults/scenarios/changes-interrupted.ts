@@ -19,7 +19,7 @@ const interruptionCount = 20;
 /** Maximum delay between the start of a resource operation and the interruption. */
 const longestDelayMs = 600;
 
-/** Long changes come last. They receive the interruptions left over when a short change finishes too early. */
+/** Slow changes come last, so that they can take the interruptions that a quick change finished too early for. */
 const changes: readonly Change[] = [
   batchChanged,
   organizationAdded,
@@ -35,8 +35,9 @@ const changes: readonly Change[] = [
 /** Interrupts each change two or three times, at random points across its duration, before letting it finish. */
 export const raftChangesInterrupted: Scenario = {
   name: "raft-changes-cut",
-  title: `\`kill -9\` or Ctrl-C at ${interruptionCount} points during configuration changes, under load`,
-  holds: "the next update resumes (after `./consortium repair --yes` if it was killed); nothing is lost",
+  title: `configuration changes are interrupted with \`kill -9\` or Ctrl-C at ${interruptionCount} points under load`,
+  holds:
+    "the next update resumes the change (after a kill, `./consortium repair --yes` runs first); nothing is lost",
   starts: "network",
   testEnv: "raft",
   async run(stage) {
@@ -56,7 +57,7 @@ export const raftChangesInterrupted: Scenario = {
       }),
     );
     await runEpisodes("raft-changes-cut", stage, episodes);
-    findings.expect(rows.length === interruptionCount, `only ${rows.length} interruptions`);
+    findings.expect(rows.length === interruptionCount, `only ${rows.length} interruptions occurred`);
     findings.detail({ title: "Interruptions", header: ["change", "method", "during"], rows });
   },
 };

@@ -20,7 +20,8 @@ export const channelChangedManually: Scenario = {
   name: "channel-changed-by-hand",
   title:
     "a channel's batch timeout and root CAs are changed manually, then the stack file changes another setting",
-  holds: "up changes only what the preview listed, drift reports the rest, and its remedy resets the timeout",
+  holds:
+    "up changes only what the preview listed, drift reports the manual changes, and the remedy from drift resets the timeout",
   starts: "network",
   testEnv: "small",
   async run({ testEnv, findings }) {

@@ -14,7 +14,8 @@ function containersRemoved(
   return {
     name,
     title: `the containers of ${words} are removed manually under load`,
-    holds: "drift reports them; up --refresh recreates both with their data, without a join or install",
+    holds:
+      "drift reports both containers; up --refresh recreates them with their data, without rejoining channels or reinstalling chaincode",
     starts: "network",
     testEnv: on,
     async run(stage) {
@@ -44,7 +45,7 @@ function containersRemoved(
         findings.expect(created.join() === services.toSorted().join(), `recreated: ${created.join(", ")}`);
         findings.expect(
           !/mychannel-(join|channel|mycc-install)\S* (creating|updating)/.test(text),
-          "a peer was joined or a chaincode installed again",
+          "a peer rejoined the channel or a chaincode was reinstalled",
         );
         findings.rerun(`${summaryText(text)}; recreated: ${created.join(", ")}`);
         await testEnv.waitUntilHealthy();

@@ -7,11 +7,11 @@ import { type Episode, episodeScenario } from "../episodes.js";
 import type { Scenario } from "../scenario.js";
 import type { TestEnvironment } from "../test-environment.js";
 
-/** A peer of the organisation with two peers, and its CouchDB. */
+/** One of Org5's two peers. `database` is its CouchDB. */
 const peer = "bar.org5.example.com";
 const database = `couchdb-${peer}`;
 
-/** Queries that CouchDB with its peer's credentials, which stay on the host. */
+/** Queries the peer's CouchDB with the peer's credentials, which never leave the host. */
 async function queryCouchdb(
   testEnv: TestEnvironment,
   method: "GET" | "PUT" | "DELETE",
@@ -100,7 +100,7 @@ const unknownDatabase: Episode = {
   },
 };
 
-/** Requires micromamba. */
+/** This scenario requires micromamba. */
 export const couchdbChanged: Scenario = episodeScenario(
   {
     name: "couchdb-changed",

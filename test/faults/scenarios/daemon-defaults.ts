@@ -7,7 +7,8 @@ import { artifactDirectory, type TestEnvironment } from "../test-environment.js"
 export const daemonDefaults: Scenario = {
   name: "daemon-defaults",
   title: "a server's daemon.json sets default log options and ulimits",
-  holds: "no container is replaced, with or without --refresh; a replacement gets the planned values",
+  holds:
+    "the defaults cause no replacement, with or without --refresh; a recreated container gets the planned values",
   starts: "network",
   testEnv: "raft",
   async run({ testEnv, findings }) {
@@ -37,7 +38,7 @@ async function recordOtherLimits(testEnv: TestEnvironment, container: string): P
     logOpts: { "max-file": "2" },
     ulimits: [{ name: "nofile", soft: 999, hard: 999 }],
     labels: [{ label: "consortium.spec", value: "older" }],
-    // The official provider rejects an edited state that still has this.
+    // The official provider rejects an edited state that still has this property.
     __pulumi_raw_state_delta: undefined,
   };
   const { stdout } = await testEnv.stack.pulumiUnlogged("stack", "export", "--stack", testEnv.stack.name);

@@ -8,7 +8,7 @@ import type { TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 
 const name = "disk-full";
-/** Runs a broker and one of Org5's peers. The only host with a dedicated disk. */
+/** The only host with a dedicated disk. It runs a broker and one of Org5's peers. */
 const host = "b4";
 /** Time that the disk stays full under load. */
 const fullSeconds = 60;
@@ -17,7 +17,7 @@ export const diskFull: Scenario = {
   name,
   title: "the disk of a host with a broker and a peer is full for a minute under load",
   holds:
-    "status reports the host; nothing is lost; once space is freed, ./consortium start starts what Docker stopped retrying, the rest recovers automatically, and a re-run has no changes",
+    "status reports the host; nothing is lost; once space is freed, ./consortium start starts the containers that Docker no longer restarts, the others recover automatically, and a re-run has no changes",
   starts: "network",
   testEnv: "kafka",
   async run(stage) {

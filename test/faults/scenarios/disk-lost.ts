@@ -7,11 +7,12 @@ import { episodeScenario } from "../episodes.js";
 import type { Scenario } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 
-/** Every orderer loses its container and volume, so the leader is included. */
+/** Every orderer in turn loses its container and volume, so the loss of the leader is also tested. */
 export const raftDisksLost: Scenario = {
   name: "raft-disks-lost",
   title: "each Raft orderer in turn loses its disk under load and is replaced",
-  holds: "up refuses to start it with an empty volume and recommends the replace command; nothing is lost",
+  holds:
+    "up refuses to start the orderer with an empty volume and recommends the replace command; nothing is lost",
   starts: "network",
   testEnv: "raft",
   async run(stage) {
@@ -43,12 +44,12 @@ export const brokerDisksLost: Scenario = episodeScenario(
   {
     name: "broker-disks-lost",
     title: "two of four brokers lose their disks under load",
-    holds: "up recommends the commands that rebuild them; nothing is lost",
+    holds: "up recommends the commands that rebuild the brokers; nothing is lost",
     testEnv: "kafka",
   },
   [
     {
-      title: "both are replaced",
+      title: "both brokers are replaced",
       interrupts: true,
       async run({ testEnv, findings }) {
         const brokers = ["kafka1", "kafka2"];
@@ -63,7 +64,7 @@ export const brokerDisksLost: Scenario = episodeScenario(
   ],
 );
 
-/** Uses the last orderer in the planned order: the other orderers' gates must not wait for it. */
+/** The lost orderer is the last in the update order, so the other orderers' gates must pass without it. */
 export const raftMachineLost: Scenario = episodeScenario(
   {
     name: "raft-machine-lost",

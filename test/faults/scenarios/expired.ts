@@ -58,7 +58,7 @@ async function renew({ testEnv, findings }: ScenarioContext, ...flags: string[])
   findings.rerun(rerun);
 }
 
-/** @param duration long enough for the first `pulumi up` and some load */
+/** @param duration the certificates' validity, which must cover the first `pulumi up` and a short period of load */
 function expired(name: string, on: EnvironmentName, duration: string): Scenario {
   return {
     name,
@@ -73,7 +73,7 @@ function expired(name: string, on: EnvironmentName, duration: string): Scenario 
       await underLoad(name, stage, async (load) => {
         await sleepUntil(last + 2000);
         await restartOneOfEach(testEnv);
-        findings.expectOutput((await testEnv.stack.tryConsortium("status")).stdout, "pulumi up renews it");
+        findings.expectOutput((await testEnv.stack.tryConsortium("status")).stdout, "run pulumi up to renew");
         await load.interrupt(async () => {
           await renew(stage);
           return testEnv.operations();

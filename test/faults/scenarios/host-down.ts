@@ -5,14 +5,15 @@ import { summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 
 const name = "host-down";
-/** Runs a broker and one of Org5's peers. The other peer runs on b3. */
+/** This host runs a broker and one of Org5's peers. The other peer runs on b3. */
 const host = "b4";
 const peers = ["bar.org5.example.com", "foo27.org5.example.com"];
 
 export const hostDown: Scenario = {
   name,
-  title: "a host is down during an update of two peers, one of which runs on it",
-  holds: "the error names the host, the other peer is unchanged, service continues; the re-run updates both",
+  title: "a host is down during an update of two peers, one of which runs on that host",
+  holds:
+    "the error names the host, the other peer is unchanged, and transactions continue; the re-run updates both peers",
   starts: "network",
   testEnv: "kafka",
   async run(stage) {

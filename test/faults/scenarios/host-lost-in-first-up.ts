@@ -13,7 +13,7 @@ export const hostLostInFirstUp: Scenario = {
   name: "host-lost-in-first-up",
   title: "a host goes down during the initial deployment",
   holds:
-    "the update fails with an error that names the host; once it is back, a re-run completes the network",
+    "the update fails with an error that names the host; once the host is back, a re-run completes the deployment",
   starts: "nothing",
   testEnv: "kafka",
   async run({ testEnv, findings }) {
@@ -51,6 +51,6 @@ export const hostLostInFirstUp: Scenario = {
     await testEnv.waitUntilHealthy();
     await testEnv.stack.consortium("verify", "--write");
     await testEnv.up("--expect-no-changes");
-    findings.note("the transfer was read on all peers; the next update had no changes");
+    findings.note("all peers returned the result of a test transfer; the next update had no changes");
   },
 };

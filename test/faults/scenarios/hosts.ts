@@ -33,7 +33,7 @@ function partitionScenario(name: string, on: EnvironmentName, host: string, word
   };
 }
 
-/** The host has Org1's only peer. */
+/** The partitioned host runs Org1's only peer. */
 export const hostPartitioned: Scenario = partitionScenario(
   "host-cut",
   "kafka",

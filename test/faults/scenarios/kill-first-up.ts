@@ -7,20 +7,20 @@ import type { Random } from "../seeded-random.js";
 import { isServerResource, type TestEnvironment } from "../test-environment.js";
 
 const kills = 20;
-/** Number of initial deployments that the kills are spread over. Each takes every second kill point. */
+/** Number of initial deployments that the kills are spread over. The deployments use alternate kill points. */
 const rounds = 2;
 /** Maximum delay between the start of a resource operation and the kill, so that the kill lands mid-operation. */
 const longestDelayMs = 2_500;
-/** The operator's reaction time. */
+/** Delay between the kill and the repair, which simulates the operator's reaction time. */
 const noticeMs = 1_000;
 
 /**
- * Repeatedly kills, repairs and resumes an initial deployment, at one random point in each twentieth of its server
- * resources.
+ * Repeatedly kills, repairs and resumes an initial deployment. The server resources are divided into 20 equal ranges,
+ * and one kill occurs at a random point in each range.
  */
 export const killFirstUp: Scenario = {
   name: "kill-first-up",
-  title: `\`kill -9\` of pulumi at ${kills} points of the initial deployment, each followed by \`./consortium repair --yes\` and a re-run`,
+  title: `pulumi is killed (\`kill -9\`) at ${kills} points of the initial deployment, and each kill is followed by \`./consortium repair --yes\` and a re-run`,
   holds: "every repair succeeds; the last run completes the network; no resource is duplicated or orphaned",
   starts: "nothing",
   testEnv: "kafka",
@@ -42,7 +42,7 @@ export const killFirstUp: Scenario = {
       await verifyComplete(testEnv, text, findings);
     }
     findings.rerun(lastRuns.join("; "));
-    findings.expect(rows.length === kills, `only ${rows.length} kills`);
+    findings.expect(rows.length === kills, `only ${rows.length} kills occurred`);
     findings.detail({
       title: "Kills",
       header: [
@@ -59,7 +59,7 @@ export const killFirstUp: Scenario = {
   },
 };
 
-/** Returns a round's kill points as counts of started resources, ascending. */
+/** Returns a round's kill points in ascending order. Each is the number of resources started before the kill. */
 export function killPoints(round: number, total: number, chance: Random): number[] {
   return Array.from({ length: kills }, (_, index) => index)
     .filter((index) => index % rounds === round)
@@ -75,7 +75,7 @@ async function killAt(
   findings: Findings,
 ): Promise<readonly string[]> {
   const before = await countCreatedResources(testEnv);
-  // A gate reprints its line with the pending condition.
+  // Use a set, because a waiting gate prints its progress line repeatedly.
   const begun = new Set<string>();
   const run = await interruptUp(
     testEnv.stack,

@@ -13,7 +13,7 @@ import { pickRandom } from "../seeded-random.js";
 const kills = 10;
 const migrate = ["migrate", "raft", "--yes"];
 
-/** The phases in order, each with the time window (ms from its start) in which a kill hits it on the lab. */
+/** The migration phases in order. Each value is the longest delay (ms) at which a kill still hits that phase. */
 const phases = Object.entries({
   maintenance: 600,
   copy: 12_000,
@@ -104,7 +104,7 @@ const switchStackFileToRaft: Change = {
 /** Scale-out of a Kafka network, followed by its migration to Raft. */
 export const kafkaMigrated: Scenario = {
   name: "kafka-migrated",
-  title: `a broker is added, then the network migrates to Raft under load: once with a rollback, then with ${kills} kills`,
+  title: `a broker is added, then the network migrates to Raft under load; the first migration is rolled back, and the second is killed and resumed ${kills} times`,
   holds: "nothing is lost, every orderer retains its blocks (compared by hash), and purge leaves nothing",
   starts: "network",
   testEnv: "kafkaTls",

@@ -11,9 +11,10 @@ const name = "quorum-check";
 /** Runs the remedies under "Quorum check" in docs/internals/how-up-works.md. */
 export const quorumCheck: Scenario = {
   name,
-  title: "orderers fail during an interrupted rolling update, before --replace, and without a connection",
+  title:
+    "an orderer fails during an interrupted rolling update, fails before up --replace, and is cut off from the network",
   holds:
-    "no working orderer is deleted while another is down; a broken one can be replaced; every remedy works",
+    "no working orderer is deleted while another is down; a broken orderer can be replaced; every remedy works",
   starts: "network",
   testEnv: "raft",
   async run(stage) {
@@ -32,7 +33,7 @@ export const quorumCheck: Scenario = {
       const replaced = changedContainers(before, await testEnv.containers());
       findings.expect(replaced.length === 0, `deleted although an orderer was down: ${replaced.join(", ")}`);
     };
-    /** Interrupts the update after its first orderer. @returns all three, in the order of the update */
+    /** Interrupts the update after its first orderer. @returns the names of all three orderers, in update order */
     const interrupt = async () => {
       const [before, leader] = [await testEnv.containers(), await findOrdererLeader(testEnv)];
       const when = (line: string) => /in-sync updated/.test(line);
@@ -94,12 +95,12 @@ export const quorumCheck: Scenario = {
           when: (line) => /Container .* created replacement/.test(line),
         });
         const replaced = changedContainers(before, await testEnv.containers()).join();
-        findings.expect(replaced === isolated, `replaced while ${isolated} had no connection: ${replaced}`);
+        findings.expect(replaced === isolated, `replaced while ${isolated} was isolated: ${replaced}`);
       } finally {
         await onHost(server, `iptables -D ${rule}`);
       }
       await testEnv.up();
-      findings.note("only the orderer without a connection may stop, and the update replaces it first");
+      findings.note("only the isolated orderer may be stopped, and the update replaces it first");
     });
     await testEnv.up("--expect-no-changes");
   },
@@ -114,9 +115,10 @@ const withoutPeer: Edit = (config) => {
 export const peerRemoved: Scenario = episodeScenario(
   {
     name: "peer-removed",
-    title: "a peer is removed while the other one has no running chaincode, then while it lags",
+    title:
+      "a peer is removed while the organisation's other peer has no running chaincode, and again while that other peer lags",
     holds:
-      "the peer stays until the other one serves the chaincode and has its blocks; it can be added again",
+      "the peer is not deleted until the other peer serves the chaincode and has caught up; the removed peer can be added again",
     testEnv: "raft",
   },
   [
@@ -146,7 +148,7 @@ export const peerRemoved: Scenario = episodeScenario(
             });
             findings.expect(
               at !== undefined && removed in (await testEnv.containers()),
-              `did not wait with "${text}"`,
+              `the update did not wait with the message "${text}"`,
             );
           } finally {
             await onHost(server, `iptables -D ${rule}`);

@@ -96,7 +96,8 @@ const laggingSurvivor: Episode = {
 export const disksLost = (
   lose: (testEnv: TestEnvironment, orderer: string) => Promise<unknown>,
 ): Episode => ({
-  title: "two of three orderers lose their disks; recover-quorum is killed while it copies, and run again",
+  title:
+    "two of three orderers lose their disks; recover-quorum is killed while copying data and is then run again",
   interrupts: true,
   async run(stage) {
     const { testEnv, findings } = stage;
@@ -150,7 +151,7 @@ export const majorityRestored: Episode = {
 export const raftQuorumLost: Scenario = episodeScenario(
   {
     name: "raft-quorum-lost",
-    title: "a majority of the Raft orderers loses its disks, or is restored from backups, under load",
+    title: "a majority of the Raft orderers lose their disks, or are restored from backups, under load",
     holds:
       "no command forks the chain; recover-quorum refuses a lagging survivor, resumes after a kill, and loses nothing",
     testEnv: "onePeer",
@@ -163,12 +164,12 @@ export const raftQuorumLost: Scenario = episodeScenario(
   ],
 );
 
-/** These restores lose blocks on purpose, so the load runs only between them. */
+/** These restores deliberately lose blocks, so the load does not run during a restore. */
 export const raftRestored: Scenario = {
   name: "raft-restored",
   title: "all volumes are restored from a backup; then only the orderers are restored and started manually",
   holds:
-    "wake refuses immediately and wake --force continues; status reports the fork; the only peer can be replaced",
+    "wake fails immediately, but wake --force proceeds; status reports the fork; the only peer can be replaced",
   starts: "network",
   testEnv: "onePeer",
   async run(stage) {
@@ -201,7 +202,7 @@ export const raftRestored: Scenario = {
     await testEnv.loseDisk(peer);
     await stack.consortium("start", "role:orderer");
     await stack.consortium("replace", peer, "--yes");
-    // The organisation's approval was private data on that peer. A new sequence does not need it.
+    // The organisation's chaincode approval was private data on the lost peer. A new sequence is approved from scratch.
     await testEnv.configurePermanently((config) => redefineChaincode(config, {}));
     await testEnv.up();
     await expectOneChain(stage);

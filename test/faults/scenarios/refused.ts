@@ -3,7 +3,7 @@ import { changedContainers, countLogins, newLogins } from "../../e2e/support/hos
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
 
-/** The server of Org1's peer, which the change affects. */
+/** The server that runs Org1's peer. The scenarios change that peer's log level. */
 const host = "b2";
 const peer = "peer0.org1.example.com";
 
@@ -13,7 +13,7 @@ const peer = "peer0.org1.example.com";
  */
 async function refused(
   { testEnv, findings }: ScenarioContext,
-  make: () => Promise<unknown>,
+  inject: () => Promise<unknown>,
   message: RegExp,
 ): Promise<{ readonly loggedIn: Readonly<Record<string, number>> }> {
   const before = await testEnv.containers();
@@ -21,7 +21,7 @@ async function refused(
     const organization = config["consortium:fabric"].organizations.Org1;
     if (organization) organization.peers = { peer0: { server: host, logLevel: "warning" } };
   });
-  await make();
+  await inject();
   const countedBefore = await countLogins(testEnv.hosts);
   const begun = Date.now();
   const { code, stdout, stderr } = await testEnv.stack.pulumi(
@@ -53,7 +53,7 @@ async function refused(
 export const wrongHostKey: Scenario = {
   name: "wrong-host-key",
   title: "a server presents a different host key",
-  holds: "up is refused before any change, without a login to the server",
+  holds: "up fails before any change and does not log in to the server",
   starts: "network",
   testEnv: "kafka",
   async run(stage) {
@@ -70,7 +70,7 @@ export const wrongHostKey: Scenario = {
 export const clockSkew: Scenario = {
   name: "clock-off",
   title: "a server's clock is 20 minutes ahead",
-  holds: "up is refused in the preflight",
+  holds: "up fails in the preflight",
   starts: "network",
   testEnv: "kafka",
   async run(stage) {

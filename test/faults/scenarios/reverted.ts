@@ -22,7 +22,7 @@ async function revert({ testEnv, findings }: ScenarioContext): Promise<void> {
   findings.expect(code === 0, `status after the rollback: ${stdout}`);
 }
 
-/** Returns an image with this name that exits at startup. */
+/** Returns an image that has the given name and exits at startup. */
 export const crashingImage = (name: string): LabImage => ({
   ...fabricOrderer,
   name,
@@ -42,7 +42,7 @@ const crashingBuild = (name: string): Episode => ({
 });
 
 const interruptedApproval: Episode = {
-  title: "pulumi is killed while a working build is approved, and the build is reverted",
+  title: "pulumi is killed while it approves a working chaincode build, and the build is then reverted",
   async run(stage) {
     const { testEnv, findings } = stage;
     await useBuild(stage, {
@@ -62,7 +62,7 @@ const interruptedApproval: Episode = {
 
 const subnetChanged: Episode = {
   title: "the chaincodes' subnet changes, one server at a time",
-  // An organisation with one peer has no spare.
+  // An organisation with only one peer is unavailable while that peer's chaincode is replaced.
   interrupts: true,
   async run({ testEnv, findings }) {
     await testEnv.configurePermanently((config) => {
@@ -73,7 +73,7 @@ const subnetChanged: Episode = {
     const [, second] = text.matchAll(/-chaincode-on-\S+ deleted/g);
     findings.expect(
       ready >= 0 && ready < (second?.index ?? 0),
-      "the second server's network was deleted before the first one's chaincode was ready",
+      "the second server's Docker network was deleted before the first server's chaincode was ready",
     );
   },
 };
@@ -100,7 +100,7 @@ const withOrg7 =
   };
 
 const additionsReverted: Episode = {
-  title: "an organisation and a channel are added, and removed as the errors advise",
+  title: "an organisation and a channel are added, and then removed by following the remedies in the errors",
   async run(stage) {
     const { testEnv, findings } = stage;
     const upWith = async (edit: Edit) => {
@@ -138,8 +138,9 @@ export const revertScenarios: readonly Scenario[] = [
   episodeScenario(
     {
       name: "additions-reverted",
-      title: "a new organisation and a new channel are removed again, with data: keep",
-      holds: "the removal is refused while the organisation is a member; the remedies work; nothing is lost",
+      title: "an organisation and a channel are added and then removed from a stack with `data: keep`",
+      holds:
+        "the removal is refused while the organisation is a channel member; the remedies work; nothing is lost",
       testEnv: "raftKept",
     },
     [additionsReverted],

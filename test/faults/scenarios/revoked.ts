@@ -12,7 +12,7 @@ import { underLoad } from "../under-load.js";
 
 const eve = "Eve@org5.example.com";
 const admin = "Admin@org5.example.com";
-/** This peer restarts after the organisation's other peer, which already rejects its revoked certificate. */
+/** This peer restarts second, when the organisation's other peer already rejects this peer's revoked certificate. */
 const peer = "foo27.org5.example.com";
 
 const withoutEve: Edit = (config) => {
@@ -27,7 +27,7 @@ const withLaterChannel: Edit = (config) => {
 export const revoked: Scenario = {
   name: "revoked",
   title:
-    "a renewed user, two admins, a peer and an orderer are revoked; then the stack file is reverted and a channel added",
+    "a user with a renewed certificate, two admins, a peer and an orderer are revoked; then the stack file is reverted and a channel is added",
   holds: "the stolen certificates are rejected by both channels and the local MSPs; nothing is lost",
   starts: "network",
   testEnv: "raftKept",
@@ -37,13 +37,13 @@ export const revoked: Scenario = {
 
     await testEnv.configure(withoutEve);
     const remedy = /\.\/consortium (certs revoke .*)/.exec(await testEnv.pulumiError("preview"))?.[1];
-    if (remedy === undefined) throw new Error("removing a user who is not revoked was not refused");
+    if (remedy === undefined) throw new Error("the preview allowed the removal of a user who is not revoked");
     const recorded = await testEnv.stack.consortium<{ revoked: Revocation[] }>(
       ...remedy.trim().split(" "),
       "--yes",
     );
 
-    // A colleague, whose stack file lacks the entry, renews the certificate meanwhile.
+    // Meanwhile, another operator, whose stack file lacks the revocation, renews the certificate.
     await testEnv.configure();
     await testEnv.up("--replace", `**::${eve}-cert`);
     stolen.push(...(await steal(testEnv, [eve])));
@@ -128,7 +128,7 @@ async function steal({ stack }: TestEnvironment, names: readonly string[]): Prom
   }));
 }
 
-/** Queries every peer on each channel, and Org5's peers without a channel, which tests the local MSP. */
+/** Queries every peer on each channel. Also queries Org5's peers without a channel, to test their local MSP. */
 async function expectAccess(
   { testEnv, findings }: ScenarioContext,
   identities: readonly Credentials[],
@@ -156,5 +156,5 @@ async function expectAccess(
         `${identity.name} at ${node.name}, ${channel || "local MSP"}: ${result}`,
       );
     }
-  findings.note(`${identities.length * targets.length} queries that must be ${expected}`);
+  findings.note(`ran ${identities.length * targets.length} queries for which access must be ${expected}`);
 }

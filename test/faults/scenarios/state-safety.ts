@@ -93,7 +93,7 @@ async function refusesStaleState({ testEnv, findings }: ScenarioContext): Promis
   }
 }
 
-/** With the stack file that belongs to the stale state, the plan is unchanged. */
+/** Checks that `up --replace` and `drift` detect a stale state even if the stack file matches that state. */
 async function refusesReplacements({ testEnv, findings }: ScenarioContext): Promise<void> {
   const member = testEnv.hosts.length > 0 ? [`**::${testEnv.stack.name}-orderer0.example.com`] : [];
   for (const urn of ["**::mychannel-config", ...member])
@@ -103,7 +103,8 @@ async function refusesReplacements({ testEnv, findings }: ScenarioContext): Prom
 }
 
 const staleState: Episode = {
-  title: "an organisation is added; then typos, an older state, and both recoveries",
+  title:
+    "an organisation is added; typos and an older state are then refused, and both recovery procedures are run",
   // A gateway may still choose the added organisation's peer while it is being removed.
   interrupts: true,
   async run(stage) {
@@ -154,7 +155,7 @@ const targetedDestroy = (target: string): Episode & Pick<Scenario, "run"> => ({
     const removed = changedContainers(containers, await testEnv.containers());
     findings.expect(
       removed.every((name) => containers[name]?.host === "s2"),
-      `it removed ${removed.join(", ")}`,
+      `the targeted destroy removed ${removed.join(", ")}`,
     );
     await testEnv.up();
   },
@@ -162,7 +163,7 @@ const targetedDestroy = (target: string): Episode & Pick<Scenario, "run"> => ({
 
 const stale = {
   title: "names and a port are mistyped, and an older state is imported",
-  holds: "up and the destructive commands refuse before any change; both documented recoveries work",
+  holds: "up and the destructive commands fail before any change; both documented recovery procedures work",
 };
 const targeted = {
   title: "a part of the stack is destroyed with its dependents",

@@ -8,7 +8,7 @@ const dropped = "drop connection|MaxStartups|no more sessions|[Mm]aximum session
 
 export const stockSshd: Scenario = {
   name: "stock-sshd",
-  title: `stock sshd (MaxStartups 10:30:100, MaxSessions 10), 13 hosts, \`--parallel ${parallelism}\`: deploy, refresh, destroy`,
+  title: `13 hosts with sshd's default limits (MaxStartups 10:30:100, MaxSessions 10) are deployed, refreshed and destroyed with \`--parallel ${parallelism}\``,
   holds: "no connection is dropped",
   starts: "nothing",
   testEnv: "kafka13",
@@ -20,7 +20,7 @@ export const stockSshd: Scenario = {
     const distinct = [...new Set(Object.values(limits).map((text) => text.trim()))];
     findings.expect(
       distinct.join() === "maxsessions 10 maxstartups 10:30:100",
-      `not the stock limits: ${distinct.join("; ")}`,
+      `sshd does not have its default limits: ${distinct.join("; ")}`,
     );
     const counted = async (what: string, work: () => Promise<string>) => {
       const before = await countLogins(testEnv.hosts);

@@ -116,9 +116,12 @@ test("a mutated example is either fully planned or rejected with a path and a re
   );
 });
 
-/** Returns the value that a remedy proposes. */
+/** Returns the value that a finding's remedy proposes. */
 function proposed({ remedy }: Finding): unknown {
-  const text = /^(?:put it in quotes:|write it like|add it, e\.g\.|did you mean) (.*?)\??$/.exec(remedy)?.[1];
+  const text =
+    /^(?:put it in quotes:|write it like|use a policy such as|add it, e\.g\.|did you mean) (.*?)\??$/.exec(
+      remedy,
+    )?.[1];
   // Policies are printed without quotes.
   return text?.startsWith("OR(") ? text : JSON.parse(text ?? "null");
 }
@@ -130,7 +133,7 @@ function keysOf(path: string): Keys {
   );
 }
 
-test("a value that a remedy proposes resolves the finding", { timeout: 600_000 }, () => {
+test("applying the value that a remedy proposes resolves the finding", { timeout: 600_000 }, () => {
   fc.assert(
     fc.property(mutants, ({ stack, raw }) => {
       for (const finding of validateMutant({ stack, raw }).findings) {

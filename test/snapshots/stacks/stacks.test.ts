@@ -37,7 +37,7 @@ const schemas = ["", "dev/bench", "test/snapshots/stacks"].flatMap((folder) =>
     }),
 );
 
-test.each(schemas)("the schema that $file references exists: $schema", ({ file, schema }) => {
+test.each(schemas)("$file references the schema $schema, which exists", ({ file, schema }) => {
   expect(existsSync(join(project, dirname(file), schema))).toBe(true);
 });
 
@@ -69,7 +69,7 @@ test.each([
 test("the Kafka demo and the 13-host lab stack run the same network as the production example", () => {
   const names = (file: string, hosts: readonly string[] | undefined) =>
     validateExample(file, hosts)
-      // A chaincode's port, which is in its name, depends on the tier.
+      // A chaincode service's name contains its port, which depends on the tier.
       .good?.plan.services.map(({ name }) => name.replace(/^mycc-\d+-/, "mycc-"))
       .filter((name) => name !== "registry");
   const production = names("Pulumi.prod.yaml", undefined);

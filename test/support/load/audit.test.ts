@@ -14,8 +14,8 @@ const transaction = (account: string, outcome: Outcome): Transaction => ({
 const clean = { lost: [], differing: [], unexplained: [], unknownPresent: 0, unknownAbsent: 0 };
 
 test.each([
-  { title: "lacks", accounts: {} },
-  { title: "holds with a different amount", accounts: { a: "8" } },
+  { title: "does not have it", accounts: {} },
+  { title: "has a different amount for it", accounts: { a: "8" } },
 ])("a committed account counts as lost if one peer $title", ({ accounts }) => {
   const found = audit(
     [transaction("a", "committed")],
@@ -39,7 +39,7 @@ test("committed accounts that every peer holds pass the audit", () => {
   expect(found).toEqual(clean);
 });
 
-test("unknown transactions are counted as present or absent, not as lost", () => {
+test("transactions with an unknown status are counted as present or absent, not as lost", () => {
   const found = audit(
     [transaction("there", "unknown"), transaction("not", "unknown"), transaction("neither", "unknown")],
     [
@@ -50,7 +50,7 @@ test("unknown transactions are counted as present or absent, not as lost", () =>
   expect(found).toEqual({ ...clean, unknownPresent: 1, unknownAbsent: 2 });
 });
 
-test("reports peers that disagree on a transaction with an unknown status", () => {
+test("the audit reports peers that disagree on a transaction with an unknown status", () => {
   const found = audit(
     [transaction("a", "unknown")],
     [

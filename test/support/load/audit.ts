@@ -14,7 +14,7 @@ export interface Audit {
   readonly differing: readonly string[];
   /** Transactions that are in a ledger although they were never endorsed. Must be empty. */
   readonly unexplained: readonly string[];
-  /** Counts of unknown transactions that are in all ledgers, and in none. */
+  /** Numbers of transactions with an unknown status that are in every ledger (present) or in no ledger (absent). */
   readonly unknownPresent: number;
   readonly unknownAbsent: number;
 }

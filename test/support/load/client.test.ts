@@ -3,7 +3,7 @@ import { type ClientPeer, LoadClient } from "./client.js";
 import type { Transaction } from "./record.js";
 
 const destination = { channel: "mychannel", chaincode: "mycc" };
-/** One transaction at a time, with short timeouts. */
+/** Client settings that send one transaction at a time and use short timeouts. */
 const timing = { lanes: 1, restMs: 2, laneWaitMs: 1_000, statusMs: 40, settleMs: 40 };
 
 interface FakeResponses {
@@ -12,7 +12,7 @@ interface FakeResponses {
   readonly status: number | Error;
 }
 
-/** A fake peer with scripted responses that records its calls. */
+/** A fake peer that returns scripted responses and records its calls. */
 class FakePeer implements ClientPeer {
   readonly asked: string[] = [];
   readonly name: string;
@@ -118,7 +118,7 @@ test("an unacknowledged submission is not resent; its status is read through ano
   expect(other.asked).toContain("status id of a-1");
 });
 
-test("a transaction whose status cannot be read is unknown, never committed", async () => {
+test("a transaction whose status cannot be read is recorded as unknown, never as committed", async () => {
   const peer = new FakePeer("own", { status: new Error("deadline exceeded") });
   expect(await firstTransaction(peer)).toMatchObject({
     outcome: "unknown",
@@ -130,7 +130,7 @@ test.each([
   { refusals: 2, outcome: "committed", overtaken: 2 },
   { refusals: 99, outcome: "refused", overtaken: 16 },
 ])(
-  "a transaction rejected $refusals times while gossip spreads a chaincode definition is $outcome",
+  "a transaction that is rejected $refusals times while a new chaincode definition propagates has the outcome $outcome",
   async ({ refusals, ...end }) => {
     const errors = Array<Error>(refusals).fill(
       new Error("required chaincodes are not installed on sufficient peers"),

@@ -13,15 +13,15 @@ export interface Destination {
 
 /** A client's concurrency and timeouts. */
 export interface ClientTiming {
-  /** Number of concurrent transactions. */
+  /** Number of lanes. A lane is a worker that sends one transaction at a time. */
   readonly lanes: number;
   /** Backoff after a transaction that was not accepted. */
   readonly restMs: number;
-  /** After this time a lane sends its next transaction, while the status is awaited in the background. */
+  /** How long a lane waits for a commit status before it sends its next transaction. Polling continues meanwhile. */
   readonly laneWaitMs: number;
   /** Timeout for reading a transaction's status, across all peers, before it counts as unknown. */
   readonly statusMs: number;
-  /** Remaining status timeout after `stop`. The network has committed later transactions by then. */
+  /** How long to keep polling for statuses after `stop`. It can be short, because later transactions have committed. */
   readonly settleMs: number;
 }
 
@@ -46,11 +46,11 @@ const {
 const redefined = /definition for chaincode .* changed during invoke/;
 
 /**
- * The gateway's error until it learns that other peers have a new definition. Peers publish it only after the commit,
- * every 4 s (Fabric, `peer.gossip.publishStateInfoInterval`), so no upgrade order avoids this.
+ * The error that the gateway returns until it learns that other peers have a new chaincode definition. No upgrade order
+ * avoids it, because peers publish committed definitions only every 4 s (`peer.gossip.publishStateInfoInterval`).
  */
 const definitionNotPropagated = /required chaincodes are not installed on sufficient peers/;
-/** Retries for that error, each after a backoff. Covers two gossip rounds. */
+/** Number of retries for that error. With the backoff between them, they span two gossip rounds. */
 const propagationRetries = 16;
 
 /** The gateway's error for an unreachable peer or chaincode. */
@@ -64,9 +64,9 @@ type PendingTransaction = Omit<Transaction, "ended" | "outcome">;
 
 /**
  * Simulates one organisation's application. Each lane sends transactions in sequence through the first available peer,
- * and each transaction writes its own account. Unendorsed transactions are dropped; submitted ones are only polled.
- * Like a real application, it resends a transaction that Fabric rejected because the chaincode was redefined. No other
- * conflict is possible, because each account has one writer.
+ * and each transaction writes its own account. Unendorsed transactions are dropped. Submitted ones are polled.
+ * Like a real application, the client resends a transaction that Fabric rejected because the chaincode was redefined.
+ * No other conflict is possible, because each account has one writer.
  */
 export class LoadClient {
   readonly name: string;
@@ -82,7 +82,7 @@ export class LoadClient {
 
   /**
    * @param prefix account name prefix, unique to this client
-   * @param peers the available peers, its own organisation's first
+   * @param peers the available peers, starting with those of the client's organisation
    */
   constructor(
     name: string,
@@ -99,7 +99,7 @@ export class LoadClient {
     this.#lanes = Array.from({ length: timeout.lanes }, () => this.#lane());
   }
 
-  /** Commits so far. */
+  /** Number of transactions committed so far. */
   get committed(): number {
     return this.#transactions.filter(({ outcome }) => outcome === "committed").length;
   }
@@ -124,7 +124,7 @@ export class LoadClient {
     }
   }
 
-  /** Sends one transaction. `not taken`: there is no commit to wait for. */
+  /** Sends one transaction. Returns `not taken` if there is no commit to wait for. */
   #send(): Promise<"not taken" | { readonly known: Promise<void> }> {
     const amount = ++this.#number;
     return this.#submit({
@@ -166,7 +166,7 @@ export class LoadClient {
       if (id === undefined) {
         this.#transactions.push({ ...sent, ended: Date.now(), outcome: "refused", reason });
       } else {
-        // The orderers may still have accepted it, but the lane does not wait for an unacknowledged transaction.
+        // The orderers may have accepted the transaction without acknowledging it, so keep polling its status.
         void this.#follow({ ...sent, id, reason });
       }
       return "not taken";
@@ -186,7 +186,7 @@ export class LoadClient {
       const through = this.#peers.select(Date.now());
       try {
         const code = await through.commitStatus(this.#destination.channel, sent.id);
-        // A transaction endorsed under the old policy is validated against the new one, so resend it once.
+        // A transaction endorsed under the old policy can fail validation under the new one, so resend it once.
         if (code === conflict || (code === unmet && !sent.overtaken)) {
           const next = await this.#submit(forResend(sent));
           if (next !== "not taken") await next.known;
@@ -204,17 +204,17 @@ export class LoadClient {
       }
     }
     // The submit error is more informative than the status timeout.
-    const gaveUp = sent.reason ?? reason;
+    const finalReason = sent.reason ?? reason;
     this.#transactions.push({
       ...sent,
       ended: Date.now(),
       outcome: "unknown",
-      ...(gaveUp === undefined ? {} : { reason: gaveUp }),
+      ...(finalReason === undefined ? {} : { reason: finalReason }),
     });
   }
 }
 
-/** Returns the same transaction for a new endorsement. */
+/** Returns a copy of the transaction that can be endorsed again, with its resend count incremented. */
 function forResend({
   client,
   account,
@@ -225,7 +225,7 @@ function forResend({
   return { client, account, amount, begun, overtaken: overtaken + 1 };
 }
 
-/** Formats a gateway error with the details from the nodes behind it. */
+/** Formats a gateway error, including the errors that individual peers and orderers returned. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const details = "details" in error && Array.isArray(error.details) ? (error.details as unknown[]) : [];

@@ -25,7 +25,7 @@ const callSeconds = { endorse: 10, submit: 10, status: 15, query: 10 } as const;
 /** An endorsed transaction that has not been submitted. */
 export interface Endorsed {
   getTransactionId(): string;
-  /** Submits it to the orderers. @throws Error if none acknowledged it, although one may have accepted it */
+  /** Submits the transaction. @throws Error if no orderer acknowledged it, although one may still have accepted it */
   submit(): Promise<unknown>;
 }
 
@@ -35,11 +35,11 @@ export class GatewayPeer {
   readonly #client: grpc.Client;
   readonly #gateway: Gateway;
   readonly #signer: Signer;
-  readonly #person: UserCredentials;
+  readonly #user: UserCredentials;
 
-  constructor(node: PeerEndpoint, person: UserCredentials) {
+  constructor(node: PeerEndpoint, user: UserCredentials) {
     this.name = node.name;
-    this.#person = person;
+    this.#user = user;
     this.#client = new grpc.Client(
       `${node.address}:${node.port}`,
       grpc.credentials.createSsl(Buffer.from(node.tlsCaCertificate)),
@@ -51,10 +51,10 @@ export class GatewayPeer {
         "grpc.max_reconnect_backoff_ms": 2_000,
       },
     );
-    this.#signer = signers.newPrivateKeySigner(createPrivateKey(person.key));
+    this.#signer = signers.newPrivateKeySigner(createPrivateKey(user.key));
     this.#gateway = connect({
       client: this.#client,
-      identity: { mspId: person.mspId, credentials: Buffer.from(person.certificate) },
+      identity: { mspId: user.mspId, credentials: Buffer.from(user.certificate) },
       signer: this.#signer,
       hash: hash.sha256,
       endorseOptions: () => within(callSeconds.endorse),
@@ -63,7 +63,7 @@ export class GatewayPeer {
     });
   }
 
-  /** Requests endorsement of a call. @throws GatewayError; nothing was sent to an orderer */
+  /** Requests endorsement of a call. @throws GatewayError if that fails, in which case nothing reached an orderer */
   async endorse(channel: string, chaincode: string, call: readonly [string, ...string[]]): Promise<Endorsed> {
     const [name, ...args] = call;
     const proposal = this.#gateway
@@ -80,8 +80,8 @@ export class GatewayPeer {
    */
   async commitStatus(channel: string, transactionId: string): Promise<number> {
     const creator = new msp.SerializedIdentity();
-    creator.setMspid(this.#person.mspId);
-    creator.setIdBytes(Buffer.from(this.#person.certificate));
+    creator.setMspid(this.#user.mspId);
+    creator.setIdBytes(Buffer.from(this.#user.certificate));
     const request = new gatewayProto.CommitStatusRequest();
     request.setChannelId(channel);
     request.setTransactionId(transactionId);

@@ -14,7 +14,7 @@ const queryConcurrency = 8;
 export class Load {
   readonly #name: string;
   #clients: readonly LoadClient[];
-  /** Clients that were replaced. */
+  /** Clients that `interrupt` has stopped and replaced. */
   readonly #former: LoadClient[] = [];
   readonly #connections: GatewayPeer[] = [];
   readonly #destination: { readonly channel: string; readonly chaincode: string };
@@ -80,7 +80,7 @@ export class Load {
   /**
    * Compares every account of a record with every peer's ledger. Retries for up to `seconds`, because a peer that was
    * down may still be catching up.
-   * @param now the current network: peers added during the load must also have every transaction
+   * @param now the current stack output, so that peers added during the load are also audited
    */
   async audit({ transactions }: LoadRecord, now: Operations, seconds: number): Promise<Audit> {
     const joined = now.channels.find(({ name }) => name === this.#destination.channel)?.peers ?? [];

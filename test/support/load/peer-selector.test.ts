@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PeerSelector } from "./peer-selector.js";
 
-test("the organisation's own peer is used until it fails, and again ten seconds later", () => {
+test("the organisation's own peer is used until it fails, and is tried again ten seconds later", () => {
   const choice = new PeerSelector(["own", "other"]);
   expect(choice.select(0)).toBe("own");
   choice.recordFailure("own", 1_000);
@@ -10,7 +10,7 @@ test("the organisation's own peer is used until it fails, and again ten seconds 
   expect(choice.select(11_000)).toBe("own");
 });
 
-test("when all have failed, the one that failed first is tried first", () => {
+test("when all peers have failed, the peer that failed first is tried first", () => {
   const choice = new PeerSelector(["a", "b", "c"]);
   choice.recordFailure("b", 1_000);
   choice.recordFailure("c", 2_000);
@@ -18,6 +18,6 @@ test("when all have failed, the one that failed first is tried first", () => {
   expect(choice.select(3_000)).toBe("b");
 });
 
-test("an empty list is refused", () => {
+test("an empty list of peers is rejected", () => {
   expect(() => new PeerSelector([])).toThrow("no peer to choose from");
 });

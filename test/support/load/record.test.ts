@@ -12,7 +12,7 @@ const transaction = (client: string, ended: number, outcome: Outcome = "committe
 
 test.each([
   {
-    title: "is the worst client's, even if another client kept committing",
+    title: "is that of the most affected client, even if another client kept committing",
     transactions: [transaction("Org1", 2_000), transaction("Org1", 9_000), transaction("Org5", 5_000)],
     gap: 7_000,
   },

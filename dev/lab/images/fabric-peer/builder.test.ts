@@ -21,7 +21,7 @@ test.each([
   { type: "ccaas", code: 0 },
   { type: "CCAAS", code: 0 },
   { type: "golang", code: 1 },
-])("a package of type $type is detected with status $code", async ({ type, code }) => {
+])("detect exits with $code for a package of type $type", async ({ type, code }) => {
   const { source, metadata } = await chaincode("{}", type);
   expect((await tryRun([program("detect"), source, metadata])).code).toBe(code);
 });
@@ -35,26 +35,29 @@ test.each([
     expected: "10.0.1.31:9999",
   },
   { map: '{"a":"x&y\\\\1"}', address: "{{.a}}", expected: "x&y\\\\1" },
-])("with the map $map the address $address becomes $expected", async ({ map, address, expected }) => {
-  const { source, metadata, output, release } = await chaincode(
-    `{"address":"${address}","dial_timeout":"10s"}`,
-  );
-  const env = { CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG: map };
-  expect((await tryRun([program("build"), source, metadata, output], { env })).code).toBe(0);
-  expect((await tryRun([program("release"), output, release])).code).toBe(0);
-  expect(await readFile(join(release, "chaincode", "server", "connection.json"), "utf8")).toBe(
-    `{"address":"${expected}","dial_timeout":"10s"}\n`,
-  );
-});
+])(
+  "the builder configuration $map expands the address $address to $expected",
+  async ({ map, address, expected }) => {
+    const { source, metadata, output, release } = await chaincode(
+      `{"address":"${address}","dial_timeout":"10s"}`,
+    );
+    const env = { CHAINCODE_AS_A_SERVICE_BUILDER_CONFIG: map };
+    expect((await tryRun([program("build"), source, metadata, output], { env })).code).toBe(0);
+    expect((await tryRun([program("release"), output, release])).code).toBe(0);
+    expect(await readFile(join(release, "chaincode", "server", "connection.json"), "utf8")).toBe(
+      `{"address":"${expected}","dial_timeout":"10s"}\n`,
+    );
+  },
+);
 
-test("a key missing from the map fails the build and is named in the error", async () => {
+test("a key that is missing from the builder configuration fails the build and is named in the error", async () => {
   const { source, metadata, output } = await chaincode('{"address":"{{.peername}}:9999"}');
   const built = await tryRun([program("build"), source, metadata, output]);
   expect(built.code).toBe(1);
   expect(built.stderr).toContain('map has no entry for key "peername"');
 });
 
-test("indexes of the state database are released", async () => {
+test("release copies the state database's indexes to the release directory", async () => {
   const { source, metadata, output, release } = await chaincode("{}");
   await mkdir(join(source, "META-INF", "statedb", "couchdb"), { recursive: true });
   await tryRun([program("build"), source, metadata, output]);

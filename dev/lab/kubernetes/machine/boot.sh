@@ -29,7 +29,8 @@ keep() {
   done
 }
 
-# The control plane holds the load balancer addresses, so it also routes Services. kube-proxy requires a node name.
+# The control plane also runs kube-proxy, because it holds the load balancer addresses. It is not a node, but
+# kube-proxy requires a node name, so it uses n1.
 [ "$ROLE" = node ] && as=$name || as=n1
 echo 1 > /proc/sys/net/ipv4/ip_forward
 keep kube-proxy kube-proxy --kubeconfig=/run/cluster/kubeconfig --proxy-mode=iptables --hostname-override="$as" \

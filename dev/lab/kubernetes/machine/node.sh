@@ -10,7 +10,7 @@ else
   for file in cpuset.cpus cpuset.mems; do cat "$groups/cpuset/$file" > "$groups/cpuset/$CGROUP/$file"; done
 fi
 
-# Mask these sysctls: kubelet would change them for the whole machine unless they already have these values.
+# Mount files with the expected values over these sysctls. Otherwise, kubelet would change them for the whole machine.
 for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \
   kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
   shown=/run/${setting##*/}

@@ -9,7 +9,7 @@ ip address add "$2.1/24" dev lan
 ip link set lan up
 echo 1 > /proc/sys/net/ipv4/ip_forward
 
-# Also connect this machine, whose network namespace is that of the parent process.
+# Also connect the machine that runs the lab. The parent process is in that machine's network namespace.
 here() { nsenter --net="/proc/$PPID/ns/net" "$@"; }
 here ip link delete "$3" 2> /dev/null || true
 here ip link add "$3" type veth peer name this-machine netns $$

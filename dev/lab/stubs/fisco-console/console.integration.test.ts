@@ -40,7 +40,7 @@ test.each([
   expect(() => consoleSettings(toml("10.0.0.1:20200").replace(from, to))).toThrow(message);
 });
 
-test("queryCNS prints upstream's table", () => {
+test("queryCNS prints its table in the same format as the real console", () => {
   expect(table([{ version: "1.0", address: "0xf485b9ccfffa668f4d7fac37c81c0cd63408188c" }])).toBe(
     `---------------------------------------------------------------------------------------------
 |                   version                   |                   address                   |
@@ -93,7 +93,7 @@ function runConsole(args: [string, ...string[]], stdin?: string) {
   });
 }
 
-test("the console deploys a contract to a two-node chain from standard input and queries it", async () => {
+test("the console reads commands from standard input, deploys a contract to a two-node chain and queries it", async () => {
   let response = "";
   for (let tries = 0; tries < 40 && !response.includes("contract address"); tries++) {
     ({ stdout: response } = await runConsole(["interactive", "1"], "deployByCNS HelloWorld 1.0\n"));

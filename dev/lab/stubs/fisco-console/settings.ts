@@ -1,12 +1,12 @@
 import { endpoint } from "../fisco/settings.js";
 
-/** Parsed TOML: `section.key` → string or list of strings. */
+/** Parsed TOML. Maps each `section.key` to a string or a list of strings. */
 export type Toml = ReadonlyMap<string, string | readonly string[]>;
 
 /**
  * Parses the TOML subset that the console's config.toml uses: sections, quoted strings and lists of them.
- * @returns values under `section.key`
- * @throws Error naming file and line
+ * @returns the values, keyed by `section.key`
+ * @throws Error that names the file and the line
  */
 function parseToml(name: string, text: string): Toml {
   const values = new Map<string, string | readonly string[]>();
@@ -66,19 +66,19 @@ export interface ConsoleSettings {
 export function consoleSettings(text: string): ConsoleSettings {
   const toml = parseToml("conf/config.toml", text);
   const found = [...toml.keys()].filter((key) => !known.includes(key)).map((key) => `${key} is unknown`);
-  const one = (key: string, otherwise: string) => {
-    const value = toml.get(key) ?? otherwise;
+  const one = (key: string, fallback: string) => {
+    const value = toml.get(key) ?? fallback;
     if (typeof value === "string") return value;
-    found.push(`${key} is a list`);
-    return otherwise;
+    found.push(`${key} must be a string, not a list`);
+    return fallback;
   };
   const folder = one("cryptoMaterial.certPath", "conf");
   const listed = toml.get("network.peers");
   const peers = typeof listed === "string" || listed === undefined ? [] : listed;
   if (peers.length === 0) found.push("network.peers is empty");
   for (const peer of peers) {
-    const wrong = endpoint(peer);
-    if (wrong !== undefined) found.push(`network.peers: ${peer} ${wrong}`);
+    const problem = endpoint(peer);
+    if (problem !== undefined) found.push(`network.peers: ${peer} ${problem}`);
   }
   if (one("account.accountFileFormat", "pem") !== "pem")
     found.push("account.accountFileFormat: the stub supports only pem");

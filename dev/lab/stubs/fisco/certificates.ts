@@ -41,14 +41,14 @@ function privateKeyOf(name: string, pem: string): KeyObject {
   }
 }
 
-/** Returns the type of a PEM private key. Other types count as `ec` and fail validation later. */
+/** Returns the type of a PEM private key. Any non-RSA key is reported as `ec`; validation checks the curve later. */
 export function keyKind(pem: string): "rsa" | "ec" {
   return privateKeyOf("key", pem).asymmetricKeyType === "rsa" ? "rsa" : "ec";
 }
 
 /**
- * Checks that a node key is on secp256k1 and prints as 64 hex digits. A key with a leading zero byte prints shorter,
- * and upstream rejects it ("Incompleted privateKey").
+ * Checks that a node key is on secp256k1 and has 64 hex digits. A key with a leading zero byte has fewer digits, and
+ * FISCO BCOS rejects such a key with "Incompleted privateKey".
  */
 export function requireNodeKey(name: string, pem: string): void {
   const key = privateKeyOf(name, pem);
@@ -56,7 +56,7 @@ export function requireNodeKey(name: string, pem: string): void {
   const digits = Buffer.from(key.export({ format: "jwk" }).d ?? "", "base64url");
   if (digits.length !== 32 || digits[0] === 0)
     throw new Error(
-      `${name}: Incompleted privateKey: it does not print as 64 hex digits; generate another key`,
+      `${name}: Incompleted privateKey: the key has fewer than 64 hex digits; generate another key`,
     );
 }
 

@@ -60,7 +60,7 @@ export class ChannelClient {
   /**
    * Connects and performs the handshake.
    * @param peer `host:port` of a node's channel
-   * @throws Error if either fails
+   * @throws Error if the connection or the handshake fails
    */
   static async open(
     peer: string,
@@ -148,7 +148,7 @@ export class ChannelClient {
         clearTimeout(timer);
         reject(
           new Error(
-            `the node closed the channel${this.#failure ? `: ${this.#failure.message}` : " (check that its agency issued the SDK certificate)"}`,
+            `the node closed the channel${this.#failure ? `: ${this.#failure.message}` : ". Check that the node's agency issued the SDK certificate"}`,
           ),
         );
       };

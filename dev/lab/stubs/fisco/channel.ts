@@ -16,16 +16,16 @@ export interface ChannelOptions {
   answer(request: string): string;
 }
 
-/** Opens the SDK port: JSON-RPC in frames over mutual TLS. */
-export async function openChannel(around: ChannelOptions): Promise<Server> {
-  const { credentials, log } = around;
+/** Opens the SDK port, which serves JSON-RPC in channel frames over mutual TLS. */
+export async function openChannel(options: ChannelOptions): Promise<Server> {
+  const { credentials, log } = options;
   const server = createServer(
     {
       ...peerTls(credentials),
       requestCert: true,
       rejectUnauthorized: true,
     },
-    (socket) => serve(around, socket),
+    (socket) => serve(options, socket),
   );
   server.on("tlsClientError", (error, socket) =>
     log.write(
@@ -33,7 +33,7 @@ export async function openChannel(around: ChannelOptions): Promise<Server> {
       `[CHANNEL][ChannelServer] handshake failed,endpoint=${socket.remoteAddress}:${socket.remotePort},what=${error.message}`,
     ),
   );
-  await listening(server, around.listen, "rpc.channel_listen_port");
+  await listening(server, options.listen, "rpc.channel_listen_port");
   return server;
 }
 

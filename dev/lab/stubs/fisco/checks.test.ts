@@ -68,7 +68,7 @@ test.each([
   ["[a]\n[a]", "f:2: duplicate section [a]"],
   ["x=1", "f:1: x is outside any section"],
   ["[a]\nnonsense", "f:2: expected a section, key or comment: nonsense"],
-])("INI %j is rejected", (text, message) => {
+])("the INI text %j is rejected", (text, message) => {
   expect(() => parseIni("f", text)).toThrow(message);
 });
 
@@ -125,7 +125,7 @@ test.each([
   expect(() => parseGenesis(name, change(genesisFile(sealers)))).toThrow(message);
 });
 
-test("must-match settings are reported with their defaults", () => {
+test("the settings that must match on all nodes are returned, with defaults for unset keys", () => {
   expect(groupConfig("group.1.ini", "[sync]\nsend_txs_by_tree=false\n")).toBe(
     "consensus.enable_prepare_with_txsHash=true sync.sync_block_by_tree=true sync.send_txs_by_tree=false",
   );
@@ -210,7 +210,7 @@ describe("the RSA channel", () => {
     requireCredentials(sdk(of(false)), "rsa", new Date());
   });
 
-  test("rejects a certificate with CA:FALSE, for which a node expects an EC key", () => {
+  test("rejects a certificate with CA:FALSE, because a real node then expects an EC key", () => {
     expect(() => requireCredentials(sdk(of(true)), "rsa", new Date())).toThrow("expecting an ec key");
   });
 });

@@ -1,7 +1,7 @@
-/** The contract name service: a precompiled contract of every chain (FISCO-BCOS libprecompiled/Common.h). */
+/** Address of the precompiled contract name service (CNS) on every chain (FISCO-BCOS libprecompiled/Common.h). */
 export const cnsAddress = "0x0000000000000000000000000000000000001004";
 
-/** First four bytes of keccak-256 over each method's signature. */
+/** Method selectors. Each is the first four bytes of the keccak-256 hash of the method's signature. */
 const selectors = {
   /** selectByName(string) */
   byName: "819a3d62",
@@ -55,7 +55,7 @@ export function decodeCnsCall(input: string): CnsCall | undefined {
   return undefined;
 }
 
-/** Encodes strings in the Solidity ABI as unprefixed hex: offsets, then each length and bytes, in 32-byte words. */
+/** ABI-encodes strings as hex without `0x`: all offsets, then each string's length and bytes, in 32-byte words. */
 export function encodeStrings(texts: readonly string[]): string {
   const tails = texts.map((text) => {
     const bytes = Buffer.from(text, "utf8");

@@ -1,7 +1,7 @@
 /** Supported message types of the FISCO BCOS 2.x channel protocol. */
 export const kinds = { rpc: 0x12, heartbeat: 0x13, handshake: 0x14 } as const;
 
-/** An SDK channel message: length, type, a 32-character sequence that the response echoes, result and content. */
+/** An SDK channel message. `sequence` is a 32-character request ID that the response repeats. */
 export interface Frame {
   readonly kind: number;
   readonly sequence: string;
@@ -9,7 +9,7 @@ export interface Frame {
   readonly content: string;
 }
 
-/** Bytes before the content. */
+/** Header size in bytes: length, type, sequence and result. */
 const headBytes = 4 + 2 + 32 + 4;
 /** Maximum message size. */
 const maxFrameBytes = 10 * 1024 ** 2;

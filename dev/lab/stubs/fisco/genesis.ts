@@ -36,7 +36,7 @@ export interface Genesis {
   readonly sealers: readonly string[];
   readonly maxTransactions: number;
   readonly timeoutSeconds: number;
-  /** Marker that a node stores at its first start and compares at each later start. Excludes the timestamp. */
+  /** The immutable settings, without the timestamp. A node stores them at its first start and checks them later. */
   readonly mark: string;
   /** Hash of block 0. Includes the timestamp. */
   readonly hash: string;
@@ -79,11 +79,11 @@ function genesisMarker(ini: Ini, sealers: readonly string[]): string {
 }
 
 /** Returns an error message if the genesis differs from the marker stored at an earlier start. */
-export function genesisMismatch(genesis: Genesis, noted: string | undefined): string | undefined {
-  if (noted === undefined || noted === genesis.mark) return undefined;
+export function genesisMismatch(genesis: Genesis, storedMarker: string | undefined): string | undefined {
+  if (storedMarker === undefined || storedMarker === genesis.mark) return undefined;
   return (
     `The Genesis Data is inconsistent with the initial Genesis Data: group.${genesis.groupId}.genesis was changed after ` +
-    `the first start\n  first start: ${noted}\n  now:         ${genesis.mark}`
+    `the first start\n  first start: ${storedMarker}\n  now:         ${genesis.mark}`
   );
 }
 

@@ -48,13 +48,13 @@ const mustMatchSettings = [
 
 /**
  * Checks group.N.ini.
- * @returns the must-match settings as one comparable string
+ * @returns the settings that must match on all nodes, as one string for comparison
  * @throws Error with one finding per line
  */
 export function groupConfig(name: string, file: string): string {
   const ini = parseIni(name, file);
   requireSettings(name, ini, settings);
   return mustMatchSettings
-    .map(([section, key, otherwise]) => `${section}.${key}=${ini.get(section)?.get(key) ?? otherwise}`)
+    .map(([section, key, fallback]) => `${section}.${key}=${ini.get(section)?.get(key) ?? fallback}`)
     .join(" ");
 }

@@ -51,18 +51,18 @@ const syncBatchSize = 50;
  */
 export class Group {
   readonly #ledger: Ledger;
-  readonly #around: GroupContext;
+  readonly #context: GroupContext;
   readonly #connected = new Set<string>();
   readonly #peers = new Map<string, Peer>();
   readonly #pool = new Map<string, Transaction>();
-  /** The block that this node signed and that is not yet committed. It is re-proposed before any other. */
+  /** The block that this node has signed but not committed. The node proposes it again before any new block. */
   #signed: Block | undefined;
   #proposal: { readonly block: Block; readonly signers: Set<string>; readonly since: number } | undefined;
   #view = 1;
 
-  constructor(ledger: Ledger, around: GroupContext) {
+  constructor(ledger: Ledger, context: GroupContext) {
     this.#ledger = ledger;
-    this.#around = around;
+    this.#context = context;
   }
 
   get view(): number {
@@ -86,9 +86,9 @@ export class Group {
 
   connected(id: string): void {
     this.#connected.add(id);
-    this.#around.send(id, this.#status());
+    this.#context.send(id, this.#status());
     for (const waiting of this.#pool.values())
-      this.#around.send(id, { type: "transaction", transaction: waiting });
+      this.#context.send(id, { type: "transaction", transaction: waiting });
   }
 
   disconnected(id: string): void {
@@ -102,31 +102,31 @@ export class Group {
     return hashOf(content);
   }
 
-  receive(from: string, output: Message): void {
-    if (output.type === "status") this.#onStatus(from, output);
-    if (output.type === "status" || !this.#peers.has(from)) return;
-    if (output.type === "transaction") this.#admit(output.transaction);
-    if (output.type === "prepare") this.#onPrepare(from, output.block);
-    if (output.type === "sign") this.#onSign(from, output.hash);
-    if (output.type === "commit") this.#onCommit(from, output.block);
-    if (output.type === "want")
-      for (const old of this.#ledger.from(output.from, syncBatchSize))
-        this.#around.send(from, { type: "commit", block: old });
+  receive(from: string, payload: Message): void {
+    if (payload.type === "status") this.#onStatus(from, payload);
+    if (payload.type === "status" || !this.#peers.has(from)) return;
+    if (payload.type === "transaction") this.#admit(payload.transaction);
+    if (payload.type === "prepare") this.#onPrepare(from, payload.block);
+    if (payload.type === "sign") this.#onSign(from, payload.hash);
+    if (payload.type === "commit") this.#onCommit(from, payload.block);
+    if (payload.type === "want")
+      for (const old of this.#ledger.from(payload.from, syncBatchSize))
+        this.#context.send(from, { type: "commit", block: old });
   }
 
-  /** Increments the view of an idle chain. Call once per second. */
+  /** Broadcasts this node's status, and increments the view if the chain is idle. Call once per second. */
   tick(): void {
     this.#broadcast(this.#status());
     const { sealers } = this.#ledger.genesis;
     const first = proposer(sealers, this.#seen());
     if (first === undefined) {
       this.#proposal = undefined;
-      this.#around.log(
+      this.#context.log(
         "warning",
         `[g:${this.#groupId}][CONSENSUS][PBFT]ViewChangeWarning: not enough sealers,` +
           `live=${this.liveSealers.length},needed=${quorumSize(sealers.length)},view=${this.#view}`,
       );
-    } else if (first === this.#around.nodeId && !this.seal() && !this.#proposal) {
+    } else if (first === this.#context.nodeId && !this.seal() && !this.#proposal) {
       this.#raiseView(this.#view + 1);
       this.#broadcast(this.#status());
     }
@@ -135,8 +135,8 @@ export class Group {
   /** Proposes a block if this node is the proposer and transactions are pending. Returns whether it did. */
   seal(): boolean {
     const { timeoutSeconds, maxTransactions, sealers } = this.#ledger.genesis;
-    if (proposer(sealers, this.#seen()) !== this.#around.nodeId) return false;
-    if (this.#proposal && this.#around.now() - this.#proposal.since < timeoutSeconds * 1000) return false;
+    if (proposer(sealers, this.#seen()) !== this.#context.nodeId) return false;
+    if (this.#proposal && this.#context.now() - this.#proposal.since < timeoutSeconds * 1000) return false;
     this.#proposal = undefined;
     if (this.#signed && !this.#ledger.follows(this.#signed)) this.#signed = undefined;
     const waiting = [...this.#pool.values()].slice(0, maxTransactions);
@@ -147,13 +147,13 @@ export class Group {
 
   #sealed(waiting: readonly Transaction[]): Block {
     const { tip } = this.#ledger;
-    return seal(tip, this.#around.nodeId, this.#around.now(), waiting);
+    return seal(tip, this.#context.nodeId, this.#context.now(), waiting);
   }
 
   #propose(next: Block): void {
-    this.#proposal = { block: next, signers: new Set([this.#around.nodeId]), since: this.#around.now() };
+    this.#proposal = { block: next, signers: new Set([this.#context.nodeId]), since: this.#context.now() };
     this.#signed = next;
-    this.#around.log(
+    this.#context.log(
       "info",
       `[g:${this.#groupId}][CONSENSUS][SEALER]++++++++++++++++ Generating seal on,blkNum=${next.number},` +
         `tx=${next.transactions.length},nodeIdx=${this.#index},hash=${next.hash.slice(2, 10)}...`,
@@ -162,29 +162,29 @@ export class Group {
     this.#commitWhenSigned();
   }
 
-  #onStatus(from: string, output: Extract<Message, { type: "status" }>): void {
+  #onStatus(from: string, payload: Extract<Message, { type: "status" }>): void {
     const { genesis } = this.#ledger;
-    const wrong =
-      output.genesis !== genesis.hash
-        ? `genesisHash=${output.genesis},own=${genesis.hash}`
-        : output.alike !== this.#around.alike
-          ? `must-match settings ${output.alike},own=${this.#around.alike}`
+    const problem =
+      payload.genesis !== genesis.hash
+        ? `genesisHash=${payload.genesis},own=${genesis.hash}`
+        : payload.alike !== this.#context.alike
+          ? `must-match settings ${payload.alike},own=${this.#context.alike}`
           : undefined;
-    if (wrong !== undefined) {
-      this.#around.log(
+    if (problem !== undefined) {
+      this.#context.log(
         "error",
-        `[g:${this.#groupId}][SYNC] node does not belong to this group,nodeID=${shortNodeId(from)},${wrong}`,
+        `[g:${this.#groupId}][SYNC] node does not belong to this group,nodeID=${shortNodeId(from)},${problem}`,
       );
       this.#peers.delete(from);
       return;
     }
     const known = this.#peers.has(from);
-    this.#peers.set(from, { number: output.number, hash: output.hash, view: output.view });
-    // Send the status back to a new peer: it ignores this node's messages until it has verified the genesis hash.
-    if (!known) this.#around.send(from, this.#status());
-    if (output.view > this.#view) this.#raiseView(output.view);
-    if (output.number > this.#ledger.tip.number)
-      this.#around.send(from, { type: "want", from: this.#ledger.tip.number + 1 });
+    this.#peers.set(from, { number: payload.number, hash: payload.hash, view: payload.view });
+    // Reply with this node's status, because a new peer ignores other messages until it has verified the genesis hash.
+    if (!known) this.#context.send(from, this.#status());
+    if (payload.view > this.#view) this.#raiseView(payload.view);
+    if (payload.number > this.#ledger.tip.number)
+      this.#context.send(from, { type: "want", from: this.#ledger.tip.number + 1 });
   }
 
   #raiseView(view: number): void {
@@ -195,20 +195,20 @@ export class Group {
     const group = `[g:${this.#groupId}][CONSENSUS]`;
     const { sealers } = this.#ledger.genesis;
     if ((number + before) % sealers.length === index)
-      this.#around.log(
+      this.#context.log(
         "info",
         `${group}[SEALER]++++++++++++++++ Generating seal on,blkNum=${number + 1},tx=0,nodeIdx=${index},hash=${hash.slice(2, 10)}...`,
       );
     else
-      this.#around.log(
+      this.#context.log(
         "info",
         `${group}addRawPrepare,height=${number + 1},reqIdx=${(number + before) % sealers.length},hash=${hash.slice(2, 10)}...,time=0`,
       );
-    this.#around.log(
+    this.#context.log(
       "info",
-      `${group}[PBFT]checkTimeout Succ,view=${before},toView=${view},nodeIdx=${index},changeCycle=1,myNode=${shortNodeId(this.#around.nodeId)},timecost=0`,
+      `${group}[PBFT]checkTimeout Succ,view=${before},toView=${view},nodeIdx=${index},changeCycle=1,myNode=${shortNodeId(this.#context.nodeId)},timecost=0`,
     );
-    this.#around.log(
+    this.#context.log(
       "info",
       `${group}[PBFT]checkAndChangeView: Reach consensus,org_view=${before},cur_changeCycle=1,curView=${before},view=${view}`,
     );
@@ -218,7 +218,7 @@ export class Group {
     if (!this.#ledger.follows(next) || proposer(this.#ledger.genesis.sealers, this.#seen()) !== from) return;
     if (this.#index === -1) return;
     this.#signed = next;
-    this.#around.send(from, { type: "sign", hash: next.hash });
+    this.#context.send(from, { type: "sign", hash: next.hash });
   }
 
   #onSign(from: string, hash: string): void {
@@ -238,14 +238,14 @@ export class Group {
   #onCommit(from: string, next: Block): void {
     if (this.#ledger.follows(next)) this.#append(next);
     else if (next.number > this.#ledger.tip.number + 1)
-      this.#around.send(from, { type: "want", from: this.#ledger.tip.number + 1 });
+      this.#context.send(from, { type: "want", from: this.#ledger.tip.number + 1 });
   }
 
   #append(next: Block): void {
     this.#ledger.append(next);
     this.#signed = undefined;
     for (const content of next.transactions) this.#pool.delete(hashOf(content));
-    this.#around.log(
+    this.#context.log(
       "info",
       `[g:${this.#groupId}][CONSENSUS][PBFT]^^^^^^^^Report,num=${next.number},sealerIdx=${this.#ledger.genesis.sealers.indexOf(next.sealer)},` +
         `hash=${next.hash.slice(2, 10)}...,next=${next.number + 1},tx=${next.transactions.length},nodeIdx=${this.#index}`,
@@ -259,8 +259,8 @@ export class Group {
     return true;
   }
 
-  #broadcast(output: Message): void {
-    for (const id of this.#connected) this.#around.send(id, output);
+  #broadcast(payload: Message): void {
+    for (const id of this.#connected) this.#context.send(id, payload);
   }
 
   #status(): Message {
@@ -268,7 +268,7 @@ export class Group {
     return {
       type: "status",
       genesis: this.#ledger.genesis.hash,
-      alike: this.#around.alike,
+      alike: this.#context.alike,
       number,
       hash,
       view: this.#view,
@@ -276,7 +276,7 @@ export class Group {
   }
 
   #seen(): ReadonlySet<string> {
-    return new Set([this.#around.nodeId, ...this.#peers.keys()]);
+    return new Set([this.#context.nodeId, ...this.#peers.keys()]);
   }
 
   get #groupId(): number {
@@ -284,6 +284,6 @@ export class Group {
   }
 
   get #index(): number {
-    return this.#ledger.genesis.sealers.indexOf(this.#around.nodeId);
+    return this.#ledger.genesis.sealers.indexOf(this.#context.nodeId);
   }
 }

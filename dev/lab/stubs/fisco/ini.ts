@@ -1,11 +1,11 @@
-/** Sections of an INI file: section → key → value, in the file's order. */
+/** A parsed INI file. Maps each section name to its keys and values, in file order. */
 export type Ini = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /**
  * Parses an INI file as FISCO BCOS does (boost property_tree): `;` and `#` start a comment line, and duplicate
  * sections or keys are errors.
  * @param name the file name, for error messages
- * @throws Error naming file and line
+ * @throws Error that names the file and the line
  */
 export function parseIni(name: string, text: string): Ini {
   const sections = new Map<string, Map<string, string>>();

@@ -6,8 +6,8 @@ import { type CnsEntry, cnsAddress, decodeCnsCall } from "./cns.js";
 import { type Genesis, genesisMismatch } from "./genesis.js";
 
 /**
- * A stub transaction: unsigned JSON instead of upstream's signed RLP. A deployment has no `to` and names the contract
- * in `contract`.
+ * A stub transaction, which is unsigned JSON instead of upstream's signed RLP. A transaction that deploys a contract
+ * has no `to`, and names the contract in `contract`.
  */
 export const transaction = z.strictObject({
   from: z.string(),
@@ -84,7 +84,7 @@ export class Ledger {
   readonly genesis: Genesis;
 
   /**
-   * Opens or creates the directory. Drops a last line that a crash truncated.
+   * Opens or creates the ledger directory. If a crash truncated the last line of the block file, that line is dropped.
    * @throws Error if the genesis changed since the first start, or the blocks are not consecutive
    */
   constructor(folder: string, genesis: Genesis) {
@@ -92,10 +92,10 @@ export class Ledger {
     const own = join(folder, `group${genesis.groupId}`);
     mkdirSync(own, { recursive: true });
     const markFile = join(own, "genesis.mark");
-    const noted = existsSync(markFile) ? readFileSync(markFile, "utf8").trim() : undefined;
-    const wrong = genesisMismatch(genesis, noted);
-    if (wrong !== undefined) throw new Error(wrong);
-    if (noted === undefined) writeFileSync(markFile, `${genesis.mark}\n`);
+    const storedMarker = existsSync(markFile) ? readFileSync(markFile, "utf8").trim() : undefined;
+    const problem = genesisMismatch(genesis, storedMarker);
+    if (problem !== undefined) throw new Error(problem);
+    if (storedMarker === undefined) writeFileSync(markFile, `${genesis.mark}\n`);
     this.#file = join(own, "blocks");
     const lines = existsSync(this.#file) ? readFileSync(this.#file, "utf8").split("\n") : [""];
     const cut = lines.pop();

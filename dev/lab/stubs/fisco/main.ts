@@ -4,7 +4,7 @@ import { simulatedVersion } from "./node-config.js";
 
 /**
  * `fisco-bcos` stub. `-c config.ini` runs the node in that file's directory; `-v` prints the version.
- * `STUB_DIALLING=together` aligns dialling to multiples of 10 s, so that nodes that list each other collide.
+ * With `STUB_DIALLING=together`, all nodes dial at multiples of 10 s, so two nodes dial each other simultaneously.
  */
 async function main(args: readonly string[]): Promise<void> {
   if (args[0] === "-v" || args[0] === "--version") {

@@ -23,7 +23,7 @@ test.each([
   expect([toleratedFailures(sealers), quorumSize(sealers)]).toEqual([f, need]);
 });
 
-test("the first connected sealer proposes, and none does without a quorum", () => {
+test("the first connected sealer is the proposer, and there is no proposer without a quorum", () => {
   const sealers = ["a", "b", "c", "d"];
   expect(proposer(sealers, new Set(["b", "c", "d"]))).toBe("b");
   expect(proposer(sealers, new Set(["c", "d", "observer"]))).toBeUndefined();
@@ -38,7 +38,7 @@ test.each([
   ["bad", [], {}, "turned away"],
   ["x", [], { whitelist: ["y"] }, "turned away"],
 ] as const)(
-  "a connection to %s with sessions %j and limits %j results in: %s",
+  'a new connection to node "%s", given sessions %j and limits %j, is evaluated as "%s"',
   (id, sessions, more, expected) => {
     expect(evaluateConnection("own", id, new Set(sessions), { ...limits, ...more })).toBe(expected);
   },
@@ -109,14 +109,14 @@ function groupOf(count: number) {
         mkdtempSync(join(tmpdir(), "stub-group-")),
         parseGenesis("group.1.genesis", genesis(ids.slice(0, count))),
       );
-      const around = {
+      const context = {
         nodeId: id,
         alike: "",
         send: (to: string, output: Message) => void mail.push({ from: id, to, said: output }),
         log: () => undefined,
         now: () => now,
       };
-      return [id, { ledger, group: new Group(ledger, around) }] as const;
+      return [id, { ledger, group: new Group(ledger, context) }] as const;
     }),
   );
   const deliver = () => {

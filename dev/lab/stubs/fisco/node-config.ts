@@ -89,7 +89,7 @@ export interface NodeConfig {
   readonly maxNodes: number;
   /** Node ids that are rejected. */
   readonly blacklist: readonly string[];
-  /** The only node ids that may connect. If empty, all may. */
+  /** The only node ids that may connect. If the list is empty, any node may connect. */
   readonly whitelist: readonly string[];
   readonly dataPath: string;
   readonly groupPath: string;
@@ -98,11 +98,11 @@ export interface NodeConfig {
     readonly key: string;
     readonly certificate: string;
     readonly authority: string;
-    /** An SDK's certificate must come from the node's own agency. */
+    /** Whether an SDK's certificate must be issued by the node's own agency. */
     readonly checkIssuer: boolean;
   };
   readonly chainId: number;
-  /** The SDK channel's kind of certificates. */
+  /** The key type of the SDK channel's certificates. */
   readonly channelKeys: "rsa" | "ec";
   readonly supportedVersion: string;
   readonly log: { readonly path: string; readonly level: Level; readonly maxBytes: number };
@@ -112,7 +112,7 @@ export interface NodeConfig {
 export function nodeConfig(file: string): NodeConfig {
   const ini = parseIni("config.ini", file);
   requireSettings("config.ini", ini, settings);
-  const value = (section: string, key: string, otherwise?: string) => setting(ini, section, key, otherwise);
+  const value = (section: string, key: string, fallback?: string) => setting(ini, section, key, fallback);
   const listener = (section: string, prefix: string) => ({
     ip: value(section, `${prefix}listen_ip`),
     port: Number(value(section, `${prefix}listen_port`)),

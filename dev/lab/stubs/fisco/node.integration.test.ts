@@ -70,7 +70,7 @@ test.each(["rsa", "ec"] as const)(
   },
 );
 
-test("one of two nodes has no quorum: the view stalls and a transaction gets no receipt", async () => {
+test("with one of two nodes down, the view does not advance and a transaction gets no receipt", async () => {
   const chain = await writeChain(folder(), [[], [0]]);
   const node = await start(chain.nodes[0] ?? never());
   const client = await ChannelClient.open(
@@ -124,7 +124,7 @@ test("a node that was down catches up, and its data survives a restart", async (
 
 test("two nodes that dial each other simultaneously lose both sessions (WeFe deployment manual, 7.4)", async () => {
   const chain = await writeChain(folder(), [[1], [0]]);
-  // Both must listen before the next multiple of 10 s. A later node would find an established session.
+  // Both nodes must listen before the next multiple of 10 s. Otherwise one connects first, and there is no collision.
   await until("the start of a 10 s interval", () => Date.now() % 10_000 < 4000);
   const nodes = await Promise.all(
     chain.nodes.map(async (node) => {

@@ -106,7 +106,7 @@ function optionalFile(folder: string, path: string): string | undefined {
 /** A running node. */
 export interface RunningNode {
   readonly chain: Chain;
-  /** Closes all ports; the data is on disk already. */
+  /** Closes all ports. Nothing needs to be flushed, because each block is written to disk when it is committed. */
   stop(): void;
 }
 
@@ -126,7 +126,7 @@ export async function startNode(
   const group: Group = new Group(ledger, {
     nodeId,
     alike: files.alike,
-    send: (to, output) => peers.send(to, output),
+    send: (to, payload) => peers.send(to, payload),
     log: (level, text) => log.write(level, text),
     now: Date.now,
   });
@@ -138,7 +138,7 @@ export async function startNode(
     dialling,
     onConnected: (id) => group.connected(id),
     onDisconnected: (id) => group.disconnected(id),
-    onMessage: (from, output) => group.receive(from, output),
+    onMessage: (from, payload) => group.receive(from, payload),
   });
   const chain: Chain = {
     nodeId,

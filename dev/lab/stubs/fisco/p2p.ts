@@ -9,7 +9,7 @@ import { evaluateConnection } from "./sessions.js";
 /** Seconds between two rounds of dialling (upstream's CHECK_INTERVAL). */
 const checkSeconds = 10;
 
-/** Returns the TLS options of a node or SDK. TLS 1.3 does not support secp256k1 certificates. */
+/** Returns the TLS options of a node or SDK. They select TLS 1.2, because TLS 1.3 does not support secp256k1. */
 export function peerTls({ key, certificate, authority }: Credentials) {
   return {
     minVersion: "TLSv1.2",
@@ -39,22 +39,22 @@ export interface PeersOptions {
   readonly dialling: "at once" | "together";
   onConnected(id: string): void;
   onDisconnected(id: string): void;
-  onMessage(from: string, output: Message): void;
+  onMessage(from: string, payload: Message): void;
 }
 
 /** Mutual TLS sessions with other nodes, one per node. */
 export class Peers {
-  readonly #around: PeersOptions;
+  readonly #options: PeersOptions;
   readonly #sessions = new Map<string, Session & { readonly socket: TLSSocket }>();
-  /** This node's own addresses, discovered by dialling them. */
+  /** The peer addresses that turned out to belong to this node when it dialled them. */
   readonly #selves = new Set<string>();
   readonly #dialled = new Map<string, string>();
   #server: Server | undefined;
   #timer: NodeJS.Timeout | undefined;
   #stopped = false;
 
-  constructor(around: PeersOptions) {
-    this.#around = around;
+  constructor(options: PeersOptions) {
+    this.#options = options;
   }
 
   get sessions(): readonly Session[] {
@@ -63,7 +63,7 @@ export class Peers {
 
   /** Listens and starts dialling. Rejects if the port is in use. */
   async start(): Promise<void> {
-    const { config, credentials, log } = this.#around;
+    const { config, credentials, log } = this.#options;
     const server = createServer(
       {
         ...peerTls(credentials),
@@ -89,12 +89,12 @@ export class Peers {
     await listening(server, config.p2p, "p2p.listen_port");
     this.#server = server;
     const round = checkSeconds * 1000;
-    const first = this.#around.dialling === "together" ? round - (Date.now() % round) : 0;
+    const first = this.#options.dialling === "together" ? round - (Date.now() % round) : 0;
     this.#timer = setTimeout(() => this.#round(round), first);
   }
 
-  send(to: string, output: Message): void {
-    this.#sessions.get(to)?.socket.write(`${JSON.stringify(output)}\n`);
+  send(to: string, payload: Message): void {
+    this.#sessions.get(to)?.socket.write(`${JSON.stringify(payload)}\n`);
   }
 
   stop(): void {
@@ -106,19 +106,19 @@ export class Peers {
 
   #round(every: number): void {
     if (this.#stopped) return;
-    const { config, log } = this.#around;
+    const { config, log } = this.#options;
     for (const endpoint of config.peers) {
       const known = this.#dialled.get(endpoint);
       if (this.#selves.has(endpoint) || (known !== undefined && this.#sessions.has(known))) continue;
       this.#dial(endpoint);
     }
     log.write("info", `[P2P][Service] heartBeat,connected count=${this.#sessions.size}`);
-    const next = this.#around.dialling === "together" ? every - (Date.now() % every) : every;
+    const next = this.#options.dialling === "together" ? every - (Date.now() % every) : every;
     this.#timer = setTimeout(() => this.#round(every), next);
   }
 
   #dial(endpoint: string): void {
-    const { log, credentials } = this.#around;
+    const { log, credentials } = this.#options;
     log.write("info", `[NETWORK][Host]Connecting to node,endpoint=${endpoint}`);
     const [host = "", port = ""] = endpoint.split(":");
     const socket = connect({
@@ -148,7 +148,7 @@ export class Peers {
   }
 
   #open(socket: TLSSocket, endpoint: string, dialled: string | undefined): void {
-    const { nodeId, log, config } = this.#around;
+    const { nodeId, log, config } = this.#options;
     const certificate = socket.getPeerX509Certificate();
     socket.on("error", (error) =>
       log.write("warning", `[NETWORK][Session]doRead error,endpoint=${endpoint},message=${error.message}`),
@@ -165,13 +165,13 @@ export class Peers {
       return void socket.destroy();
     }
     if (dialled !== undefined) this.#dialled.set(dialled, id);
-    const output = evaluateConnection(nodeId, id, new Set(this.#sessions.keys()), config);
-    if (output !== "keep") {
-      if (output === "self" && dialled !== undefined) this.#selves.add(dialled);
+    const decision = evaluateConnection(nodeId, id, new Set(this.#sessions.keys()), config);
+    if (decision !== "keep") {
+      if (decision === "self" && dialled !== undefined) this.#selves.add(dialled);
       else
         log.write(
           "warning",
-          `[P2P][Service] onConnect,${output === "duplicate" ? "DuplicatePeer" : output},drop,nodeID=${shortNodeId(id)},endpoint=${endpoint}`,
+          `[P2P][Service] onConnect,${decision === "duplicate" ? "DuplicatePeer" : decision},drop,nodeID=${shortNodeId(id)},endpoint=${endpoint}`,
         );
       return void socket.destroy();
     }
@@ -189,11 +189,11 @@ export class Peers {
     );
     log.write("info", `[P2P][Service] Connection established,nodeID=${shortNodeId(id)},endpoint=${endpoint}`);
     this.#read(session);
-    this.#around.onConnected(id);
+    this.#options.onConnected(id);
   }
 
   #read(session: Session & { readonly socket: TLSSocket }): void {
-    const { log } = this.#around;
+    const { log } = this.#options;
     const { socket, id, endpoint } = session;
     let rest = "";
     socket.setEncoding("utf8");
@@ -201,8 +201,8 @@ export class Peers {
       const lines = (rest + text).split("\n");
       rest = lines.pop() ?? "";
       for (const line of lines) {
-        const output = message.safeParse(parsed(line));
-        if (output.success) this.#around.onMessage(id, output.data);
+        const payload = message.safeParse(parsed(line));
+        if (payload.success) this.#options.onMessage(id, payload.data);
         else return void socket.destroy(new Error("invalid stub message"));
       }
     });
@@ -214,7 +214,7 @@ export class Peers {
         "warning",
         `[P2P][Service] disconnect error P2PSession,nodeID=${shortNodeId(id)},endpoint=${endpoint},errorCode=3,what=Disconnect`,
       );
-      this.#around.onDisconnected(id);
+      this.#options.onDisconnected(id);
     });
   }
 }

@@ -37,7 +37,7 @@ const hex = (value: number) => `0x${value.toString(16)}`;
 
 type Method = (chain: Chain, params: readonly unknown[]) => unknown;
 
-/** Methods without a group as first parameter. */
+/** Methods that do not take a group id as their first parameter. */
 const nodeMethods: Readonly<Record<string, Method>> = {
   getClientVersion: (chain) => ({
     "Build Time": "",

@@ -3,8 +3,8 @@ export type ConnectionDecision = "keep" | "self" | "duplicate" | "turned away" |
 
 /**
  * Decides whether to keep a new connection to the node `id`, in either direction. Like upstream, a node keeps an
- * existing session and drops the new one (DuplicatePeer). Two nodes that dial simultaneously therefore each drop the
- * connection that the other kept, and repeatedly lose both (WeFe deployment manual, 7.4).
+ * existing session and drops the new one (DuplicatePeer). If two nodes dial each other simultaneously, each drops the
+ * connection that the other one keeps, so both connections are lost on every attempt (WeFe deployment manual, 7.4).
  */
 export function evaluateConnection(
   own: string,

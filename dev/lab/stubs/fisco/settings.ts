@@ -60,9 +60,9 @@ function findings(name: string, ini: Ini, settings: Settings): string[] {
     }
     for (const [key, value] of keys) {
       const setting = known[key] ?? known[key.replace(/\.\d+$/, ".N")];
-      const wrong = setting ? setting.check(value) : "is unknown";
-      if (wrong !== undefined)
-        found.push(`${name}: [${section}] ${key}${setting ? `=${value}` : ""} ${wrong}`);
+      const problem = setting ? setting.check(value) : "is unknown";
+      if (problem !== undefined)
+        found.push(`${name}: [${section}] ${key}${setting ? `=${value}` : ""} ${problem}`);
     }
   }
   for (const [section, keys] of Object.entries(settings))
@@ -79,8 +79,8 @@ export function requireSettings(name: string, ini: Ini, settings: Settings): voi
 }
 
 /** Returns a value or its default. Call after {@link requireSettings}. */
-export function setting(ini: Ini, section: string, key: string, otherwise = ""): string {
-  return ini.get(section)?.get(key) ?? otherwise;
+export function setting(ini: Ini, section: string, key: string, fallback = ""): string {
+  return ini.get(section)?.get(key) ?? fallback;
 }
 
 /** Returns the values of `prefix.0`, `prefix.1`, … in numeric order. */

@@ -24,7 +24,7 @@ export interface CertificateOptions {
   readonly unit: string;
   readonly kind: "rsa" | "ec";
   readonly ca: boolean;
-  /** Whether to include the basicConstraints extension. Default: true except for RSA leaves, as upstream. */
+  /** Whether to include the basicConstraints extension. As upstream, the default is true except for RSA leaves. */
   readonly basicConstraints?: boolean;
   /** If undefined, the certificate is self-signed. */
   readonly issuer?: Issued;
@@ -73,7 +73,7 @@ export function issue(desired: CertificateOptions): Issued {
 
 let rsaKey: KeyObject | undefined;
 
-/** Returns a shared RSA key (generation takes a second), or a new secp256k1 key without a leading zero byte. */
+/** Returns a new secp256k1 key without a leading zero byte, or a cached RSA key (RSA generation is slow). */
 function newKey(kind: "rsa" | "ec"): KeyObject {
   if (kind === "rsa") {
     rsaKey ??= generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey;

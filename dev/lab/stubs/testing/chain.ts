@@ -1,4 +1,4 @@
-/** Directories of small test chains, in the layout of upstream's build_chain.sh. */
+/** Writes the node directories of small test chains, in the layout of upstream's build_chain.sh. */
 import { createPublicKey } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
@@ -13,7 +13,7 @@ export interface TestNode {
   readonly ports: { readonly p2p: number; readonly channel: number; readonly rpc: number };
 }
 
-/** A chain of one agency `agencyA` on loopback. */
+/** A test chain whose nodes belong to the agency `agencyA` and listen on the loopback address. */
 export interface TestChain {
   readonly nodes: readonly TestNode[];
   /** Directory with ca.crt, sdk.crt and sdk.key of agencyA. */

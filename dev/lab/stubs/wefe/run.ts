@@ -14,28 +14,28 @@ export interface ServiceOptions {
   readonly config: string;
   /** Directory of the log file `<name>.log`. */
   readonly logs: string;
-  /** Total timeout for all dependencies. The process then exits, and Docker's restart policy retries. */
+  /** Total timeout for all dependencies. When it expires, the process exits and Docker restarts the container. */
   readonly waitSeconds: number;
   /** Timeout for a transaction receipt. */
   readonly receiptSeconds: number;
 }
 
-/** The row in which board stores the member id. */
+/** SQL condition for the row in which the board service stores the member id. */
 const memberId = "`group` = 'member_info' AND `name` = 'member_id'";
 
 /** Runs one stub service: validates its properties, waits for its dependencies, then listens. @throws Error */
-export async function runService(name: string, place: ServiceOptions): Promise<() => void> {
+export async function runService(name: string, options: ServiceOptions): Promise<() => void> {
   const service = services[name];
   if (!service) throw new Error(`${name}: unknown WeFe service. Known: ${Object.keys(services).join(", ")}`);
-  const log = logTo(name, place.logs);
-  const file = `${place.config}/application.properties`;
+  const log = logTo(name, options.logs);
+  const file = `${options.config}/application.properties`;
   const properties = parseProperties(read(file));
-  const wrong = missing(properties, service.keys);
-  if (wrong.length > 0) throw new Error(wrong.map((line) => `${file}: ${line}`).join("\n"));
+  const problems = missing(properties, service.keys);
+  if (problems.length > 0) throw new Error(problems.map((line) => `${file}: ${line}`).join("\n"));
   log("INFO", `starting ${name} (stub)`);
-  const deadline = Date.now() + place.waitSeconds * 1000;
+  const deadline = Date.now() + options.waitSeconds * 1000;
   for (const need of service.needs) await waitForDependency(need, properties, deadline, log);
-  await runStartupAction(service, properties, place, log);
+  await runStartupAction(service, properties, options, log);
   const servers = await Promise.all(service.listens.map((listener) => listen(listener, properties)));
   log("INFO", `Started ${name} (stub): ${service.listens.map(({ port }) => port).join(", ")}`);
   return () => {
@@ -91,19 +91,19 @@ async function waitForDependency(
 }
 
 async function check(need: Dependency, properties: Properties): Promise<void> {
-  const value = (key: string, otherwise = "") => properties.get(key) ?? otherwise;
+  const value = (key: string, fallback = "") => properties.get(key) ?? fallback;
   switch (need.kind) {
     case "mysql":
       return withMysql(properties, async (query) => {
         const rows = await query("SHOW TABLES");
         const absent = need.tables.filter((table) => !rows.some(([name]) => name === table));
         if (absent.length > 0)
-          throw new Error(`no table ${absent.join(", ")} in ${value("db.mysql.database")}`);
+          throw new Error(`database ${value("db.mysql.database")} has no table ${absent.join(", ")}`);
       });
     case "member id":
       return withMysql(properties, async (query) => {
         const rows = await query(`SELECT \`value\` FROM global_config WHERE ${memberId}`);
-        if (!rows[0]?.[0]) throw new Error("board has not created the member id yet");
+        if (!rows[0]?.[0]) throw new Error("the board service has not created the member id yet");
       });
     case "mongo":
       for (const key of need.keys) {
@@ -181,7 +181,7 @@ async function withMysql<T>(properties: Properties, use: (query: Query) => Promi
 async function runStartupAction(
   service: Service,
   properties: Properties,
-  place: ServiceOptions,
+  options: ServiceOptions,
   log: Logger,
 ): Promise<void> {
   if (service.afterwards === "create member id") {
@@ -206,8 +206,8 @@ async function runStartupAction(
   );
   try {
     const [contract] = (await chain.names("UnionNodeContract")).slice(-1);
-    if (!contract) throw new Error("no UnionNodeContract");
-    await chain.send({ to: contract.address, data: "0x00" }, place.receiptSeconds);
+    if (!contract) throw new Error("UnionNodeContract is not registered in CNS");
+    await chain.send({ to: contract.address, data: "0x00" }, options.receiptSeconds);
     log("INFO", "UnionNode contract insert transaction: success");
   } catch (error) {
     if (!(error instanceof ReceiptTimeout)) throw error;

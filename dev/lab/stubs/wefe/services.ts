@@ -9,7 +9,7 @@ export type Dependency =
   | { readonly kind: "clickhouse" }
   | { readonly kind: "union" }
   | { readonly kind: "chain"; readonly contracts: readonly string[] }
-  /** Has no timeout, as in WeFe's flow service. */
+  /** Waits for the member id without a timeout, as WeFe's flow service does. */
   | { readonly kind: "member id" };
 
 /** The stub definition of a closed-source service. */

@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync } from "node:fs";
 import { createServer } from "node:http";
 import { createServer as createTcpServer, type Server } from "node:net";
 
-/** A stub for an unavailable data store. It responds to probes and stores nothing. */
+/** A stub for a data store that is not available in the lab. It responds to probes and stores nothing. */
 export interface Store {
   /** Data directory. Each start appends a line to a file in it. */
   readonly data: string;
@@ -19,7 +19,7 @@ function page(path: string, text: string): () => Server {
 
 const silent = () => createTcpServer((socket) => socket.on("error", () => undefined).resume());
 
-/** Stores by the name that the image accepts as its command. */
+/** The stub stores, keyed by the command argument that selects each one. */
 export const stores: Readonly<Record<string, Store>> = {
   clickhouse: {
     data: "/bitnami/clickhouse",

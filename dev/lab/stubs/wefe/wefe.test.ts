@@ -58,7 +58,7 @@ test("the HTTP probe requires status 200 and the expected text", async () => {
   await expect(requirePage(`http://127.0.0.1:${port}/ping`, "Not")).rejects.toThrow("status 200, Ok.");
 });
 
-test("malformed routes are rejected with their key", () => {
+test("a malformed route is rejected with an error that names the property", () => {
   expect(routes("/iam/=host.service:8089, /board-service/=h:1")).toEqual([
     { prefix: "/iam/", host: "host.service", port: 8089 },
     { prefix: "/board-service/", host: "h", port: 1 },

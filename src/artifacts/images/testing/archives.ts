@@ -38,7 +38,7 @@ export function sampleConfig({
   });
 }
 
-/** Writes an archive as `docker save` did before engine 25. A repeated layer is a link to its first copy. */
+/** Writes an archive in the layout of Docker Engine before 25. A repeated layer is a link to its first copy. */
 export async function writeLegacyArchive(path: string, image: SampleImage): Promise<void> {
   const config = sampleConfig(image);
   const observed = new Map<string, string>();
@@ -64,7 +64,7 @@ export async function writeLegacyArchive(path: string, image: SampleImage): Prom
   ]);
 }
 
-/** Writes an archive as engine 25 and later do: blobs by digest, `manifest.json` beside `index.json`. */
+/** Writes an archive in the layout of Docker Engine 25: blobs named by digest, `manifest.json` and `index.json`. */
 export async function writeOciArchive(
   path: string,
   image: SampleImage,

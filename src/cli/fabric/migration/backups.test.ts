@@ -8,7 +8,7 @@ import { backupScript, freeSpaceScript, insufficientSpace, restoreScript } from 
 let root: string;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), "copies-"));
-  // Docker stub: a volume is a directory.
+  // A Docker stub that stores each volume as a directory.
   writeFileSync(
     join(root, "docker"),
     `#!/bin/sh

@@ -36,7 +36,7 @@ copy() {
 }
 `;
 
-/** Returns shell code that waits for any earlier script to exit. A script keeps copying after its caller is killed. */
+/** Returns shell code that waits for any earlier script, which can still be copying after the CLI was killed. */
 function lockScript([first = ""]: readonly string[]): string {
   return `data=$(at ${quote(first)})\nexec 9<"$data"\nflock 9\n`;
 }

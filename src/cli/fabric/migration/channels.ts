@@ -27,7 +27,7 @@ const deadlineSeconds = 300;
 /** A phase's change to a channel configuration; undefined if it is already applied. */
 export type Edit = (present: common.ConfigGroup) => ChannelChange | undefined;
 
-/** Updates the channels one at a time, and waits for each until every orderer reports the desired state. */
+/** Updates the channels one at a time. After each update, waits until every orderer reports the desired state. */
 export async function changeChannels(
   migration: Migration,
   channels: readonly string[],
@@ -123,8 +123,8 @@ export async function channelObstacles(
 }
 
 /**
- * Returns the obstacles to restoring the backups, regardless of the migration records: a channel that accepts
- * transactions may have newer blocks. Unreachable orderers are ignored, because a failed migration leaves them stopped.
+ * Returns the reasons why the backups must not be restored. A channel that accepts transactions may have newer blocks,
+ * whatever the migration records show. Ignores unreachable orderers, because a failed migration leaves them stopped.
  */
 export async function restoreObstacles(migration: Migration): Promise<string[]> {
   const requested = migration.target.networks.fabric.channels.flatMap(({ name }) =>
@@ -132,7 +132,7 @@ export async function restoreObstacles(migration: Migration): Promise<string[]> 
       const observed = await readChannelState(migration, orderer, name).catch(() => undefined);
       return observed?.state === "normal"
         ? [
-            `${name} accepts transactions at ${orderer.name} (${observed.type}, block ${observed.newest.number}): restoring the backups would lose blocks`,
+            `${name} accepts transactions at ${orderer.name} (${observed.type}, block ${observed.newest.number}), so restoring the backups would lose blocks`,
           ]
         : [];
     }),

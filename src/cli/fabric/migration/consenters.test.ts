@@ -20,7 +20,7 @@ const planOn = (type: "etcdraft" | "BFT") =>
 const [plan, target] = [planOn("etcdraft"), planOn("BFT")];
 const { tlsCaCertificate } = organization("OrdererMSP");
 
-/** Returns that plan's channel, on Raft and in maintenance mode. */
+/** Returns the channel of `plan`, on Raft and in maintenance mode. */
 function closedChannel() {
   const { endpoints, batch } = target.networks.fabric.ordering;
   const { consensus } = raftChannel.ordering;
@@ -63,9 +63,9 @@ function changeWith(shownBy: (orderer: string) => string) {
   });
 }
 
-test("a server cannot register another identity as its orderer's", async () => {
+test("the migration fails if an orderer's server returns a certificate with another name", async () => {
   await expect(changeWith(() => "orderer0.example.com")).rejects.toThrow(
-    "orderer1.example.com presents the identity of orderer0.example.com",
+    "the signing certificate on orderer1.example.com was issued to orderer0.example.com",
   );
 });
 

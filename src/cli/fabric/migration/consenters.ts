@@ -10,8 +10,8 @@ import {
 import { type Migration, ordererQuorumOf, orderersOf } from "./migration.js";
 
 /**
- * Builds the channel update that switches the consensus type. Consenter certificates are not validated until the
- * orderers restart, so they are read from the running orderers.
+ * Builds the channel update that switches the consensus type. Reads the consenter certificates from the running
+ * orderers, because Fabric would not detect a wrong certificate until the orderers restart.
  */
 export async function consensusChange(
   migration: Migration,
@@ -91,7 +91,7 @@ async function readOrdererIdentity(migration: Migration, orderer: ChannelOrderer
   // The issuer is verified against the organisation's CA before the update is signed.
   if (commonName(stdout) !== orderer.name)
     throw new Error(
-      `${orderer.name} presents the identity of ${commonName(stdout)} as its own; see ./consortium drift`,
+      `the signing certificate on ${orderer.name} was issued to ${commonName(stdout)}; run ./consortium drift to find modified files`,
     );
   return stdout;
 }

@@ -46,7 +46,7 @@ async function startTargetOrdering(migration: Migration): Promise<void> {
 }
 
 /**
- * Stops the orderers, then the brokers, then ZooKeeper: an orderer must not have a block that Kafka has lost.
+ * Stops the orderers, then the brokers, then ZooKeeper. In this order, no orderer can have a block that Kafka lacks.
  * @returns the services that were killed after their stop timeout
  */
 async function stopOrdering(migration: Migration): Promise<string[]> {
@@ -102,12 +102,12 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
   },
 
   async copy(migration) {
-    // A broker that was killed recovers its log on startup.
+    // Start the services first, so that a broker that was killed repairs its log before the backup.
     await startSourceOrdering(migration);
     const ended = await stopOrdering(migration);
     if (ended.length > 0)
       throw new Error(
-        `${ended.join(", ")}: killed while stopping, so data may not be on disk. Run the command again`,
+        `${ended.join(", ")} did not stop in time and had to be killed, so some data may not be on disk. Run the command again`,
       );
     const { context, network, way } = migration;
     await runOnOrderingVolumes(migration, "backing up the volumes", (volumes) =>
@@ -217,14 +217,17 @@ export async function findMigrationObstacles(migration: Migration): Promise<stri
   const moved = Object.entries(target.networks.fabric.ordering.endpoints)
     .filter(([name, { port }]) => before[name]?.port !== port)
     .map(
-      ([name, { port }]) => `${name} would listen on port ${port}: set its current port in the stack file`,
+      ([name, { port }]) =>
+        `${name} would listen on port ${port} after the migration; set its current port explicitly in the stack file`,
     );
-  const room = await runOnOrderingVolumes(migration, "checking free disk space", (volumes) =>
+  const diskSpace = await runOnOrderingVolumes(migration, "checking free disk space", (volumes) =>
     freeSpaceScript({ volumes }),
   );
-  const full = room.flatMap(([server, printed]) => insufficientSpace(server, printed) ?? []);
+  const full = diskSpace.flatMap(([server, printed]) => insufficientSpace(server, printed) ?? []);
   const channels = await listOrdererChannels(migration);
   const change = await consensusChange(migration);
-  const lacks = await Promise.all(channels.map((channel) => channelObstacles(migration, channel, change)));
-  return [...moved, ...full, ...lacks.flat()];
+  const channelProblems = await Promise.all(
+    channels.map((channel) => channelObstacles(migration, channel, change)),
+  );
+  return [...moved, ...full, ...channelProblems.flat()];
 }

@@ -27,12 +27,12 @@ export interface Recovery extends LedgerVolumes {
 export interface Assessment {
   /** The survivor's heights by channel. */
   readonly heights: Heights;
-  /** Orderers that get a copy. */
+  /** Orderers that get a copy of the survivor's volume. */
   readonly rebuilt: readonly string[];
   readonly refused: readonly string[];
   /** Whether an earlier recovery from this orderer did not finish. */
   readonly interrupted: boolean;
-  /** Whether a quorum of the orderers lacks blocks of a peer. */
+  /** Whether enough orderers to form a quorum lack blocks that a peer has. */
   readonly stale: boolean;
 }
 
@@ -60,7 +60,7 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
       .filter(({ problem }) => problem)
       .map(
         ({ name, problem }) =>
-          `${name} may be ahead and cannot be read: ${problem}. If it is permanently lost, pass --ignore-peer ${name}`,
+          `${name} may have newer blocks, but its ledger cannot be read: ${problem}. If the peer is permanently lost, pass --ignore-peer ${name}`,
       ),
     ...(await blocksAtRisk(survivor, { peers, others }, recovery.channels)),
   ];
@@ -77,7 +77,9 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
   }
   for (const voter of voters)
     if (!Object.values(endpoints).includes(voter))
-      refused.push(`the consenter at ${voter} is not in the stack file and cannot be fenced; add it back`);
+      refused.push(
+        `the consenter at ${voter} cannot be fenced, because it is not in the stack file; add the orderer back to the stack file`,
+      );
   return {
     heights: Object.fromEntries([...survivor.ledgers].map(([channel, { height }]) => [channel, height])),
     rebuilt: others.map(({ name }) => name).filter((name) => voters.has(endpoints[name] ?? "")),

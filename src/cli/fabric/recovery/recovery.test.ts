@@ -26,7 +26,7 @@ test.each<[string, Stored[], Stored[], string]>([
   ["an unreachable peer", [current, "lost", "lost"], ["unreachable"], "--ignore-peer p0"],
   ["an empty survivor", ["lost", current, "lost"], [old], "o0 has no complete ledger"],
   ["a channel on BFT", [newChain("BFT"), "lost", "lost"], [], "not a Raft consenter"],
-])("a recovery with %s", async (_, orderers, peers, outcome) => {
+])("a recovery with %s is assessed correctly", async (_, orderers, peers, outcome) => {
   const { spec, open } = storedNetwork(orderers, peers);
   const { refused, rebuilt } = await assess({ ...spec, from: "o0", channels: ["mychannel"] }, open);
   expect(refused.join() || `rebuilds ${rebuilt}`).toContain(outcome);
@@ -41,7 +41,7 @@ test.each([2, 3, 4, 5, 6])(
     await expect(
       clone((...args) => (left-- > 0 ? shellOf("o1")(...args) : Promise.reject(new Error("cut")))),
     ).rejects.toThrow("cut");
-    expect(await startRefusal(spec, open)).toContain("the copy into o1 is incomplete");
+    expect(await startRefusal(spec, open)).toContain("the ledger copy into o1 is incomplete");
     await clone(shellOf("o1"));
     expect(await startRefusal(spec, open)).toBeUndefined();
     await shellOf("o1")("diff -r chains ../o0/chains; diff -r .replaced-* ../o2");
@@ -65,7 +65,7 @@ test.each<[string, Stored[], Stored, string[]]>([
   ["a lag", [current, old], old, []],
   ["a fork at a lower height", [fork, current], current, ["o0 ledger-fork"]],
   ["a peer ahead of all orderers", [old, old], current, ["p0 ledger-fork"]],
-])("status with %s", async (_, orderers, peer, alarms) => {
+])("status raises the expected alarms for %s", async (_, orderers, peer, alarms) => {
   const { spec, open } = storedNetwork(orderers, [peer]);
   const found = await examineLedgers(spec, ["o0", "o1", "p0"], {
     runtime: {} as Runtime,

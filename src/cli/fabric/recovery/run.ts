@@ -32,7 +32,7 @@ export interface RecoveryRun {
 
 const up = ["up", "--yes", "--skip-preview", "--refresh"];
 
-/** Plans the recovery. A working quorum is never stopped; in that case only an interrupted recovery is completed. */
+/** Plans the recovery. If the quorum works, the plan stops no orderer and only finishes an interrupted recovery. */
 export async function planRecovery({ recovery, quorum, context, place }: RecoveryRun): Promise<Assessment> {
   const network = networkOf(await readCurrentState(place, context.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
@@ -68,7 +68,7 @@ export async function recover(
     await withLease(waves, async () => {
       await stopWaves(waves, context, logProgress, () => {});
       await copySurvivor(run);
-      // `pulumi up` creates absent members without waiting for a leader after each.
+      // Remove the containers, because `pulumi up` does not wait for a leader between the members that it creates.
       await Promise.all(
         recovery.orderers.map(async (orderer) => (await context.runtime.to(orderer)).remove(orderer.name)),
       );
@@ -82,7 +82,7 @@ export async function recover(
   });
 }
 
-/** Runs `pulumi up` to prepare new servers and create missing volumes. It is expected to fail at an empty orderer. */
+/** Runs `pulumi up` to prepare new servers and create missing volumes. It is expected to fail on an empty volume. */
 async function createVolumes({ recovery, context, place }: RecoveryRun): Promise<void> {
   const allExist = async () =>
     (await Promise.all(recovery.orderers.map((one) => volumeExists(one, context.connections)))).every(
@@ -98,7 +98,7 @@ async function createVolumes({ recovery, context, place }: RecoveryRun): Promise
 }
 
 async function copySurvivor({ recovery, context }: RecoveryRun): Promise<void> {
-  // The comparison is final only now that all orderers are stopped.
+  // Compare the ledgers again, because they could still grow until all orderers were stopped.
   const { refused, rebuilt } = await withVolumes(context.connections, "read", (open) =>
     assess(recovery, open),
   );
@@ -131,9 +131,9 @@ const files = "find . -type f ! -path './.*' ! -path './lost+found/*'";
 const checksum = `${files} -exec sha256sum {} + | sort | sha256sum`;
 
 /**
- * Copies a stopped orderer's volume into others and verifies the checksums. Their former content moves to
+ * Copies a stopped orderer's volume to other volumes and verifies the checksums. Moves their previous content to
  * `.replaced-<time>`. Safe to repeat: an identical copy is skipped, and a partial one starts over.
- * @param targets by orderer
+ * @param targets the destination volumes, by orderer name
  */
 export async function cloneVolume(
   source: VolumeShell,

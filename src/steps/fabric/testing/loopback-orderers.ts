@@ -13,7 +13,7 @@ import type { ChannelOrderer, ConfigureChannelSecrets } from "../specs.js";
 const host = "127.0.0.1";
 type Organization = "Orderer" | "Org1" | "Org2" | "Org3";
 
-/** Dials from this machine. */
+/** A runtime that opens TCP connections directly from this machine, without SSH. */
 export const direct = {
   to: async () => ({
     async dial(address: string, port: number) {
@@ -120,7 +120,7 @@ export class LoopbackOrderers {
     };
   }
 
-  /** Returns a channel of Org1 and Org2 on the first `count` orderers. */
+  /** Returns the genesis settings of a channel of Org1 and Org2 that uses the first `count` orderers. */
   genesis(channel: string, count: number): Genesis {
     const consenters = this.orderers.slice(0, count).map(({ name, port }) => ({
       ...{ host, port },

@@ -83,7 +83,7 @@ export function blockFile(blocks: readonly common.Block[]): Buffer {
   return Buffer.concat(records.map((parts) => field(Buffer.concat(parts))));
 }
 
-/** A node's blocks. `lost`: the node has no volume. */
+/** A node's blocks, or `lost` if the node has no volume, or `unreachable` if its server is down. */
 export type Stored = readonly common.Block[] | "lost" | "unreachable";
 
 /** Creates volumes as local directories: orderers `o0`…, peers `p0`…, and brokers `k0`…. */

@@ -56,7 +56,7 @@ export class TestChannel {
     return this;
   }
 
-  /** Returns an edit of `ordering.batch`. */
+  /** Returns the edits for `up` that change these fields of `ordering.batch`. */
   batch(changes: Partial<Genesis["ordering"]["batch"]>): Partial<Genesis> {
     const { ordering } = this.genesis;
     return { ordering: { ...ordering, batch: { ...ordering.batch, ...changes } } };
@@ -69,7 +69,7 @@ export class TestChannel {
     return new OrdererClient(first, identity, direct);
   }
 
-  /** Waits until the first orderer's configuration is in block `atLeast` or later, and returns it. */
+  /** Waits until the first orderer has a configuration block numbered `atLeast` or higher, and returns that block. */
   config(atLeast = 0) {
     return pollUntil(new Deadline(30), `configuration block ${atLeast}`, async () => {
       const block = await this.client().configBlock(this.name);
@@ -96,7 +96,7 @@ export class TestChannel {
     throw new Error(response.status);
   }
 
-  /** Updates the channel without any of the product's checks. @throws Error when the orderer rejects it */
+  /** Updates the channel directly, bypassing consortium's safety checks. @throws Error when the orderer rejects it */
   async updateManually(edit: Edit, signers = this.#network.secrets.admins): Promise<void> {
     const { root, number } = await this.config();
     const refused = await this.client().update(this.name, this.signed(root, edit, signers));

@@ -10,7 +10,7 @@ import type { PlannedService } from "../../../topology/model/service.js";
 import { serverIdentity } from "./certificates.js";
 import type { TestRegistry } from "./registry-double.js";
 
-/** The CNCF registry, built by the set-up. */
+/** The binary of the CNCF Distribution registry, which the development setup builds. */
 const registryBinary = fileURLToPath(new URL("../../../../.cache/tools/bin/registry", import.meta.url));
 
 /**

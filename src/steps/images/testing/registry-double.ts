@@ -24,7 +24,7 @@ export interface RegistryDouble extends TestRegistry {
   readonly manifests: Map<string, string>;
   /** Number of upcoming blob uploads that lose their connection midway. */
   breakUploads: number;
-  /** Whether it mounts blobs from other repositories. If not, it requires an upload, as the API allows. */
+  /** Whether the registry supports cross-repository blob mounts. If not, it requires an upload, as the API allows. */
   mounts: boolean;
 }
 

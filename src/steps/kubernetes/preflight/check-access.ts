@@ -3,7 +3,7 @@ import { fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
-/** Kubernetes minor versions. Sidecars need 1.29; closing stdin over WebSockets needs 1.30. */
+/** The oldest supported and the tested minor version. Sidecars need 1.29; closing stdin over WebSockets needs 1.30. */
 const minors = { oldest: 30, run: 34 };
 
 /** Checks that the Kubernetes version is supported. */
@@ -13,7 +13,7 @@ export function checkVersion({ version }: Pick<ClusterFacts, "version">): Prefli
   if (minor < minors.oldest)
     return fail("kubernetes", version, `1.${minors.oldest} or later`, "upgrade the cluster");
   if (minor === minors.run) return pass("kubernetes", version, desired);
-  return warn("kubernetes", version, desired, "this version is untested: deploy a trial stack on it first");
+  return warn("kubernetes", version, desired, "deploy a trial stack first, because this version is untested");
 }
 
 /** Checks that the namespace is available to this network. */
@@ -22,34 +22,34 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
   const name = spec.target.namespace;
   const desired = "available to this network";
   const refuse = (found: string, remedy: string) => fail("namespace", found, desired, remedy);
-  const isOurs = ({ metadata }: ClusterFacts["named"][number]) =>
+  const isManaged = ({ metadata }: ClusterFacts["named"][number]) =>
     spec.network !== undefined && metadata?.labels?.[labelKey.network] === spec.network;
   if (records && records.network !== spec.network)
     return refuse(
       `${name} holds network ${records.network} of stack ${records.stack}`,
-      "set a different cluster.namespace, or use that network's state",
+      "set a different cluster.namespace, or use the Pulumi state that created that network",
     );
   if (namespace === undefined)
     return spec.createNamespace
       ? pass("namespace", `${name} will be created`, desired)
-      : refuse(`no namespace ${name}`, "create it, or set cluster.createNamespace: true");
+      : refuse(`no namespace ${name}`, "create the namespace, or set cluster.createNamespace: true");
   if (namespace !== "hidden" && namespace.metadata?.deletionTimestamp)
     return refuse(`${name} is being deleted`, "wait until the deletion has finished");
-  if (spec.createNamespace && (namespace === "hidden" || !isOurs(namespace)))
+  if (spec.createNamespace && (namespace === "hidden" || !isManaged(namespace)))
     return refuse(
       `${name} is not managed by this stack`,
       "remove cluster.createNamespace, or set a different cluster.namespace",
     );
-  const ours = [...spec.names, ...Object.keys(spec.claims)];
+  const plannedNames = [...spec.names, ...Object.keys(spec.claims)];
   const taken = [
     ...facts.named,
     ...facts.claims.map((claim) => ({ ...claim, kind: "PersistentVolumeClaim" })),
   ]
-    .filter((one) => ours.includes(one.metadata?.name ?? "") && !isOurs(one))
+    .filter((one) => plannedNames.includes(one.metadata?.name ?? "") && !isManaged(one))
     .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
   if (taken.length === 0) return pass("namespace", name, desired);
   const restored = records
-    ? `; if it is restored data of this network, label it ${labelKey.network}=${spec.network}`
+    ? `; if they hold restored data of this network, label them ${labelKey.network}=${spec.network}`
     : "";
   return refuse(
     `not managed by this stack: ${taken.join(", ")}`,
@@ -102,7 +102,9 @@ export function checkGateway(
       ),
     ];
   if (gateway === "hidden")
-    return [warn("gateway", `no permission to read ${name}`, desired, "./consortium status checks it later")];
+    return [
+      warn("gateway", `no permission to read ${name}`, desired, "run ./consortium status after the update"),
+    ];
   if (!gateway) return [fail("gateway", `no gateway ${name}`, desired, "correct cluster.outside.gateway")];
   const fits = gateway.spec.listeners.some(
     ({ tls, allowedRoutes }) =>

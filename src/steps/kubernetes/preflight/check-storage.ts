@@ -30,9 +30,9 @@ export function checkClass(
     const removal = commandLine([...kubectlOf(spec.target), "delete", "pvc", ...stuck]);
     return fail(
       "storage class",
-      `${stuck.length} claims are pending with another class`,
+      `${stuck.length} claims are pending with a different storage class`,
       desired,
-      `these claims hold no data, so you can delete them: ${removal}, then run pulumi up --refresh`,
+      `delete these claims, which hold no data: ${removal}, then run pulumi up --refresh`,
     );
   }
   if (classes === "hidden")
@@ -45,8 +45,15 @@ export function checkClass(
   if (!chosen) {
     const known = classes.map(({ metadata }) => metadata?.name).join(", ");
     const remedy =
-      known === "" ? "install a storage driver with a class" : `set cluster.storageClass to one of: ${known}`;
-    return fail("storage class", `no class ${spec.storageClass ?? "is the default"}`, desired, remedy);
+      known === ""
+        ? "install a CSI driver and a StorageClass"
+        : `set cluster.storageClass to one of: ${known}`;
+    return fail(
+      "storage class",
+      `no class ${spec.storageClass ?? "is marked as the default"}`,
+      desired,
+      remedy,
+    );
   }
   const { provisioner, metadata: { name = "" } = {} } = chosen;
   if (provisioner === "kubernetes.io/no-provisioner" && volumes !== "hidden") {
@@ -72,7 +79,7 @@ export function checkClass(
       "storage class",
       `no driver ${provisioner} for ${name}`,
       desired,
-      "install it, or set another cluster.storageClass",
+      "install the CSI driver, or set another cluster.storageClass",
     );
   return pass("storage class", name, desired);
 }
@@ -114,7 +121,7 @@ export function checkSizes(spec: ClusterCheckSpec, { classes, claims }: ClusterF
   return [...new Map(rows).values()];
 }
 
-/** Returns one row for each claim that is being deleted, including those of members that this run would remove. */
+/** Returns one row for each claim that is being deleted, even if this update would remove the claim's member. */
 export function checkTerminating({ target }: ClusterCheckSpec, { claims }: ClusterFacts): PreflightRow[] {
   const pods = new Set(claims.flatMap(({ metadata }) => metadata?.labels?.[labelKey.pod] ?? []));
   return terminatingAmong(claims, target, [...pods]).map(({ name, remedy }) =>

@@ -16,7 +16,7 @@ interface Gateway {
   };
 }
 
-/** The observed state of a cluster. `hidden`: the operator lacks permission, as is usual with namespaced RBAC. */
+/** The observed cluster state. A field is `hidden` if RBAC forbids reading it, as namespaced roles usually do. */
 export interface ClusterFacts {
   readonly version: string;
   readonly namespace: k8s.V1Namespace | undefined | "hidden";
@@ -32,7 +32,7 @@ export interface ClusterFacts {
   readonly quotas: readonly k8s.V1ResourceQuota[];
   readonly pods: readonly k8s.V1Pod[];
   readonly claims: readonly k8s.V1PersistentVolumeClaim[];
-  /** The namespace's objects of the kinds that are named after the stack's pods. */
+  /** The namespace's Services, Secrets, workloads and NetworkPolicies, whose names could conflict with the stack's. */
   readonly named: readonly k8s.KubernetesObject[];
   /** The reasons why sample pods would not be admitted. */
   readonly refusals: readonly string[];
@@ -110,7 +110,7 @@ async function dryRunSamplePods(api: Api, { target, samples }: ClusterCheckSpec)
         (error: unknown) => [messageOf(error)],
       ),
   );
-  // A sample pod counts in addition to the running pods, so ignore quota errors. Quotas are checked separately.
+  // A sample pod is counted on top of the running pods, so ignore quota errors. Quotas are checked separately.
   return (await Promise.all(requested)).flat().filter((output) => !output.includes("exceeded quota"));
 }
 
@@ -124,7 +124,7 @@ interface RbacRule {
 const read = ["get", "list", "watch"];
 const write = [...read, "create", "update", "patch", "delete"];
 
-/** Returns the RBAC rules that the operator needs in the namespace. The `edit` role covers all but the routes. */
+/** Returns the RBAC rules that the operator needs in the namespace. The `edit` role covers all except TLSRoutes. */
 function requiredRbacRules({ outside }: Pick<ClusterCheckSpec, "outside">): RbacRule[] {
   const routes: RbacRule = {
     apiGroups: ["gateway.networking.k8s.io"],

@@ -4,7 +4,7 @@ import type { ClusterFacts } from "./facts.js";
 import { evaluateCluster } from "./run.js";
 import { type ClusterCheckSpec, clusterCheckSpec } from "./spec.js";
 
-/** 16 pods, 4 of them brokers. */
+/** The spec of a network with 16 pods, 4 of which are brokers. */
 const spec = clusterCheckSpec(clusterPlan({ "cluster.storageClass": "ssd" }), images, "3f9a");
 const node = { status: { allocatable: { cpu: "8", memory: "32Gi" } } };
 const ssd = { metadata: { name: "ssd" }, provisioner: "disk.example.com" };
@@ -94,7 +94,7 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   ["a gateway that passes TLS through", "", listening("Passthrough", "All"), routed],
   ["a gateway that terminates TLS", "fail gateway", listening("Terminate", "All"), routed],
   ["a gateway limited to its own namespace", "fail gateway", listening("Passthrough", "Same"), routed],
-])("%s: %s", (...[, expected, facts, requested]) => {
+])("the cluster preflight for %s reports the problems %j", (...[, expected, facts, requested]) => {
   const open = evaluateCluster({ ...spec, ...requested }, { ...healthyFacts, ...facts }).filter(
     ({ verdict }) => verdict !== "pass",
   );

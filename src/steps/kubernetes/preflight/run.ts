@@ -36,7 +36,7 @@ export function evaluateCluster(spec: ClusterCheckSpec, facts: ClusterFacts): Pr
 
 /**
  * Queries a cluster and evaluates the result. An unreachable cluster yields a failed row.
- * @param before the context of the last run. If the context changed, the same network must exist in the new one
+ * @param before the kubeconfig context of the last run. If it has changed, the new cluster must hold the same network
  */
 export async function checkCluster(
   spec: ClusterCheckSpec,
@@ -52,8 +52,8 @@ export async function checkCluster(
         fail(
           "context",
           "the network is not in this cluster",
-          "the cluster that holds its data",
-          `restore cluster.context: ${before}`,
+          "the cluster that holds the network's data",
+          `set cluster.context back to ${before}`,
         ),
       ],
     };
@@ -62,7 +62,7 @@ export async function checkCluster(
     return {
       server,
       rows: [
-        fail("context", error.message, "its API server responds", `try: kubectl --context ${server} version`),
+        fail("context", error.message, "a reachable API server", `try: kubectl --context ${server} version`),
       ],
     };
   }
@@ -82,7 +82,7 @@ export const clusterPreflight: Step<ClusterCheckSpec> = {
   },
 };
 
-/** Checks that there are enough nodes. Nodes that are down or cordoned count, so that they do not block a change. */
+/** Checks that there are enough nodes. Down or cordoned nodes are included, so that they do not block an update. */
 function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): PreflightRow {
   const least = spec.spread === "required" ? spec.mostMembers : 1;
   const desired = `${least} or more`;
@@ -107,7 +107,7 @@ function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): PreflightR
       "nodes",
       found,
       desired,
-      "add nodes, or let members of a quorum share one: cluster.spread: preferred",
+      "add nodes, or set cluster.spread: preferred to let quorum members share a node",
     );
   for (const what of ["cpu", "memory"]) {
     const has = usable.reduce((sum, { status }) => sum + readQuantity(status?.allocatable?.[what] ?? "0"), 0);
@@ -128,8 +128,9 @@ function checkQuotas(
   { needs, names, claims: planned }: ClusterCheckSpec,
   { quotas, pods, claims }: ClusterFacts,
 ): PreflightRow[] {
-  // Excludes pods that will be removed, such as an old chaincode: they run until the end of the update.
-  const ours = usageOf(
+  // The stack's own usage excludes pods that will be removed, such as an old chaincode, because they keep using the
+  // quota until the update ends.
+  const ownUsage = usageOf(
     pods.flatMap(
       ({ metadata, spec }) => (names.includes(metadata?.labels?.[labelKey.pod] ?? "") && spec) || [],
     ),
@@ -140,7 +141,7 @@ function checkQuotas(
   return general.map(({ metadata, spec, status }) => {
     const short = Object.entries(spec?.hard ?? {}).flatMap(([what, hard]) => {
       const key = what.replace(/^(cpu|memory)$/, "requests.$1").replace("count/", "");
-      const more = (needs[key] ?? 0) - (ours[key] ?? 0);
+      const more = (needs[key] ?? 0) - (ownUsage[key] ?? 0);
       const needed = readQuantity(status?.used?.[what] ?? "0") + more;
       const exceeds = more > rounding && needed > readQuantity(hard) + rounding;
       return exceeds ? [{ found: `${what} ${hard}`, wanted: `${what} ${amount(what, needed)}` }] : [];

@@ -14,10 +14,10 @@ export interface ClusterCheckSpec
   > {
   /** Random ID of the network; undefined until the first `up` has created it. */
   readonly network: string | undefined;
-  /** Members of the largest quorum. */
+  /** The number of members in the largest quorum. */
   readonly mostMembers: number;
   readonly needs: Usage;
-  /** Names of the pods, shared by their Services, Secrets and workloads. */
+  /** The names of the pods. Each pod's Service, Secret and workload have the same name. */
   readonly names: readonly string[];
   /** Sizes in MiB, by claim. */
   readonly claims: Readonly<Record<string, number>>;

@@ -57,7 +57,7 @@ test("a generated file replaces the package's file", () => {
   ]);
 });
 
-test("a secret file comes from the step's secrets and fails without them", () => {
+test("a secret file is read from the step's secrets, and a missing secret is an error", () => {
   const texts = [{ path: "board/db.properties", mode: "0600", from: { secret: "db" } }] as const;
   expect(collectUploadFiles({ sources: [], texts }, { entries }, { texts: { db: "p" } })).toMatchObject([
     { mode: "0600", size: 1 },
@@ -67,7 +67,7 @@ test("a secret file comes from the step's secrets and fails without them", () =>
   );
 });
 
-test("a source without a file is rejected", () => {
+test("a source path that contains no files is rejected", () => {
   expect(() => collectUploadFiles({ sources: ["flow"], texts: [] }, { entries }, {})).toThrow(
     "the package has no file at flow",
   );

@@ -65,11 +65,11 @@ async function differing(files: readonly WantedFile[]): Promise<string[]> {
 const config = desired("board/config/application.properties", "a=1\n");
 const key = desired("board/sdk key/sdk.key", "secret", "0600");
 
-test("all files differ when the root does not exist", async () => {
+test("all files count as changed when the root directory does not exist", async () => {
   expect(await differing([config, key])).toEqual([config.path, key.path]);
 });
 
-test("uploaded files have their modes and no longer differ", async () => {
+test("uploaded files get their planned modes and no longer count as changed", async () => {
   const done = await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   expect(done).toMatchObject({ code: 0, stderr: "" });
   expect(await differing([config, key])).toEqual([]);
@@ -78,10 +78,10 @@ test("uploaded files have their modes and no longer differ", async () => {
 });
 
 test.each([
-  ["another content", (file: string) => writeFile(file, "a=2\n")],
-  ["another mode", (file: string) => tryRun(["chmod", "0640", file])],
-  ["no file", (file: string) => rm(file)],
-])("%s differs", async (_, change) => {
+  ["has different content", (file: string) => writeFile(file, "a=2\n")],
+  ["has a different mode", (file: string) => tryRun(["chmod", "0640", file])],
+  ["is missing", (file: string) => rm(file)],
+])("a file that %s counts as changed", async (_, change) => {
   await upload({ [config.path]: "a=1\n", [key.path]: "secret" }, [config, key]);
   await change(join(placement().root, config.path));
   expect(await differing([config, key])).toEqual([config.path]);
@@ -98,7 +98,7 @@ test("obsolete files are removed, and unmanaged files are retained", async () =>
   ]);
 });
 
-test("a file corrupted in transfer changes nothing", async () => {
+test("nothing is changed on the server if a file is corrupted in transfer", async () => {
   await upload({ [config.path]: "a=1\n" }, [config]);
   const done = await upload({ [config.path]: "half of i" }, [desired(config.path, "half of it\n")]);
   expect(done.code).toBe(1);
@@ -118,7 +118,7 @@ test("removal deletes only the uploaded files and empty directories", async () =
   expect(await run()).toMatchObject({ code: 0 });
 });
 
-test("removal retains a later run's files, as a replaced resource is deleted after its successor runs", async () => {
+test("removing a replaced resource does not delete the files that its successor uploaded", async () => {
   const remove = (run?: string) => tryRun(["sh", "-c", removeCommand(placement(), run, base)]);
   await upload({ [config.path]: "a=1\n" }, [config], "r1");
   await upload({}, [config], "r2");
@@ -141,7 +141,7 @@ test("a file with different content counts as unmanaged until the stack uploads 
   expect(await differing([config])).toEqual([config.path]);
 });
 
-test("an empty directory that Docker created for a missing file is replaced; a non-empty one fails", async () => {
+test("a file replaces an empty directory that Docker created, but not a non-empty directory", async () => {
   const own = join(placement().root, config.path);
   await mkdir(own, { recursive: true });
   expect(await differing([config])).toEqual([config.path]);

@@ -16,11 +16,11 @@ function uploadMarkerName({ name }: Pick<UploadRoot, "name">): string {
   return `placed-${name}`;
 }
 
-/** The header of the upload marker. */
+/** The contents of the upload marker. */
 export interface UploadMarker {
   /** Digest of all uploaded files. */
   readonly digest: string;
-  /** ID of the run that wrote it, for {@link removeCommand}. */
+  /** The ID of the run that wrote the marker. {@link removeCommand} checks it. */
   readonly run: string;
   readonly files: readonly WantedFile[];
 }
@@ -44,8 +44,8 @@ export interface Compared {
 }
 
 /**
- * Returns a command that reads `MODE SHA256 PATH` lines and prints the paths that differ on the server, each marked as
- * managed (`differs`) or `foreign`. Needs root, which owns the markers.
+ * Returns a command that reads `MODE SHA256 PATH` lines and prints the paths that differ on the server. Each path is
+ * marked `differs` if the stack manages it, and `foreign` otherwise. The command must run as root to read the markers.
  */
 export function compareCommand(placement: UploadRoot, base = ""): string {
   const root = quote(placement.root);
@@ -60,7 +60,7 @@ export function compareCommand(placement: UploadRoot, base = ""): string {
     '  [ "$(readlink -f -- "$path")" = "$real/$path" ] || seen=',
     '  if [ "$seen" = "$mode" ] && [ "$(sha256sum -- "$path" 2>/dev/null | cut -c1-64)" = "$sum" ]; then continue; fi',
     "  word=differs",
-    // An empty directory holds no unmanaged files; a non-empty one makes the move fail.
+    // A directory is never reported as foreign. An empty one is replaced, and a non-empty one makes the upload fail.
     '  if [ -L "$path" ] || { [ -e "$path" ] && [ ! -d "$path" ]; }; then',
     `    printf '%s\n' "$ours" | grep -qxF -- ${root}/"$path" || word=foreign`,
     "  fi",
@@ -108,12 +108,12 @@ export function unpackCommand(placement: UploadRoot, base = ""): string {
     `(cd "$incoming/files" && find . -type d) | while read -r d; do`,
     `  [ ! -L ${root}/"$d" ] || { printf '%s is a symbolic link, so no files can be uploaded to it\n' ${root}/"\${d#./}" >&2; exit 1; }`,
     "done",
-    // Copied beside the marker first, then renamed, because the root may be on another disk.
+    // The new marker is copied to a temporary name and then renamed, because a move between disks is not atomic.
     `keep() { cp "$1" ${stamp}.$$; mv -f ${stamp}.$$ ${stamp}; }`,
     `if [ -f ${stamp} ]; then cat ${stamp} "$new"; else cat "$new"; fi | sed -n '/^file /p' >"$incoming/.both"`,
     'keep "$incoming/.both"',
     ...linkSafeFunctions(placement),
-    // Parents come before their entries.
+    // `find` lists each directory before its contents.
     "find \"$incoming/files\" -mindepth 1 -printf '%P\\n' | while read -r f; do",
     '  enter_parent "$root/$f" || { echo "cannot write $root/$f: a parent directory is a symbolic link" >&2; exit 1; }',
     "  to=./${f##*/}",
@@ -131,8 +131,8 @@ export function unpackCommand(placement: UploadRoot, base = ""): string {
 
 /**
  * Returns a command that removes the files listed in an upload's marker, the empty directories and the marker. If the
- * marker belongs to another run, it removes nothing and prints `kept`: a replaced resource is deleted after its
- * successor has uploaded the files that containers use.
+ * marker belongs to another run, the command removes nothing and prints `kept`. This happens when the resource is
+ * replaced, because Pulumi deletes the old resource after the new one has uploaded its files.
  * @param run ID of the run whose files are removed; undefined for a run that printed no ID.
  */
 export function removeCommand(placement: UploadRoot, run: string | undefined, base = ""): string {

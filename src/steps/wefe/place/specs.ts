@@ -5,23 +5,23 @@ export interface UploadText {
   /** Relative to the root. */
   readonly path: string;
   readonly mode: "0600" | "0644" | "0755";
-  /** Its content, or, if it is secret, its name in the step's secrets. */
+  /** The file's content or, for a secret file, its key in the step's secrets. */
   readonly from: { readonly text: string } | { readonly secret: string };
 }
 
 /** The root directory of an upload on one server. */
 export interface UploadRoot {
   readonly stack: string;
-  /** The name of its marker, unique on its server, e.g. `wefe`. */
+  /** The name of the upload, which is unique on the server and names the marker file, e.g. `wefe`. */
   readonly name: string;
   /** Absolute directory on the server, e.g. `/opt/wefe`. */
   readonly root: string;
 }
 
 /**
- * `place-files`: uploads the files of a vendor's package that a server's services mount, overlaid with generated files.
- * Up-to-date files are skipped, and obsolete files of earlier runs are removed. An unmanaged file that differs fails
- * the step before any file is sent.
+ * `place-files`: uploads the vendor package files that a server's services mount, together with the generated files.
+ * Up-to-date files are skipped, and obsolete files of earlier runs are removed. If the upload would overwrite a file
+ * that the stack does not manage, the step fails before it sends anything.
  */
 export interface UploadFilesSpec extends UploadRoot {
   readonly step: "place-files";

@@ -67,7 +67,7 @@ test("a package directory is uploaded with the generated files, including large 
   expect((await stat(at("board/empty"))).size).toBe(0);
 });
 
-test("a second run sends nothing, except for a manually changed file", async () => {
+test("a second run sends only the files that were changed manually on the server", async () => {
   await run();
   expect(await run()).toMatchObject({ placed: 0, kept: 4, bytes: 0 });
   await writeFile(join(spec().root, "board/config/application.properties"), "a=3\n");

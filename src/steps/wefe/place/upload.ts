@@ -133,7 +133,7 @@ async function write(
   archive.finalize();
 }
 
-/** Fixed ownership and time, which make the archive reproducible. Root unpacks it. */
+/** Fixed ownership and modification time, which make the archive reproducible. */
 const common = { uid: 0, gid: 0, uname: "", gname: "", mtime: new Date(0) };
 
 async function runAsRoot(

@@ -30,7 +30,7 @@ test.each([
   { has: [peer0], wanted: [peer1], change: true },
   { has: [peer0], wanted: [], change: true },
 ])(
-  "with $has.length current and $wanted.length desired anchor peers, an update is needed: $change",
+  "changing from $has.length to $wanted.length anchor peers results in update=$change",
   ({ has, wanted, change }) => {
     const block = channelBlock(channelConfig({ Org1MSP: has, Org5MSP: [] }));
     expect(anchorUpdate(block, "Org1MSP", wanted) !== undefined).toBe(change);
@@ -48,7 +48,7 @@ describe("compared with Fabric's tools", () => {
   test.each([
     { rule: "adding the first anchor peers", before: { Org1MSP: [], Org5MSP: [] } },
     { rule: "replacing anchor peers", before: { Org1MSP: [peer1], Org5MSP: [bar] } },
-  ])("configtxlator computes the same update: $rule", ({ before }) => {
+  ])("configtxlator computes the same update for $rule", ({ before }) => {
     const original = channelConfig(before);
     const updated = channelConfig({ ...before, Org1MSP: [peer0] });
     const group = (config: common.Config) =>

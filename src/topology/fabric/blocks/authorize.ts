@@ -10,7 +10,7 @@ import { configUpdate } from "./update.js";
 /** The identities of the stack's own organisations. */
 export interface OwnIdentities<Admin extends Identity> {
   readonly admins: readonly Admin[];
-  /** Peers and orderers. Default: none are checked. */
+  /** The identities of peers and orderers. If omitted, they are not checked. */
   readonly nodes?: readonly Identity[];
 }
 
@@ -30,10 +30,11 @@ export function authorizeUpdate<Admin extends Identity>(
   own: OwnIdentities<Admin>,
 ): Authorization<Admin> {
   const update = configUpdate(channel, from, to);
-  if (!update) return { refused: "It changes nothing" };
+  if (!update) return { refused: "The update changes nothing" };
   const identities = [...own.admins, ...(own.nodes ?? [])];
   const lockout = invalidatedIdentity(from, to, identities) ?? unsatisfiablePolicy(from, to, identities);
-  if (lockout !== undefined) return { refused: `Refused, because ${lockout}. Correct or revert the change` };
+  if (lockout !== undefined)
+    return { refused: `The update was refused, because ${lockout}. Correct or revert the change` };
 
   const admins = validateAll(from, own.admins);
   const policies = signersOf(update, from);
@@ -50,7 +51,7 @@ export function authorizeUpdate<Admin extends Identity>(
   return { refused: `This stack cannot sign the update: ${reasons.join("; ")}` };
 }
 
-/** Validates those identities whose organisation is in the channel. */
+/** Validates the identities against the channel's MSPs. Identities of other organisations are skipped. */
 export function validateAll<I extends Identity>(root: common.ConfigGroup, identities: readonly I[]) {
   const msps = mspsOf(root);
   return identities
@@ -107,7 +108,7 @@ function unsatisfiablePolicy(
   return undefined;
 }
 
-/** Assumes that an external organisation has one identity in each role. */
+/** Returns the available signers. Each external organisation is assumed to have one identity in each role. */
 function existingSigners(root: common.ConfigGroup, own: readonly Identity[]): Signer[] {
   const foreign = [...mspsOf(root).keys()].filter((mspId) => !own.some((one) => one.mspId === mspId));
   return [...validateAll(root, own), ...foreign.flatMap((id) => roles.map((role) => signerInRole(id, role)))];

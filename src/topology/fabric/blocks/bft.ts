@@ -12,7 +12,7 @@ export interface BftConsenter extends Consenter {
   /** Unique consenter id in the channel, starting at 1. */
   readonly id: number;
   readonly mspId: string;
-  /** Its enrollment certificate, PEM. Blocks are valid when enough of these have signed them. */
+  /** The consenter's enrollment certificate, PEM. A block is valid when a quorum of these identities has signed it. */
   readonly identity: string;
 }
 
@@ -92,8 +92,8 @@ export function signedByQuorum(consenters: readonly common.Consenter[]): common.
 }
 
 /**
- * Builds the SmartBFT options. BFT orderers cut blocks by these options instead of the channel's batch timeout, so both
- * get the same values. Leader rotation stays off because Fabric rejects it.
+ * Builds the SmartBFT options. BFT orderers ignore the channel's batch settings and cut blocks by these options, so the
+ * batch settings are copied here. Leader rotation stays off because Fabric rejects it.
  */
 function metadata(options: BftOptions, batch: Batch): orderer.smartbft.Options {
   const created = new orderer.smartbft.Options();

@@ -86,7 +86,7 @@ export function blocksInFile(file: Buffer): StoredBlock[] {
   return blocks;
 }
 
-/** Returns the complete blocks in the tail of a block file. Empty unless the last block ends with the file. */
+/** Returns the complete blocks in the tail of a block file, or none if the file ends with a partial block. */
 export function blocksInTail(tail: Buffer): StoredBlock[] {
   for (let start = 0; start < tail.length; start += 1) {
     const { blocks, end } = readRecords(tail, start);

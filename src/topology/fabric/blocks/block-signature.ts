@@ -3,8 +3,8 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import { configOf, headerBytes } from "./block.js";
 
 /**
- * Checks that an orderer of a configuration signed a block's header, which a peer cannot forge. Ignores expiry.
- * Source: Fabric, protoutil/blockutils.go.
+ * Checks that a block's header was signed by an orderer of the given channel configuration. A peer cannot forge this
+ * signature. Certificate expiry is ignored. Source: Fabric, protoutil/blockutils.go.
  */
 export function isSignedByOrderer(bytes: Uint8Array, configBlock: Uint8Array): boolean {
   const ordering = configOf(configBlock).config.getChannelGroup()?.getGroupsMap().get("Orderer");

@@ -6,7 +6,7 @@ export interface BlockIdentity {
   readonly number: number;
   /** SHA-256 of the header in hex. The next block refers to it. */
   readonly hash: string;
-  /** Channel of its first transaction. */
+  /** The channel of the block's first transaction. */
   readonly channel: string;
 }
 
@@ -36,7 +36,7 @@ export interface ConfigBlock {
   readonly config: common.Config;
   /** The channel group of `config`. */
   readonly root: common.ConfigGroup;
-  /** The signed update that produced it. */
+  /** The signed update that produced this configuration. */
   readonly lastUpdate: common.Envelope | undefined;
 }
 

@@ -139,8 +139,8 @@ function ordererGroup(version: FabricVersion, ordering: Ordering): common.Config
 }
 
 /**
- * Roles that may sign blocks. Fabric's samples allow every member of the ordering organisation, which has no clients on
- * Kafka. With other consensus types, an organisation may have both orderers and clients.
+ * The roles that may sign blocks. Fabric's samples allow every member of the ordering organisation. That is safe on
+ * Kafka, where this organisation has no clients. With other consensus types it may have clients, which must not sign.
  */
 const blocksSignedBy = {
   kafka: ["member"],

@@ -2,6 +2,6 @@
 export interface Consenter {
   readonly host: string;
   readonly port: number;
-  /** Its TLS certificate, PEM. On Raft, the other consenters identify it by this certificate's key. */
+  /** The consenter's TLS certificate, PEM. On Raft, consenters identify each other by this certificate's key. */
   readonly certificate: string;
 }

@@ -6,7 +6,7 @@ import { genesis, origin } from "./testing/network.js";
 
 const creation = { version: "2.5", channel: "mychannel", mspIds: ["Org1MSP", "Org5MSP"] } as const;
 
-test("the bytes do not depend on the order of the organisations", () => {
+test("the encoded creation request does not depend on the order of the organisations", () => {
   const turned = { ...creation, mspIds: ["Org5MSP", "Org1MSP"] };
   expect(Buffer.from(channelCreation(turned).serializeBinary())).toEqual(
     Buffer.from(channelCreation(creation).serializeBinary()),

@@ -3,7 +3,7 @@ import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
 import { sha256 } from "../../sha256.js";
 import type { Message } from "./group.js";
 
-/** Distinguishes messages with equal content. Passed as an argument to keep the result deterministic. */
+/** The creation metadata of a message. The caller provides it, so that encoding is deterministic. */
 export interface Origin {
   /** Time of creation; only whole seconds are kept. */
   readonly timestamp: Date;
@@ -26,7 +26,7 @@ export function configEnvelope(
   return envelope;
 }
 
-/** Adds headers to a channel message. @param signature the sender; a message without a creator cannot be signed */
+/** Adds headers to a channel message. @param signature the header with the creator, which a signed message needs */
 export function payloadOf(
   type: keyof typeof versions,
   channel: string,

@@ -14,7 +14,7 @@ import type { PublicOrganization } from "./msp.js";
 /** The genesis settings of a channel. All of them are public. */
 export interface Genesis {
   readonly version: FabricVersion;
-  /** Name of the channel. On Kafka it is the system channel, in which orderers record all others. */
+  /** The channel's name. On Kafka, this is the system channel, in which the orderers record all other channels. */
   readonly channel: string;
   readonly ordering: Ordering;
   /** The channel's organisations. In a system channel: those that may create channels. */
@@ -23,7 +23,7 @@ export interface Genesis {
   readonly agreement?: PolicyOverrides;
 }
 
-/** Distinguishes two networks whose genesis blocks have the same content. */
+/** The timestamp and nonce that distinguish two networks whose genesis blocks have the same content. */
 export interface GenesisOrigin extends Origin {
   /** 24 random bytes. */
   readonly nonce: Uint8Array;
@@ -57,7 +57,7 @@ export function genesisBlock(genesis: Genesis, origin: GenesisOrigin): Uint8Arra
 
 /**
  * Builds the configuration of a channel's genesis block, with all elements at version 0.
- * @param kind the channel type. Default on Kafka: the system channel, from whose genesis block orderers bootstrap
+ * @param kind the channel type. The default is `system` on Kafka and `application` otherwise
  */
 export function channelRoot(
   { version, ordering, organizations, agreement }: Genesis,

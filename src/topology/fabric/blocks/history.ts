@@ -7,9 +7,9 @@ import { isSatisfied } from "./satisfied.js";
 import { signersOf } from "./signers.js";
 
 /**
- * Verifies a configuration block against its trusted predecessor, as a peer does (common/configtx/update.go). It must
- * result from the update that it carries, signed as the earlier configuration requires. An orderer can sign any block,
- * but cannot forge these signatures.
+ * Verifies a configuration block against its trusted predecessor, as a peer does (common/configtx/update.go). The block
+ * must be the result of the update that it contains, and the update's signatures must satisfy the earlier
+ * configuration's policies. An orderer can sign any block, but cannot forge these signatures.
  * @throws Error that names the block and the problem
  */
 export function verifySuccessor(trusted: Uint8Array, block: Uint8Array): void {

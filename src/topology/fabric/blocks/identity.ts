@@ -50,7 +50,7 @@ export function validateIdentity(identity: Identity, config: msp.FabricMSPConfig
   if (!issuer) return invalid("its CA is not in the MSP, or is newer than the certificate");
   if (second) return invalid("it has more than one certificate chain");
   if (cas.some((ca) => !issued(ca, ca) && issued(issuer, ca)))
-    return invalid("its CA has an intermediate CA below it");
+    return invalid("its CA is not a leaf of the MSP's CA hierarchy");
   const crls = config.getRevocationListList_asU8().map(parseCrl);
   if (!crls.every(hasAuthorityKey)) return invalid("a CRL is malformed or has no Authority Key Identifier");
   if (serialsRevokedBy(issuer, crls).includes(serialText(leaf.serialNumber))) return invalid("it is revoked");
@@ -155,7 +155,7 @@ const parse = memoized((certificate) => {
   }
 });
 
-/** OpenSSL takes a millisecond to decode a key, and planning reads the same few certificates thousands of times. */
+/** Caches results by certificate. Decoding a key takes 1 ms, and planning reads each certificate thousands of times. */
 function memoized<T>(compute: (certificate: Buffer) => T): (certificate: Uint8Array | string) => T {
   const known = new Map<string, T>();
   return (certificate) => {

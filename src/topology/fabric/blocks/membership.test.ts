@@ -22,7 +22,7 @@ const genesisWithHosts = (...hosts: readonly number[]): Genesis => ({
   },
 });
 
-/** Returns the channel after each change from one consenter set to another. */
+/** Returns each intermediate channel configuration on the way from one consenter set to another. */
 function consenterTransitions(from: readonly number[], to: readonly number[]) {
   return changesTo(channelRoot(genesisWithHosts(...to)), channelRoot(genesisWithHosts(...from)));
 }

@@ -10,11 +10,11 @@ export interface Membership {
   of(root: common.ConfigGroup): string[];
   /** Returns key fingerprints by address. Orderers identify each other by key, so a renewal changes nothing. */
   keys(root: common.ConfigGroup): (readonly [address: string, keys: string])[];
-  /** Sets the consenters to these addresses. Existing ones are unchanged; new ones are taken from `wanted`. */
+  /** Sets the consenters to these addresses. Existing ones are unchanged; new ones are taken from `desired`. */
   set(root: common.ConfigGroup, desired: common.ConfigGroup, addresses: readonly string[]): void;
   /** Returns the consensus options by field. */
   options(root: common.ConfigGroup): object;
-  /** Returns the consensus metadata, with the options in scope taken from `wanted`. */
+  /** Returns the consensus metadata, with the options in scope taken from `desired`. */
   mergeOptions(root: common.ConfigGroup, desired: common.ConfigGroup, inScope: Scope): Uint8Array;
 }
 
@@ -57,7 +57,7 @@ const memberships: Readonly<Record<string, Membership>> = {
       const added = mappingIn(desired)
         .getConsenterMappingList()
         .filter((one) => !known.includes(addressOf(one)));
-      // Ids must be unique, and the plan always numbers from 1.
+      // Renumber the added consenters, because IDs must be unique and the plan always numbers from 1.
       const last = Math.max(0, ...present.map((one) => one.getId()));
       for (const [index, one] of added.entries()) one.setId(last + 1 + index);
       const consenters = selectConsenters(addresses, [...present, ...added]);
@@ -77,7 +77,7 @@ export function membershipIn(root: common.ConfigGroup): Membership | undefined {
   return memberships[consensusTypeIn(root).getType()];
 }
 
-/** Returns the addresses of a configuration block's consenters, except those with different keys in `wanted`. */
+/** Returns the addresses of a configuration block's consenters, except those with different keys in `desired`. */
 export function consentersOf(configBlock: Uint8Array, desired: common.ConfigGroup): string[] {
   const root = configOf(configBlock).config.getChannelGroup();
   const membership = root && membershipIn(root);
@@ -120,7 +120,7 @@ function tlsKeys(consenter: Addressed): string {
   return `TLS key ${[...new Set(keys)].join(" and ")}`;
 }
 
-/** Returns the addresses whose consenter has a different key in `wanted`. Other orderers treat it as a new node. */
+/** Returns the addresses of the consenters that have different keys in `desired`. Fabric treats them as new nodes. */
 export function rekeyed(root: common.ConfigGroup, desired: common.ConfigGroup): string[] {
   const membership = membershipIn(root);
   const now = new Map(membership === membershipIn(desired) ? membership?.keys(desired) : []);

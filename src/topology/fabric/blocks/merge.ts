@@ -1,4 +1,4 @@
-/** Whether an update may change the setting of this name. See `settingsOf`. */
+/** A predicate that returns whether an update may change the named setting. `settingsOf` defines the names. */
 export type Scope = (setting: string) => boolean;
 
 /** Adds the desired items and removes the undesired ones, if they are in scope. Other items keep their order. */
@@ -18,7 +18,7 @@ export function mergeList<T>(
   return merged;
 }
 
-/** Copies the fields that are in scope between two protobuf messages of scalars. @returns `present`, modified */
+/** Copies the in-scope fields of `desired` into `present` and returns `present`. All fields must be scalars. */
 export function mergeFields<M extends { toObject(): object }>(present: M, desired: M, inScope: Scope): M {
   for (const [field, value] of Object.entries(desired.toObject())) {
     const setter = Reflect.get(present, `set${field.charAt(0).toUpperCase()}${field.slice(1)}`);

@@ -47,28 +47,28 @@ export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
 }
 
 /**
- * Merges the root CAs in scope and all CRLs of `wanted` into a channel's serialised MSP. Other roots, intermediates,
+ * Merges the in-scope root CAs and all CRLs of `desired` into a channel's serialised MSP. Other roots, intermediates,
  * admins, NodeOUs and all existing CRLs are preserved, so a revocation is permanent.
  * @returns `present` itself when nothing changes
  */
 export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scope): Uint8Array {
-  const [merged, ours] = [readMsp(present), readMsp(desired)];
+  const [merged, planned] = [readMsp(present), readMsp(desired)];
   const before = Buffer.from(merged.serializeBinary());
   const roots = (list: "RootCAs" | "TLSRootCAs") => {
-    const settingOf = (one: Uint8Array) => certificateSetting(ours, list, one);
-    return mergeList(certificateLists(merged)[list], certificateLists(ours)[list], settingOf, inScope);
+    const settingOf = (one: Uint8Array) => certificateSetting(planned, list, one);
+    return mergeList(certificateLists(merged)[list], certificateLists(planned)[list], settingOf, inScope);
   };
   merged.setRootCertsList(roots("RootCAs"));
   merged.setTlsRootCertsList(roots("TLSRootCAs"));
   const kept = merged.getRevocationListList_asB64();
   merged.setRevocationListList([
     ...kept,
-    ...ours.getRevocationListList_asB64().filter((crl) => !kept.includes(crl)),
+    ...planned.getRevocationListList_asB64().filter((crl) => !kept.includes(crl)),
   ]);
   return before.equals(merged.serializeBinary()) ? present : wrap(merged).serializeBinary();
 }
 
-/** Returns a serialised MSP's settings, named by MSP id: Fabric requires all its copies in a channel to be equal. */
+/** Returns an MSP's settings. They are named by MSP id, because Fabric requires all copies of an MSP to be equal. */
 export function mspSettings(serialized: Uint8Array): (readonly [string, string])[] {
   const config = readMsp(serialized);
   const name = `MSP/${config.getName()}`;
@@ -99,7 +99,7 @@ export function mspValues(group: common.ConfigGroup): Map<string, Uint8Array> {
   return new Map(own ? [[mspIdOf(own), own], ...below] : below);
 }
 
-/** Returns a copy of a configuration with the missing CRLs of its trusted CAs, or undefined if it has them all. */
+/** Returns a copy of a configuration with these organisations' CRLs added, or undefined if none is missing. */
 export function withCrls(
   root: common.ConfigGroup,
   organizations: readonly PublicOrganization[],

@@ -37,7 +37,7 @@ test("an up-to-date system or application channel needs no change", () => {
   expect(changes(genesis, genesis)).toEqual([]);
 });
 
-test("an organisation joins, and leaves only if the stack added it", () => {
+test("an organisation can be added, and is removed only if the stack added it", () => {
   const alone = { ...raftChannel, organizations: [organization("Org1MSP")] };
   expect(changes(alone, raftChannel)).toEqual(["Org5MSP joins"]);
   expect(changes(raftChannel, alone)).toEqual([]);

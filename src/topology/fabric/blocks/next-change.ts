@@ -17,9 +17,9 @@ import { consenterSetting, mergeValue, optionSetting, policySetting } from "./se
 export interface ChannelChange {
   /** A short description. */
   readonly what: string;
-  /** The configuration after it. */
+  /** The configuration after the change. */
   readonly to: common.ConfigGroup;
-  /** `host:port` of the consenter that it adds. That orderer must first catch up with the channel. */
+  /** The `host:port` of the consenter that the change adds. That orderer must first catch up with the channel. */
   readonly consenter?: string;
 }
 
@@ -74,8 +74,8 @@ const addOrganizations: Phase = (to, desired, inScope) => {
       // An organisation with peers and orderers has one MSP, with the CRLs that the channel already holds.
       const known = mspValues(to).get(name);
       if (known) joins.getValuesMap().get("MSP")?.setValue(known);
-      // Peers send transactions to every endpoint, and a new orderer rejects them until it is a consenter.
-      // Fabric 3 requires at least one endpoint.
+      // Omit the endpoints for now: peers send transactions to every endpoint, and a new orderer rejects them until it
+      // is a consenter. On Fabric 3 they must stay, because an organisation needs at least one endpoint.
       if (compareVersions(versionOf(capabilityOf(to)), "3") < 0) joins.getValuesMap().del("Endpoints");
       here.getGroupsMap().set(name, joins);
     }
@@ -85,8 +85,8 @@ const addOrganizations: Phase = (to, desired, inScope) => {
 };
 
 /**
- * Removes an orderer with new keys. It is a new consenter and may lack the blocks that the old one acknowledged. The
- * old consenter is removed first: it never returns, and keeping both would increase the quorum size.
+ * Removes a consenter whose keys have changed. With new keys, the orderer is a new consenter and may lack blocks that
+ * the old one acknowledged. The old one is removed first, because it is permanently down and would enlarge the quorum.
  */
 const removeRekeyedConsenter: Phase = (to, desired, inScope) => {
   const membership = sameConsensus(to, desired);
@@ -142,7 +142,7 @@ function sameConsensus(to: common.ConfigGroup, desired: common.ConfigGroup): Mem
   return here === there ? here : undefined;
 }
 
-/** Values that have a phase of their own. `Orderers` are the consenters on BFT. */
+/** The values that a dedicated phase changes. On BFT, the `Orderers` value lists the consenters. */
 const valuesWithOwnPhase = ["ConsensusType", "Capabilities", "Orderers", "MSP"];
 
 const valuesNamed =
@@ -164,7 +164,7 @@ const valuesNamed =
     return describeChange(changed, "change");
   };
 
-/** Resets the entries that the stack set to Fabric's defaults when `acls` is removed from the stack file. */
+/** When `acls` is removed from the stack file, restores Fabric's defaults for the ACLs that the stack had set. */
 const resetRemovedAcls: Phase = (to, desired, inScope) => {
   const [acls, written] = [to, desired].map((root) =>
     groupAt(root, ["Application"])?.getValuesMap().get("ACLs"),
@@ -179,15 +179,15 @@ const resetRemovedAcls: Phase = (to, desired, inScope) => {
 
 const capabilities: Phase = (to, desired, inScope) => {
   const raised = inEveryGroup(to, desired, (here, there, path) => {
-    const [is, shall] = [capabilityOf(here), capabilityOf(there)];
+    const [is, target] = [capabilityOf(here), capabilityOf(there)];
     const value = there.getValuesMap().get("Capabilities");
     // Fabric never lowers a capability, because nodes may already depend on it.
-    if (!value || compareVersions(versionOf(shall), versionOf(is)) <= 0) return [];
+    if (!value || compareVersions(versionOf(target), versionOf(is)) <= 0) return [];
     if (!inScope([...path, "Capabilities"].join("/"))) return [];
     const next = value.cloneMessage();
     next.setModPolicy((here.getValuesMap().get("Capabilities") ?? value).getModPolicy());
     here.getValuesMap().set("Capabilities", next);
-    return [`${shall}${groupSuffix(path)}`];
+    return [`${target}${groupSuffix(path)}`];
   });
   return raised.length > 0 ? { what: `capabilities rise to ${raised.join(", ")}` } : undefined;
 };
@@ -196,10 +196,10 @@ const policies: Phase = (to, desired, inScope) => {
   const changed = inEveryGroup(to, desired, (here, there, path) =>
     [...there.getPoliciesMap().entries()].flatMap(([name, entry]) => {
       const present = here.getPoliciesMap().get(name);
-      const [is, shall] = [present?.getPolicy(), entry.getPolicy()];
+      const [is, target] = [present?.getPolicy(), entry.getPolicy()];
       // On BFT this policy changes with the consenters; otherwise it never changes.
       if (name === "BlockValidation") return [];
-      if (!inScope(policySetting(path, name)) || policyText(is) === policyText(shall)) return [];
+      if (!inScope(policySetting(path, name)) || policyText(is) === policyText(target)) return [];
       const next = entry.cloneMessage();
       if (present) next.setModPolicy(present.getModPolicy());
       here.getPoliciesMap().set(name, next);
@@ -226,13 +226,13 @@ const phases: readonly Phase[] = [
   addOrganizations,
   removeRekeyedConsenter,
   addConsenter,
-  // Before the values: peers reject a call whose ACL references a missing policy.
+  // Policies change before values, because peers reject a call whose ACL references a missing policy.
   policies,
-  // Includes the orderer endpoints, so clients discover new orderers and stop using one before it is removed.
+  // This phase updates the orderer endpoints, so clients stop using an orderer before it is removed.
   valuesNamed((name) => !valuesWithOwnPhase.includes(name)),
   resetRemovedAcls,
   removeConsenter,
-  // A BFT consenter loses its vote before its identity is revoked.
+  // MSPs change after consenters, so that a BFT consenter is removed before its identity is revoked.
   valuesNamed((name) => name === "MSP"),
   consensusOptions,
   capabilities,

@@ -27,7 +27,7 @@ test.each([
   { text: "OR('Org1MSP.peer'", wrong: "unexpected end of input" },
   { text: "OR()", wrong: "expected a quoted principal or a gate" },
   { text: "XOR('A.peer')", wrong: "unknown gate xor; use AND, OR or OutOf" },
-  { text: "OutOf('A.peer')", wrong: "OutOf takes a number first" },
+  { text: "OutOf('A.peer')", wrong: "the first argument of OutOf must be a number" },
   { text: "OutOf(3, 'A.peer', 'B.peer')", wrong: "3 of 2 can never be satisfied" },
   { text: "OR('A.peer') x", wrong: "unexpected text after the end" },
   { text: "OR('A.peer' 'B.peer')", wrong: "expected , or )" },
@@ -37,7 +37,7 @@ test.each([
   { text: `OR("A.peer")`, wrong: "unexpected text at character 4" },
   { text: "OR('Apeer')", wrong: `"Apeer" is not MSPID.role` },
   { text: "OutOf(0, 'A.peer')", wrong: "OutOf needs at least one signature" },
-])("$text is refused: $wrong", ({ text, wrong }) => {
+])("the policy $text is rejected with the error $wrong", ({ text, wrong }) => {
   expect(() => parseSignaturePolicy(text)).toThrow(wrong);
 });
 

@@ -125,7 +125,7 @@ export function policyText(policy: common.Policy | undefined): string {
   if (!stored) return "invalid";
   if ("rule" in stored) return `${stored.rule} ${stored.subPolicy}`;
   const { tree } = stored;
-  // BFT lists its consenters in the order in which they joined.
+  // Sort the identities, because BFT lists its consenters in the order in which they joined.
   const identities = typeof tree !== "string" && tree.of.every((one) => String(one).includes(".key:"));
   return formatPolicy(identities ? { ...tree, of: [...tree.of].sort() } : tree);
 }

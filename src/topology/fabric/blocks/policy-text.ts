@@ -1,14 +1,14 @@
 /**
- * A signature policy as a tree: a principal such as `Org1MSP.peer`, or a gate. `AND` is a gate that needs all of its
- * parts, `OR` one that needs a single part.
+ * A signature policy as a tree. Each node is a principal, such as `Org1MSP.peer`, or an n-out-of-m gate. `AND` is a
+ * gate that requires all of its parts, and `OR` is a gate that requires one.
  */
 export type SignatureTree = string | SignatureGate;
 
-/** `outOf` of the parts in `of` must sign. */
+/** A gate that is satisfied when at least `outOf` of the parts in `of` are satisfied. */
 export interface SignatureGate {
   readonly outOf: number;
   readonly of: readonly SignatureTree[];
-  /** An ImplicitMeta policy: one signature may count for several of its parts. */
+  /** Set for an ImplicitMeta policy, in which one signature may satisfy several parts. */
   readonly implicit?: true;
 }
 
@@ -24,7 +24,7 @@ const maxDepth = 31;
 
 /** An invalid signature policy. */
 export class PolicySyntaxError extends Error {
-  /** The problem and its position, without the policy. */
+  /** The problem and its position, without the text of the policy. */
   readonly problem: string;
 
   constructor(text: string, problem: string) {
@@ -102,7 +102,7 @@ function parse(text: string, principal: RegExp): SignatureGate {
     if (name !== "outof" && count !== undefined) fail("only OutOf takes a number");
     if (trees.length === 0) fail("a gate needs at least one principal");
     const outOf = name === "and" ? trees.length : name === "or" ? 1 : count;
-    if (outOf === undefined) return fail("OutOf takes a number first");
+    if (outOf === undefined) return fail("the first argument of OutOf must be a number");
     if (outOf === 0) fail("OutOf needs at least one signature");
     if (outOf > trees.length) fail(`${outOf} of ${trees.length} can never be satisfied`);
     return { outOf, of: trees };

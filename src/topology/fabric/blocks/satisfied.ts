@@ -1,6 +1,6 @@
 import type { Rule, SignatureTree } from "./policy-text.js";
 
-/** An identity, by the principals that it satisfies, e.g. `Org1MSP.admin` and `Org1MSP.member`. */
+/** An identity, represented by the principals that it satisfies, e.g. `Org1MSP.admin` and `Org1MSP.member`. */
 export interface Signer {
   readonly principals: readonly string[];
 }
@@ -38,7 +38,7 @@ function unusedAfter(tree: SignatureTree, signers: readonly Signer[]): readonly 
   return met >= tree.outOf ? unused : undefined;
 }
 
-/** Up to this many candidates, every subset is tried. */
+/** The maximum number of candidates whose subsets are searched exhaustively. */
 const exhaustiveLimit = 12;
 
 /**
@@ -50,7 +50,7 @@ export function minimalSigners<S extends Signer>(
   candidates: readonly S[],
 ): readonly S[] | undefined {
   const suffice = (signers: readonly S[]) => policies.every((policy) => isSatisfied(policy, signers));
-  // A surplus signature can let an early rule consume one that a later rule needs.
+  // A subset can succeed where the full set fails, because an early rule can consume a later rule's signature.
   const enough = suffice(candidates)
     ? candidates
     : subsets(candidates.slice(0, exhaustiveLimit)).find(suffice);

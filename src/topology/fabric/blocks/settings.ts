@@ -156,7 +156,7 @@ const acls: ValueType = {
   },
 };
 
-/** Read and changed through `Membership`. */
+/** The consensus values have no settings here, because `Membership` reads and changes them. */
 const consensus: ValueType = { settings: () => [], merge: (present) => present };
 
 const valueTypes = new Map<string, ValueType>(

@@ -22,7 +22,7 @@ const identityOn = (namedCurve: string, type: "pkcs8" | "sec1" = "pkcs8"): Signi
 /** Half the order of P-256 (SEC 2, 2.4.2). */
 const halfOrder = 0x7fffffff800000007fffffffffffffffde737d56d38bcf4279dce5617e3192a8n;
 
-/** Verifies as Fabric does: with the header's certificate, over header and update, requiring a low S. */
+/** Verifies a signature as Fabric does. It must have a low S, and must cover the header and the update. */
 function valid(signature: common.ConfigSignature, signedBytes: Uint8Array): boolean {
   const header = signature.getSignatureHeader_asU8();
   const creator = msp.SerializedIdentity.deserializeBinary(
@@ -54,7 +54,7 @@ test.each([
     identity: { ...identityOn("P-256"), certificate: "" },
     says: "certificate of Org1MSP's signer: expected one PEM certificate, found 0",
   },
-])("$wrong is refused", ({ identity, says }) => {
+])("signing with $wrong is rejected", ({ identity, says }) => {
   expect(() => configSignature(update, identity, origin.nonce)).toThrow(says);
 });
 

@@ -69,7 +69,7 @@ export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
  * @throws Error if the key does not match the certificate or is not on P-256
  */
 export function signContent(content: Uint8Array, identity: SigningIdentity): Uint8Array {
-  // Sign with Node: the library would recompute its tables in every step.
+  // Sign with node:crypto, because the curve library would rebuild its precomputed tables in every step process.
   return p256.Signature.fromBytes(sign("sha256", content, keyOf(identity)), "der")
     .normalizeS()
     .toBytes("der");
@@ -96,7 +96,7 @@ export function signedUpdate(
   origin: Origin,
 ): Uint8Array {
   const content = updateEnvelope(update, signatures);
-  // No nonce: it belongs to the creator, which the command adds.
+  // The nonce is omitted, because the `peer` command adds it together with the creator.
   const { timestamp } = origin;
   return configEnvelope("CONFIG_UPDATE", update.getChannelId(), { timestamp }, content).serializeBinary();
 }

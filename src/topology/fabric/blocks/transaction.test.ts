@@ -49,7 +49,7 @@ test("a transaction contains the common result and all endorsements", () => {
   expect(content.getAction()?.getEndorsementsList()).toHaveLength(2);
 });
 
-test("mismatched results produce no transaction", () => {
+test("no transaction is built if the endorsers return different results", () => {
   const proposal = proposalOf(call, identity, origin);
   expect(transactionOf(proposal, [endorsement("one"), endorsement("other")], identity)).toBeUndefined();
 });
@@ -58,7 +58,7 @@ test.each([
   ["CommitChaincodeDefinition", "_lifecycle", undefined],
   ["CommitChaincodeDefinition", "mycc", "its result of CommitChaincodeDefinition also writes to mycc"],
   ["ApproveChaincodeDefinitionForMyOrg", "_lifecycle", expect.stringContaining("also writes to _lifecycle")],
-])("validates an endorsement of %s that writes to %s", (name, namespace, refusal) => {
+])("the write set check evaluates a %s endorsement that writes to %s", (name, namespace, refusal) => {
   const writes = new ledger.rwset.kvrwset.KVRWSet();
   writes.addWrites().setKey("a");
   const results = new ledger.rwset.TxReadWriteSet();

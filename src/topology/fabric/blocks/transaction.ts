@@ -24,7 +24,7 @@ export interface Proposal {
   readonly signed: Uint8Array;
 }
 
-/** Builds a signed proposal for a call. @param origin time and 24 random bytes */
+/** Builds a signed proposal for a call. @param origin the timestamp and a nonce of 24 random bytes */
 export function proposalOf(
   call: ChaincodeCall,
   identity: SigningIdentity,
@@ -109,7 +109,7 @@ export function unexpectedLifecycleWrites(
 
 /**
  * Builds the transaction for the orderers from a proposal and its endorsements. Returns undefined if the results
- * differ, because peers would invalidate it. This can happen when one endorser is a block ahead.
+ * differ, because peers would invalidate the transaction. Results can differ when one endorser is a block ahead.
  */
 export function transactionOf(
   { proposal }: Proposal,

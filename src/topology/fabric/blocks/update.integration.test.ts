@@ -19,7 +19,7 @@ const groupsIn = (group: common.ConfigGroup): common.ConfigGroup[] => [
 const pick = (groups: readonly common.ConfigGroup[], at: number) =>
   groups[at % groups.length] ?? new common.ConfigGroup();
 
-/** Edits of one group. `seed` varies the content. */
+/** Edits that each change one configuration group. `seed` varies the content. */
 const edits: Record<string, (group: common.ConfigGroup, name: string, seed: number) => void> = {
   "mod policy": (group, name) => group.setModPolicy(name),
   value(group, name, seed) {

@@ -6,7 +6,7 @@ import type { Map as Members } from "google-protobuf";
  * ignored: the new versions derive from those in `from`.
  *
  * The read set lists the versions the update relies on. The write set repeats them, with new or changed elements at the
- * next version. Nothing is removed by name: a group at its next version has exactly the members that it lists.
+ * next version. Removals are implicit: a group at its next version keeps only the members that the write set lists.
  */
 export function configUpdate(
   channel: string,
@@ -22,7 +22,7 @@ export function configUpdate(
   return update;
 }
 
-/** One element of the configuration in both sets. */
+/** The read set entry and the write set entry of one configuration element. */
 interface Comparison<T> {
   /** Undefined if the update does not depend on the existing element. */
   readonly read: T | undefined;

@@ -30,7 +30,7 @@ test("a removed orderer loses its consenter entry and endpoint, and the plan res
   expect(listed && endpointsOf(listed.to)).toEqual(endpointsOf(desired));
 });
 
-test("an organisation keeps its last address", () => {
+test("an organisation's last orderer endpoint is not removed", () => {
   const [last = ""] = consentersOf(desired).slice(-1);
   const change = withoutOrderer(desired, last);
   if (!change) throw new Error("nothing changes");

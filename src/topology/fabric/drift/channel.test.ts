@@ -49,7 +49,7 @@ test.each<{ title: string; seen: Record<string, ObservedChannel>; drift: unknown
     drift: [["p1", "anchors", "mychannel Org1", "10.0.0.21:7051", "10.0.0.99:7051"]],
   },
   {
-    title: "a peer that left the channel is reported without its chaincodes",
+    title: "a peer that left the channel is reported once, not for each chaincode",
     seen: org1({ joined: false, packages: [], definitions: {} }),
     drift: [["p1", "channel", "peer0.org1.example.com mychannel", "joined", "not joined"]],
   },
@@ -92,7 +92,7 @@ test.each<{ title: string; seen: Record<string, ObservedChannel>; drift: unknown
   ).toEqual(drift);
 });
 
-test("a Raft channel that no orderer has is restored from a backup, never from its genesis block", () => {
+test("the remedy for a Raft channel that no orderer has never recreates it from its genesis block", () => {
   const { madeBy: _, ...onRaft } = channel;
   const remedies = [channel, onRaft].map((one) => channelDrift(one, { Org1: { peers: {} } })[0]?.remedy);
   expect(remedies).toEqual([
@@ -101,7 +101,7 @@ test("a Raft channel that no orderer has is restored from a backup, never from i
   ]);
 });
 
-test("a peer rejoins through its organisation's join step", () => {
+test("the remedy for a peer that left a channel reruns its organisation's join step", () => {
   expect(channelDrift(channel, org1({ joined: false }))[0]?.remedy).toBe(
     "pulumi up --replace '**::mychannel-join-Org1'",
   );

@@ -12,7 +12,7 @@ export type AnchorText = string;
 /** The last applied state of one channel. */
 export interface DesiredChannel {
   readonly name: string;
-  /** Name of the resource that recreates it on the orderers. Absent if the orderers replicate it themselves. */
+  /** Name of the resource that recreates the channel on the orderers. Absent if they replicate it from each other. */
   readonly madeBy?: string;
   /** The server that runs the queries, as named in findings. */
   readonly server: string;
@@ -154,7 +154,7 @@ function peerDrift(
       {
         ...drift("chaincode", subject, `sequence ${sequence}`, `sequence ${committed.sequence}`, ""),
         ...(committed.sequence === sequence ? { expected: content, found: committed.content } : {}),
-        remedy: `committed outside this stack: add it to the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to restore the stack's definition`,
+        remedy: `add the definition that was committed outside this stack to the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to restore the stack's definition`,
       },
     ];
   });

@@ -55,7 +55,7 @@ test.each<[string, string, string, Edit | Partial<Genesis>]>([
     { ordering: { ...ordering, batch: { ...ordering.batch, timeoutMs: 9000 } } },
   ],
   ["Capabilities", "V3_0", manual, { version: "3.1" }],
-])("%s is reported as %s", (name, found, remedy, change) => {
+])("a change to %s is reported as drift with the value %s", (name, found, remedy, change) => {
   const desired = { ...raftChannel, agreement: { policies: {}, acls: {} } };
   const present = channelRoot({ ...desired, ...change });
   if (typeof change === "function") change(present);
@@ -69,7 +69,7 @@ test.each<[string, string, string, Edit | Partial<Genesis>]>([
 });
 
 test.each([raftChannel, bftChannel])(
-  "reports missing and unexpected consenters ($ordering.consensus.type)",
+  "missing and unexpected consenters are reported on $ordering.consensus.type",
   (channel) => {
     const all = channelRoot(channel);
     const fewer = withoutOrderer(all, "10.0.1.31:7050")?.to ?? all;
@@ -79,7 +79,7 @@ test.each([raftChannel, bftChannel])(
   },
 );
 
-test("reports a consenter that has an expected address but an unknown certificate", () => {
+test("a consenter with an expected address but an unknown certificate is reported", () => {
   const { consensus } = ordering;
   if (consensus.type !== "etcdraft") throw new Error("the channel is on Raft");
   const consenters = [

@@ -38,7 +38,7 @@ export function configDrift(
       remedy:
         reset[name] === expected[name]
           ? `pulumi up --replace '**::${channel}-config'`
-          : "pulumi up does not change this. If it is not intended, undo it with a channel update (docs/guides/channel-updates.md)",
+          : "pulumi up does not change this setting. If the change is not intended, undo it with a channel update (docs/guides/channel-updates.md)",
     };
   });
 }

@@ -76,10 +76,10 @@ test("a migrated channel has the same consenters as one created on Raft", () => 
 });
 
 test("a channel outside maintenance mode cannot migrate", () => {
-  expect(() => typeChange(onKafka("application"), members)).toThrow("it is not in maintenance");
+  expect(() => typeChange(onKafka("application"), members)).toThrow("is not in maintenance mode");
 });
 
-test("on BFT the consenters, block validation policy and type change together and match a new channel", () => {
+test("migration to BFT changes the consenters, block validation policy and type at once, to those of a new BFT channel", () => {
   const { ordering } = bftChannel;
   if (ordering.consensus.type !== "BFT") throw new Error("the channel is on BFT");
   const endpoints = Object.fromEntries(ordering.organizations.map((one) => [one.mspId, one.endpoints]));

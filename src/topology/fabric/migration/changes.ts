@@ -52,8 +52,8 @@ export function stateChange(
 
 /**
  * Returns the change that switches the consensus type of a channel in maintenance, or undefined if it is done. On BFT
- * it includes the block validation policy, which peers need to verify blocks. It also updates the orderer endpoints: a
- * peer must learn the new ones before its container loses the host entries of the Kafka-era ones.
+ * it includes the block validation policy, which peers need to verify blocks. It also updates the orderer endpoints,
+ * because a peer must learn the new endpoints before the host entries for the old ones are removed from its container.
  * @throws Error when the channel is not in maintenance
  */
 export function typeChange(
@@ -62,13 +62,14 @@ export function typeChange(
 ): ChannelChange | undefined {
   const { type, state } = observedConsensus(present);
   if (type === consensus.type) return undefined;
-  if (state !== "maintenance") throw new Error("the channel accepts transactions: it is not in maintenance");
+  if (state !== "maintenance")
+    throw new Error("the channel is not in maintenance mode and still accepts transactions");
   const to = present.cloneMessage();
   const ordering = to.getGroupsMap().get("Orderer");
   if (!ordering) throw new Error("the channel has no orderers");
   const desired = group(consensusPart(consensus, batch));
   for (const [name, value] of desired.getValuesMap().entries()) ordering.getValuesMap().set(name, value);
-  // Raft validates blocks as Kafka does.
+  // Raft and Kafka use the same block validation policy.
   if (consensus.type === "BFT")
     for (const [name, policy] of desired.getPoliciesMap().entries())
       ordering.getPoliciesMap().set(name, policy);
@@ -79,9 +80,9 @@ export function typeChange(
     list.setAddressesList([...addresses]);
     value.setValue(list.serializeBinary());
   }
-  const closed = consensusTypeIn(to);
-  closed.setState(STATE_MAINTENANCE);
-  return { what: `its consensus type changes to ${consensus.type}`, to: withConsensus(to, closed) };
+  const maintenanceType = consensusTypeIn(to);
+  maintenanceType.setState(STATE_MAINTENANCE);
+  return { what: `its consensus type changes to ${consensus.type}`, to: withConsensus(to, maintenanceType) };
 }
 
 /**

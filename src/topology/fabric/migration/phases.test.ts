@@ -14,7 +14,7 @@ describe("to Raft", () => {
 
   test("a migration is refused during a rollback", () => {
     expect(remainingPhases("to raft", at("back", "start"))).toEqual({
-      refused: "a rollback is in progress; finish that first, with --back",
+      refused: "a rollback is in progress; finish that first by running the command with --back",
     });
   });
 });
@@ -41,15 +41,15 @@ describe("rollback", () => {
     ["type", ["restore", "start", "reopen"]],
     ["switch", ["restore", "start", "reopen"]],
     ["try", ["restore", "start", "reopen"]],
-  ] as const)("from %s: %j", (phase, phases) => {
+  ] as const)("a rollback from phase %s runs the phases %j", (phase, phases) => {
     expect(remainingPhases("back", at("to raft", phase))).toEqual({ phases });
   });
 
   test.each(["open", "deliver", "done"] as const)(
-    "is refused from %s: peers may be ahead of the backups",
+    "a rollback from phase %s is refused, because peers may be ahead of the backups",
     (phase) => {
       expect(remainingPhases("back", at("to raft", phase))).toEqual({
-        refused: "the channels are open again: peers may have blocks that the backups do not have",
+        refused: "the channels are open again, so peers may have blocks that the backups do not have",
       });
     },
   );
@@ -66,7 +66,7 @@ describe("rollback", () => {
 });
 
 describe("the records of several servers", () => {
-  /** `copy`, `back restore`, or `-` for none. */
+  /** Parses a record from a short form such as `copy` or `back restore`. `-` means no record. */
   const read = (text: string) =>
     text === "-"
       ? undefined
@@ -106,7 +106,7 @@ describe("the records of several servers", () => {
     ["-", "-", "done"],
     ["type", "type", "done"],
     ["bogus", "bogus", "bogus"],
-  ])("rejects the conflicting records %s, %s, %s", (...records) => {
+  ])("the conflicting records %s, %s and %s are rejected", (...records) => {
     for (const way of ["to raft", "back"] as const)
       expect(agreed(way, records)).toEqual({ refused: expect.stringContaining("records disagree") });
   });

@@ -42,7 +42,8 @@ export function recordOf<Record extends Progress>(
 export function remainingPhases(way: MigrationDirection, found: Progress | undefined): RemainingPhases {
   if (way !== "back") {
     if (!found) return { phases: migrationPhases[way] };
-    if (found.way === "back") return { refused: "a rollback is in progress; finish that first, with --back" };
+    if (found.way === "back")
+      return { refused: "a rollback is in progress; finish that first by running the command with --back" };
     if (found.way !== way) return { refused: `a migration ${found.way} is in progress; finish that first` };
     return { phases: phasesFrom(migrationPhases[way], found.phase) };
   }
@@ -60,16 +61,16 @@ export function remainingPhases(way: MigrationDirection, found: Progress | undef
       return { phases: rollbackPhases };
     default:
       return {
-        refused: "the channels are open again: peers may have blocks that the backups do not have",
+        refused: "the channels are open again, so peers may have blocks that the backups do not have",
       };
   }
 }
 
 /**
  * Selects the effective migration record from the servers' records. Each phase is recorded before it starts, so an
- * interruption leaves at most two consecutive states. Other combinations fail: a single server's record must never
- * cause old volumes to be restored or a phase to be skipped.
- * @param there the migration concerned
+ * interruption leaves at most two consecutive states. Any other combination is refused, because a single server's
+ * record must never cause old volumes to be restored or a phase to be skipped.
+ * @param there the forward migration that is being run or rolled back
  * @param way the requested direction
  * @param records by server; undefined for one that has none
  */
@@ -99,8 +100,8 @@ export function agreedRecord<Kept extends Progress>(
         return { record: votes > all.length / 2 ? earlier : later };
       }
       // Repeating any other phase is safe. The later record determines whether a rollback is still possible.
-      const turnsBack = earlier?.way !== "back" && (way === "back" || later?.way === "back");
-      return { record: turnsBack ? later : earlier };
+      const startsRollback = earlier?.way !== "back" && (way === "back" || later?.way === "back");
+      return { record: startsRollback ? later : earlier };
     }
   }
   const output = Object.entries(records).map(([server, record]) => `${server}: ${stateOf(record)}`);
@@ -130,10 +131,10 @@ function successors(there: ForwardDirection, record: Progress | undefined): stri
   const [, next] = phasesFrom(way === "back" ? rollbackPhases : migrationPhases[way], phase);
   if (way === "back") return [stateOf(next && { way, phase: next })];
   const left = remainingPhases("back", record);
-  const turn = "phases" in left ? left.phases.slice(0, 1) : [];
+  const firstRollbackPhase = "phases" in left ? left.phases.slice(0, 1) : [];
   return [
     stateOf({ way, phase: next ?? "done" }),
-    ...turn.map((first) => stateOf({ way: "back", phase: first })),
+    ...firstRollbackPhase.map((first) => stateOf({ way: "back", phase: first })),
   ];
 }
 

@@ -12,8 +12,8 @@ export interface ObservedOrdererChannel extends ObservedConsensus {
 /**
  * Returns why a channel is not in the desired state on every orderer, or undefined if it is.
  *
- * A channel in maintenance must end with the same configuration block everywhere. A Raft orderer can start a migrated
- * channel only from such a block: after any other, it misreads Kafka's offsets as Raft state.
+ * In maintenance mode, the same configuration block must be the last block on every orderer. If the last block is not a
+ * configuration block, a Raft orderer that starts the migrated channel misreads Kafka's offsets as Raft state.
  */
 export function notSettled(
   observed: readonly ObservedOrdererChannel[],
@@ -21,18 +21,20 @@ export function notSettled(
 ): string | undefined {
   const other = observed.find(({ type, state }) => type !== desired.type || state !== desired.state);
   if (other)
-    return `${other.orderer} has it on ${formatConsensus(other)}, not on ${formatConsensus(desired)}`;
+    return `${other.orderer} reports the channel as (${formatConsensus(other)}), expected (${formatConsensus(desired)})`;
   if (desired.state === "normal") return undefined;
   const [first, ...rest] = observed;
-  if (!first) return "no orderer has it";
+  if (!first) return "no orderer has the channel";
   const apart = rest.find(({ newest }) => newest.hash !== first.newest.hash);
   if (apart)
-    return `${first.orderer} ends with block ${first.newest.number}, ${apart.orderer} with ${
-      apart.newest.number === first.newest.number ? "another one" : apart.newest.number
+    return `${first.orderer} ends with block ${first.newest.number}, but ${apart.orderer} ends with ${
+      apart.newest.number === first.newest.number
+        ? "a different block of that number"
+        : `block ${apart.newest.number}`
     }`;
   return first.newest.number === first.config
     ? undefined
-    : `it ends with block ${first.newest.number}, after its configuration in block ${first.config}`;
+    : `the channel ends with block ${first.newest.number}, not with configuration block ${first.config}`;
 }
 
 function formatConsensus({ type, state }: ObservedConsensus): string {

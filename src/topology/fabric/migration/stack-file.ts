@@ -11,7 +11,7 @@ const targets = {
   "to bft": { type: "BFT", without: ["options"] },
 } as const satisfies Record<ForwardDirection, { readonly type: string; readonly without: readonly string[] }>;
 
-/** A stack's `fabric.ordering` as it is written. */
+/** The value of `fabric.ordering` as written in the stack file, without defaults. */
 type Written = Readonly<Record<string, unknown>>;
 
 /** Returns the ordering settings as they should be written after a migration. */

@@ -2,7 +2,7 @@ import type { ForwardDirection } from "./phases.js";
 
 /** The source and target consensus of a migration. */
 export interface Target {
-  /** The subcommand that runs it. */
+  /** The subcommand that runs the migration. */
   readonly command: string;
   /** The source consensus type, as written in a stack file. */
   readonly type: "kafka" | "etcdraft";

@@ -20,7 +20,7 @@ const onRaft = (changed: typeof orderers = orderers) =>
 const initialSettings = genesisSettingsOf(fabricPlanOf(stack, "prod"));
 const at = "2027-03-01T09:00:00.000Z";
 
-/** Returns the findings for a stack file, given the genesis settings and a migration to Raft where one applies. */
+/** Returns the findings for a stack file. Any transition to Raft is applied to the genesis settings first. */
 function refused(firstDay: typeof initialSettings, now: typeof initialSettings) {
   const transition = kafkaToRaft(firstDay, now, at);
   return fabricGenesisSettings

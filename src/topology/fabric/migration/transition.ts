@@ -6,7 +6,7 @@ type DesiredConsensus = Pick<FabricGenesisSettings, "consensus">;
 
 /**
  * Returns the change of genesis settings for a migration from Kafka to Raft. Returns undefined if the network is not on
- * Kafka or stays on it. A BFT target implies this transition too, since the migration passes through Raft.
+ * Kafka or stays on it. A BFT target also implies this transition, because Kafka must migrate to Raft first.
  * @param now the settings before the migration
  * @param at time of the migration, ISO 8601
  */

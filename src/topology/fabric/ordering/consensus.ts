@@ -5,7 +5,7 @@ import type { OrderingPlan } from "../types.js";
 /** An orderer's consensus-specific variables and files. */
 export interface ConsensusPart {
   readonly env: Readonly<Record<string, string>>;
-  /** Variables that come after all others: their order is part of the hash that identifies a container. */
+  /** Variables that must come after all others. The order of variables is part of the container's hash. */
   readonly lastEnv: Readonly<Record<string, string>>;
   readonly files: readonly PlannedFile[];
 }
@@ -29,14 +29,14 @@ export interface Consensus {
   readonly services: readonly PlannedService[];
   /** The quorums of these services, in the order in which they start. */
   readonly quorums: readonly PlannedQuorum[];
-  /** An orderer starts with the genesis block of a system channel. Otherwise it starts without any channel. */
+  /** Whether an orderer starts with the genesis block of a system channel, instead of without any channel. */
   readonly systemChannel: boolean;
   /**
    * Whether orderers dial each other. If so, all callers dial them by address, so a new orderer needs no host entry in
    * other containers.
    */
   readonly orderersDialEachOther: boolean;
-  /** Values that are frozen in the ledger of each orderer. */
+  /** Values that cannot change once an orderer's ledger exists. */
   readonly frozen: Readonly<Record<string, string>>;
   /** Services that an orderer dials by name. */
   readonly dialled: readonly PlannedService[];

@@ -18,8 +18,8 @@ export interface ConsenterResponse<View extends ChannelView> extends LedgerRespo
 /**
  * Builds the quorum rules for Raft and BFT orderers. An orderer is in sync when it has caught up and participates in
  * every channel again. An orderer that is not a consenter only has to be ready.
- * @param apart returns why a channel's running consenters disagree, given their views by name and the
- *   number of members that are down
+ * @param apart returns the conditions that a channel's running consenters do not meet yet, given their views by name
+ *   and the number of members that are down
  */
 export function consenterRules<View extends ChannelView>(
   own: Pick<
@@ -28,7 +28,7 @@ export function consenterRules<View extends ChannelView>(
   >,
   apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly UnmetCondition[],
 ): QuorumRules<ConsenterResponse<View>> {
-  const outOfTouch = (quorum: Quorum, health: Health<ConsenterResponse<View>>) =>
+  const unmetChannelConditions = (quorum: Quorum, health: Health<ConsenterResponse<View>>) =>
     channelViews(quorum, health).flatMap(({ channel, views }) =>
       apart(channel, views, downMembers(quorum, health).length),
     );
@@ -59,10 +59,10 @@ export function consenterRules<View extends ChannelView>(
       const joined = Object.entries(target).filter(([channel]) => channel in heights && channel in consents);
       return [
         ...laggingLedgers(health, name, heights, Object.fromEntries(joined)),
-        ...outOfTouch(quorum, health),
+        ...unmetChannelConditions(quorum, health),
       ];
     },
-    unmetSyncConditions: outOfTouch,
+    unmetSyncConditions: unmetChannelConditions,
   };
 }
 

@@ -42,10 +42,11 @@ function planOrderer(
   const name = nodeName(short, organization.domain);
   const address = placement.listenAddress(server);
   const own = rolePorts.orderer;
-  const beside = (other: number) => context.ports.allocate(server, secondaryPort(port, own.grpc, other));
+  const allocateSecondary = (other: number) =>
+    context.ports.allocate(server, secondaryPort(port, own.grpc, other));
   const grpc = port ?? context.ports.allocate(server, own.grpc);
-  const admin = beside(own.admin);
-  const operations = beside(own.operations);
+  const admin = allocateSecondary(own.admin);
+  const operations = allocateSecondary(own.operations);
   const part = consensus.orderer({ name, organization: organization.name, directory, data, logLevel });
   return {
     name,
@@ -106,7 +107,7 @@ function planOrderer(
   };
 }
 
-/** Returns an orderer's bootstrap variables. Before 3.0, having no system channel must be set explicitly. */
+/** Returns an orderer's bootstrap variables. Before Fabric 3.0, the system channel must be disabled explicitly. */
 function bootstrapFrom({ systemChannel }: Consensus, version: string): Record<string, string> {
   if (systemChannel)
     return { ORDERER_GENERAL_BOOTSTRAPMETHOD: "file", ORDERER_GENERAL_BOOTSTRAPFILE: genesisPath };

@@ -75,7 +75,7 @@ export function reconcileRevocations(
   };
 }
 
-/** Checks whether a channel configuration lists this key for a BFT consenter, which cannot sign with another. */
+/** Checks whether a channel configuration lists this key for a BFT consenter. A consenter cannot change its key. */
 export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, key }: Revocation): boolean {
   return (
     isByzantine(fabric.ordering.consensus) &&
@@ -86,7 +86,7 @@ export function isConsenterKey(fabric: FabricPlan, issued: Issued, { identity, k
 
 /** Instructions for revoking the key of a BFT consenter. */
 export const consenterRemedy =
-  "replace the orderer by one with another name (docs/networks/fabric-bft.md), run pulumi up, then revoke it";
+  "replace the orderer by one with another name (docs/networks/fabric-bft.md), run pulumi up, then revoke the old orderer";
 
 interface Subject {
   readonly stack: string;

@@ -14,31 +14,46 @@ const peer = (packages: string[], channel = "mychannel"): PeerResponse => ({
 
 test.each([
   ["both serve it", peer(["cc_1:a"]), peer(["cc_1:a"]), true],
-  ["the other's is stopped", peer(["cc_1:a"]), peer(["-cc_1:a"]), false],
-  ["the other's is removed", peer(["cc_1:a"]), peer(["other_1:c"]), false],
-  ["the other is far behind", { ...peer(["cc_1:a"]), heights: { mychannel: 9000 } }, peer(["cc_1:a"]), false],
-  ["only its own is stopped", peer(["-cc_1:a"]), peer(["cc_1:a"]), true],
-  ["a new version exists only here", peer(["cc_1:a", "cc_2:b"]), peer(["cc_1:a"]), true],
+  ["the other peer's container is stopped", peer(["cc_1:a"]), peer(["-cc_1:a"]), false],
+  ["the other peer's container is removed", peer(["cc_1:a"]), peer(["other_1:c"]), false],
+  [
+    "the other peer is far behind",
+    { ...peer(["cc_1:a"]), heights: { mychannel: 9000 } },
+    peer(["cc_1:a"]),
+    false,
+  ],
+  ["only its own container is stopped", peer(["-cc_1:a"]), peer(["cc_1:a"]), true],
+  ["a new version exists only on this peer", peer(["cc_1:a", "cc_2:b"]), peer(["cc_1:a"]), true],
   ["a new version crashes everywhere", peer(["cc_1:a", "-cc_2:b"]), peer(["cc_1:a", "-cc_2:b"]), true],
-  ["the other runs only the new version", peer(["cc_1:a", "cc_2:b"]), peer(["-cc_1:a", "cc_2:b"]), false],
-  ["the other is not in the channel", peer(["cc_1:a"]), peer([], "second"), true],
+  [
+    "the other peer runs only the new version",
+    peer(["cc_1:a", "cc_2:b"]),
+    peer(["-cc_1:a", "cc_2:b"]),
+    false,
+  ],
+  ["the other peer is not in the channel", peer(["cc_1:a"]), peer([], "second"), true],
 ])("checks whether a peer with a chaincode may stop when %s", (_, own, other, ok) => {
   expect(mayRestart(quorumOf(2), { rules: peerRules, members: { 1: own, 2: other } }, ["1"]).ok).toBe(ok);
 });
 
-test("a peer without channels does not count as a spare, and may itself be stopped", () => {
+test("a peer without channels does not count as serving a chaincode, and may itself be stopped", () => {
   const members = { 1: peer(["cc_1:a"]), 2: peer(["-cc_1:a"]), 3: { ...peer(["cc_1:a"]), heights: {} } };
   const allowed = (name: string) => mayRestart(quorumOf(3), { rules: peerRules, members }, [name]).ok;
   expect([allowed("1"), allowed("3")]).toEqual([false, true]);
 });
 
 test.each([
-  ["one of two", ["cc-1"], "cc_1:a", []],
-  ["both", ["cc-1", "cc-2"], "cc_1:a", ["no other peer serves chaincode cc"]],
-  ["one, and the other's peer", ["cc-1", "2"], "cc_1:a", ["no other peer serves chaincode cc"]],
-  ["the last that serves", ["cc-1"], "-cc_1:a", ["no other peer serves chaincode cc"]],
-  ["a broken one", ["cc-2"], "-cc_1:a", []],
-])("reports outages from stopping chaincode containers: %s", (_, names, second, losses) => {
+  ["one of two chaincode containers", ["cc-1"], "cc_1:a", []],
+  ["both chaincode containers", ["cc-1", "cc-2"], "cc_1:a", ["no other peer serves chaincode cc"]],
+  [
+    "one chaincode container and the peer of the other",
+    ["cc-1", "2"],
+    "cc_1:a",
+    ["no other peer serves chaincode cc"],
+  ],
+  ["the last working chaincode container", ["cc-1"], "-cc_1:a", ["no other peer serves chaincode cc"]],
+  ["a broken chaincode container", ["cc-2"], "-cc_1:a", []],
+])("the outage check evaluates stopping %s", (_, names, second, losses) => {
   const stopping = names.map((name) => ({
     name,
     belongsTo: name.split("-")[1],
@@ -57,7 +72,7 @@ const lagging: PeerResponse = { ...peer(["cc_1:a"]), heights: { mychannel: 4 } }
 test.each([
   ["another peer has its blocks", peer([]), [lagging, peer(["cc_1:a"])], undefined],
   [
-    "the others lag",
+    "the other peers lag",
     peer([]),
     [lagging, lagging],
     "lags at height 4, so old may hold the only copy of private data",

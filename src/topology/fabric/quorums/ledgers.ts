@@ -23,7 +23,7 @@ export interface LedgerResponse extends MemberProbeResult {
 
 /** An orderer. */
 export interface OrdererResponse extends LedgerResponse {
-  /** On Kafka: channels to whose topic it has not posted since it started. It rejects messages for these. */
+  /** Kafka only: the channels whose topic the orderer has not posted to since it started. It rejects their messages. */
   readonly starting?: readonly string[];
 }
 
@@ -35,7 +35,7 @@ export interface PeerResponse extends LedgerResponse {
   readonly chaincodes?: readonly { readonly packageId: string; readonly ready: boolean }[];
 }
 
-/** Builds the rules for interchangeable nodes that serve independently, so one is enough. */
+/** Builds the rules for interchangeable nodes that serve independently, so one running node is enough. */
 function anyServes(
   node: "orderer" | "peer",
 ): Pick<QuorumRules<LedgerResponse>, "lossWithout" | "unmetSyncConditions"> {
@@ -94,14 +94,14 @@ export const peerRules: QuorumRules<PeerResponse> = {
   ],
   lossWithoutGuests(stopping, { members }, health) {
     const up = members.filter((member) => isUp(member, health)).map(({ name }) => name);
-    const chosenAt = (peer: string) =>
+    const stoppingPackageIdsAt = (peer: string) =>
       stopping.flatMap(({ belongsTo, env }) => (belongsTo === peer ? (env.CHAINCODE_ID ?? []) : []));
-    return [...new Set(up.flatMap(chosenAt))].flatMap((id) => {
+    return [...new Set(up.flatMap(stoppingPackageIdsAt))].flatMap((id) => {
       const serving = up.filter((peer) =>
         health.members[peer]?.chaincodes?.some(({ packageId, ready }) => ready && packageId === id),
       );
       const remaining = serving.filter(
-        (peer) => !chosenAt(peer).includes(id) && !stopping.some(({ name }) => name === peer),
+        (peer) => !stoppingPackageIdsAt(peer).includes(id) && !stopping.some(({ name }) => name === peer),
       );
       return serving.length > 0 && remaining.length === 0
         ? [`no other peer serves chaincode ${chaincodeName(id)}`]
@@ -145,7 +145,7 @@ function missingGossipPeers(
   });
 }
 
-/** Blocks by which a peer may lag and still count as a spare. Under load, heights are never read simultaneously. */
+/** Blocks by which a peer may lag and still count as serving. Heights are not read at the same instant. */
 const toleratedLag = 50;
 
 /** A package id is `name_version:hash`. */
@@ -161,9 +161,9 @@ function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<P
       const channels = Object.keys(heightsOf(health, peer));
       const containersAt = (other: string) => {
         const all = health.members[other]?.chaincodes;
-        // A new or emptied peer has its containers before it has joined a channel.
+        // A new or rebuilt peer has chaincode containers before it has joined a channel.
         if (all && !channels.some((one) => one in heightsOf(health, other))) return [];
-        // During an upgrade it may not have a container of this version yet.
+        // During an upgrade, the other peer may not have a container of this version yet.
         const same = all?.filter((one) => one.packageId === packageId);
         return same?.length ? same : all?.filter((one) => chaincodeName(one.packageId) === name);
       };
@@ -188,7 +188,7 @@ function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<P
       if (expected.length > 0)
         return {
           ...refusal(`no other peer serves chaincode ${name}`),
-          remedy: `${expected.join(" or ")} must have caught up, with its state database and this chaincode running (./consortium start 'role:chaincode'). To accept the outage instead: ./consortium stop ${peer} --force`,
+          remedy: `make sure that ${expected.join(" or ")} has caught up and that its state database and this chaincode are running (./consortium start 'role:chaincode'). To accept the outage instead: ./consortium stop ${peer} --force`,
         };
       warnings.push(`only ${peer} has chaincode ${name}, which is interrupted while that peer is down`);
     }
@@ -210,7 +210,7 @@ function missingBlocks(quorum: Quorum, removed: string, health: Health<PeerRespo
     const joined = up.filter((name) => channel in heightsOf(health, name));
     const heightOf = (name: string) => heightsOf(health, name)[channel] ?? 0;
     if (joined.some((name) => heightOf(name) >= height)) return [];
-    // If no other peer has joined the channel or is down, the organisation is removing its last peer from it.
+    // If no other peer is in the channel and none is down, the organisation is removing its last peer from the channel.
     return [
       ...joined.map((member) => ({ member, condition: `lags at height ${heightOf(member)}` })),
       ...downMembers(quorum, health),

@@ -1,7 +1,7 @@
 import type { HeightsByService } from "../../heights.js";
 import type { FabricPlan } from "../types.js";
 
-/** Under load, nodes are not read at the same block. */
+/** Blocks by which a node may lag and still count as up to date. Heights are not read at the same instant. */
 const toleratedLag = 2;
 
 /**

@@ -28,7 +28,7 @@ test.each([
 test.each([
   { preferred: "1MiB", warned: false },
   { preferred: "1025KiB", warned: true },
-])("a preferred size of $preferred causes a warning: $warned", ({ preferred, warned }) => {
+])("the preferred-size rule evaluates $preferred (warning: $warned)", ({ preferred, warned }) => {
   const { ordering } = fabricWith({ "fabric.ordering.batch": { preferredMaxBytes: preferred } });
   expect(pathsOf(batchPreferred, ordering)).toEqual(warned ? ["batch.preferredMaxBytes"] : []);
 });

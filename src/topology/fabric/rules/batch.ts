@@ -4,10 +4,10 @@ import type { Rule } from "../../rules/rule.js";
 
 const MiB = 1024 ** 2;
 
-/** Fabric's advice, given its 100 MiB limit for a gRPC message (sampleconfig/configtx.yaml, performance.md). */
+/** The recommended maximum block size, given the 100 MiB gRPC limit (sampleconfig/configtx.yaml, performance.md). */
 const largestBlock = 49 * MiB;
 
-/** Fabric's advice for the size at which a block is cut (docs, kafka.rst). */
+/** The largest `preferredMaxBytes` that Fabric recommends (Fabric docs, kafka.rst). */
 const largestPreferred = 1 * MiB;
 
 /**
@@ -27,8 +27,9 @@ export const batchSizes: Rule<OrderingSettings> = {
         at(["batch", "absoluteMaxBytes"], {
           message: "the block size is outside the gRPC and Kafka limits",
           found: formatSize(absoluteMaxBytes),
-          allowed: "more than 0, at most 49MiB; Kafka is set to 1MiB more for headers",
-          remedy: "leave it at 10MiB, or at most 49MiB where single transactions are that large",
+          allowed: "more than 0, at most 49MiB (Kafka's message limit is set 1MiB higher, for headers)",
+          remedy:
+            "use the default of 10MiB; raise it to at most 49MiB only if single transactions are that large",
         }),
       );
     if (preferredMaxBytes === 0 || preferredMaxBytes > absoluteMaxBytes)
@@ -37,7 +38,7 @@ export const batchSizes: Rule<OrderingSettings> = {
           message: "must be positive and at most the maximum block size",
           found: formatSize(preferredMaxBytes),
           allowed: `more than 0, at most absoluteMaxBytes (${formatSize(absoluteMaxBytes)})`,
-          remedy: "leave it at 512KiB",
+          remedy: "use the default of 512KiB",
         }),
       );
     if (timeout === 0)
@@ -46,7 +47,7 @@ export const batchSizes: Rule<OrderingSettings> = {
           message: "Fabric rejects a batch timeout of 0",
           found: "0",
           allowed: "more than 0",
-          remedy: "leave it at 2s",
+          remedy: "use the default of 2s",
         }),
       );
     return findings;
@@ -63,10 +64,10 @@ export const batchPreferred: Rule<OrderingSettings> = {
     if (preferredMaxBytes <= largestPreferred) return [];
     return [
       at(["batch", "preferredMaxBytes"], {
-        message: "larger than Fabric advises for Kafka",
+        message: "the preferred block size is larger than Fabric recommends for Kafka",
         found: formatSize(preferredMaxBytes),
         allowed: "at most 1MiB",
-        remedy: "lower it, or add preferred-size to consortium:accept",
+        remedy: "lower preferredMaxBytes, or add preferred-size to consortium:accept",
       }),
     ];
   },

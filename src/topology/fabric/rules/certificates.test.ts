@@ -26,7 +26,7 @@ test.each([
   { duration: "8760h", renewBeforeHours: 1440, overdue: 1 },
   { duration: "720h", renewBeforeHours: 240, overdue: 0 },
 ])(
-  "$duration is renewed $renewBeforeHours h early; overdue with 20 days left: $overdue",
+  "a certificate valid for $duration is renewed $renewBeforeHours h before expiry (overdue with 20 days left: $overdue)",
   ({ duration, renewBeforeHours, overdue }) => {
     const lifetime = leafLifetime(
       planNetwork(stack({ "fabric.certificates": { duration } }), { stack: "prod" }),
@@ -38,7 +38,7 @@ test.each([
   },
 );
 
-test("a revoked identity needs an organisation", () => {
+test("a revoked identity must belong to an organisation of the stack", () => {
   const revoked = ["Admin@example.com", "peer0.org1.example.com", "Eve@org2.example.com"].map((identity) => ({
     identity,
     key: `sha256:${"0".repeat(64)}`,

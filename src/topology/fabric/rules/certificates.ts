@@ -41,7 +41,12 @@ export const certificateLifetime: Rule<FabricStack> = {
     return (["duration", "renewBefore"] as const)
       .filter((field) => tier !== "trial" && (certificates[field] ?? 0) % hourMs !== 0)
       .map((field) =>
-        refuse(field, "not a whole number of hours", "whole hours, e.g. 720h", "round it to hours"),
+        refuse(
+          field,
+          "not a whole number of hours",
+          "whole hours, e.g. 720h",
+          "round the value to whole hours",
+        ),
       );
   },
 };

@@ -26,19 +26,20 @@ export const chaincodeEnv: Rule<FabricSettings> = {
           if (own.includes(name))
             return [
               at(path, {
-                message: "a reserved variable that is set for every chaincode",
+                message: "this variable is reserved, because the stack sets it for every chaincode",
                 found: name,
                 allowed: "any other name",
-                remedy: "remove it; the plan shows its value",
+                remedy: "remove the variable; the plan shows the value that the stack sets",
               }),
             ];
           if (!secretName.test(name) && redactCredentials(value) === value) return [];
           return [
             at(path, {
-              message: "a variable that holds a secret",
+              message: "this variable holds a secret",
               found: "(not shown)",
-              allowed: "non-sensitive values: they appear in the plan and in the container's environment",
-              remedy: "remove it, and change the secret if this file was committed",
+              allowed:
+                "non-sensitive values, because they appear in the plan and in the container's environment",
+              remedy: "remove the variable, and change the secret if this file was committed",
             }),
           ];
         }),
@@ -69,8 +70,8 @@ export const chaincodeIndex: Rule<FabricSettings> = {
             at(path, {
               message: "no peer of this channel has a CouchDB in which to create the indexes",
               found: Object.keys(indexes).join(", "),
-              allowed: "indexes where an organisation of the channel has stateDatabase: couchdb",
-              remedy: "remove them, or give an organisation of the channel stateDatabase: couchdb",
+              allowed: "indexes only if an organisation of the channel has stateDatabase: couchdb",
+              remedy: "remove the indexes, or set stateDatabase: couchdb for an organisation of the channel",
             }),
           ];
         return Object.entries(indexes).flatMap(([index, { collection }]) =>
@@ -80,8 +81,9 @@ export const chaincodeIndex: Rule<FabricSettings> = {
                 at([...path, index, "collection"], {
                   message: "not a collection of this chaincode",
                   found: collection,
-                  allowed: names.join(", ") || "none: it has no collections",
-                  remedy: "specify one of its collections, or omit it to index the channel state",
+                  allowed: names.join(", ") || "none, because the chaincode has no collections",
+                  remedy:
+                    "specify one of the chaincode's collections, or omit `collection` to index the channel state",
                 }),
               ],
         );

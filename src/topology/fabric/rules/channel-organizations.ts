@@ -42,10 +42,10 @@ export const channelPeers: Rule<FabricSettings> = {
         if (!channel.organizations.includes(organization))
           return [
             at(path, {
-              message: "an organisation that is not in the channel",
+              message: "this organisation is not in the channel",
               found: organization,
               allowed: channel.organizations.join(", "),
-              remedy: suggestion(organization, channel.organizations) || "remove it",
+              remedy: suggestion(organization, channel.organizations) || "remove this entry",
             }),
           ];
         const known = Object.keys(organizations[organization]?.peers ?? {});
@@ -76,7 +76,7 @@ export const channelName: Rule<FabricSettings> = {
     if (!hasSystemChannel(ordering) || !Object.hasOwn(channels, ordering.systemChannel)) return [];
     return [
       at(["channels", ordering.systemChannel], {
-        message: "the name of the system channel",
+        message: "this name is already used by the system channel",
         found: ordering.systemChannel,
         allowed: "another name",
         remedy: "rename the channel, or set ordering.systemChannel before the network is created",

@@ -12,7 +12,7 @@ test.each([
   { text: "SOME Admins", right: false },
   { text: "OR('Org9MSP.admin')", right: false },
   { text: "OR('Org1MSP.boss')", right: false },
-])("a channel's policy may be $text: $right", ({ text, right }) => {
+])("the channel policy $text is validated (accepted: $right)", ({ text, right }) => {
   const fabric = fabricWith({ [`fabric.${mychannel}.policies`]: { Endorsement: text } });
   expect(pathsOf(channelPolicies, fabric)).toEqual(right ? [] : [`${mychannel}.policies.Endorsement`]);
 });
@@ -22,7 +22,7 @@ test.each([
   { resource: "event/Block", policy: "/Channel/Application/Auditors", right: true },
   { resource: "event/Blocks", policy: "Admins", right: false },
   { resource: "event/Block", policy: "Admin", right: false },
-])("$policy may guard $resource: $right", ({ resource, policy, right }) => {
+])("an ACL that maps $resource to $policy is validated (accepted: $right)", ({ resource, policy, right }) => {
   const fabric = fabricWith({
     [`fabric.${mychannel}.policies`]: { Auditors: "OR('Org1MSP.client')" },
     [`fabric.${mychannel}.acls`]: { [resource]: policy },

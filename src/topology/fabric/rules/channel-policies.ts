@@ -47,12 +47,12 @@ export const channelPolicies: Rule<FabricSettings> = {
         if (organizationPolicyNames.includes(counted.subPolicy)) return [];
         return [
           at(path, {
-            message: "references a sub-policy that the organisations do not have",
+            message: "the policy references a sub-policy that the organisations do not have",
             found: counted.subPolicy,
             allowed: organizationPolicyNames.join(", "),
             remedy:
               suggestion(counted.subPolicy, organizationPolicyNames) ||
-              `write it like ${counted.rule} Admins`,
+              `use a policy such as ${counted.rule} Admins`,
           }),
         ];
       }),
@@ -79,7 +79,7 @@ export const channelAccess: Rule<FabricSettings> = {
           at(path, {
             message: unknown
               ? "not a resource that channel ACLs control"
-              : "a policy that the channel does not have",
+              : "the channel does not have this policy",
             found,
             allowed: allowed.join(", "),
             remedy: suggestion(found, allowed) || "correct the name, or remove it",

@@ -10,7 +10,7 @@ const editionLimits = {
   enterprise: { organisations: 5, peers: 2, orderers: 4, channels: 4 },
 } as const satisfies Record<Edition, object>;
 
-/** An edition is sized for its largest network. A larger one runs, but needs more than the edition's hardware. */
+/** An edition is sized for a maximum network size. A larger network runs, but needs more hardware. */
 export const editionLimit: Rule<FabricStack> = {
   id: "edition-limit",
   severity: "warning",
@@ -27,7 +27,7 @@ export const editionLimit: Rule<FabricStack> = {
           message: `more ${what} than the edition is sized for`,
           found: String(count),
           allowed: `at most ${editionLimits[tier][what]} in tier ${tier}`,
-          remedy: "accept edition-limit, or use tier production",
+          remedy: "use the production tier, or add edition-limit to consortium:accept",
         }),
       ];
     };
@@ -60,8 +60,8 @@ export const unsupportedSettings: Rule<FabricSettings> = {
           allowed: "2.4 (from 2.4.1, which has chaincode as a service), 2.5 and 3.1",
           remedy:
             version === "3.0"
-              ? 'use "3.1", which replaced it'
-              : 'use "2.5", or wait for a release that supports it',
+              ? 'use "3.1", which replaced 3.0'
+              : 'use "2.5", or wait for a release that supports this version',
         }),
       );
     for (const [name, { foreign }] of Object.entries(organizations))
@@ -71,7 +71,7 @@ export const unsupportedSettings: Rule<FabricSettings> = {
             message: "externally operated organisations are not supported yet",
             found: foreign.bundle,
             allowed: "organisations of this stack",
-            remedy: "remove it, or wait for a release that supports it",
+            remedy: "remove the organisation, or wait for a release that supports external organisations",
           }),
         );
     return findings;

@@ -38,7 +38,8 @@ const expectations: readonly Expectation[] = [
     image: "fabric-kafka",
     repository: "kafka",
     fits: ([major = 0]) => major < 4,
-    allowed: () => "Kafka before 4.0, which dropped ZooKeeper and the orderers' protocol",
+    allowed: () =>
+      "Kafka before 4.0; version 4.0 removed support for ZooKeeper and for the orderers' protocol version",
   },
   {
     image: "fabric-kafka",
@@ -46,7 +47,7 @@ const expectations: readonly Expectation[] = [
     // Confluent Platform 7.9 is Kafka 3.9, 8.0 is Kafka 4.0.
     fits: ([major = 0]) => major < 8,
     allowed: () =>
-      "Confluent Platform before 8.0, whose Kafka 4.0 dropped ZooKeeper and the orderers' protocol",
+      "Confluent Platform before 8.0; version 8.0 contains Kafka 4.0, which removed support for ZooKeeper and for the orderers' protocol version",
   },
   {
     image: "fabric-zookeeper",

@@ -28,7 +28,7 @@ describe("name length", () => {
       change: { "fabric.ordering.organization.domain": domain(57) },
       paths: ["ordering.orderers.orderer0", "ordering.orderers.orderer1", "ordering.orderers.orderer2"],
     },
-  ])("names with their domain fit a certificate: %j", ({ change, paths }) => {
+  ])("the name length rule evaluates %j", ({ change, paths }) => {
     expect(pathsOf(nameLength, fabricWith(change))).toEqual(paths);
   });
 });
@@ -66,7 +66,7 @@ describe("host name", () => {
       paths: ["organizations.Org1.peers.10"],
     },
     { change: { "fabric.organizations.Org1.peers.1": "p1" }, paths: [] },
-  ])("a dialled name must resolve to its service: %j", ({ change, paths }) => {
+  ])("a host name must resolve to its service: %j", ({ change, paths }) => {
     expect(pathsOf(hostName, fabricWith(change))).toEqual(paths);
   });
 });

@@ -45,8 +45,8 @@ export const nameLength: Rule<FabricSettings> = {
 const caNames = ["ca", "tlsca", "adminca"];
 
 /**
- * A node must not have the name of its organisation's CA, nor a cluster member that of the health check client. Their
- * certificates would have the same subject.
+ * A node must not be named like one of its organisation's CAs. A broker or ZooKeeper server must not be named like the
+ * health check client. Otherwise two certificates would have the same subject.
  */
 export const nameReserved: Rule<FabricSettings> = {
   id: "name-reserved",
@@ -59,20 +59,20 @@ export const nameReserved: Rule<FabricSettings> = {
     const members = clustersOf(fabric.ordering).flatMap(([role, cluster]) =>
       Object.keys(cluster).map((name) => ({ name, path: ["ordering", role, name] })),
     );
-    const complaints = (named: readonly Named[], taken: readonly string[], owner: string) =>
+    const reservedNameFindings = (named: readonly Named[], taken: readonly string[], owner: string) =>
       named
         .filter(({ name }) => taken.includes(name.toLowerCase()))
         .map(({ name, path }) =>
           at(path, {
-            message: `the name of ${owner}`,
+            message: `this name is reserved for ${owner}`,
             found: name,
             allowed: `any name but ${taken.join(" and ")}`,
-            remedy: "rename it",
+            remedy: "choose another name",
           }),
         );
     return [
-      ...complaints(nodes, caNames, "the organisation's CA"),
-      ...complaints(members, [operator], "the clusters' health check client"),
+      ...reservedNameFindings(nodes, caNames, "the organisation's CA"),
+      ...reservedNameFindings(members, [operator], "the clusters' health check client"),
     ];
   },
 };
@@ -107,10 +107,10 @@ export const hostName: Rule<FabricSettings> = {
         ? []
         : [
             at(path, {
-              message: "a name that would not resolve to the service",
+              message: "this name would not resolve to the service",
               found: `${name}: ${reason}`,
               allowed: "a name that resolves only through the stack's host entries",
-              remedy: `rename it, e.g. ${instead}`,
+              remedy: `choose another name, e.g. ${instead}`,
             }),
           ];
     });
@@ -149,7 +149,7 @@ export const certificateName: Rule<Plan> = {
       .filter(({ endpoint }) => !known.includes(endpoint))
       .map(({ endpoint, by }) =>
         at(["fabric"], {
-          message: `${by} would dial an endpoint that is in no certificate`,
+          message: `${by} would connect to an endpoint that is in no certificate`,
           found: endpoint,
           allowed: "a node's name or its server's address, with its port",
           remedy: "report this as a bug: the planner generated this endpoint",
@@ -158,7 +158,7 @@ export const certificateName: Rule<Plan> = {
   },
 };
 
-/** Returns every advertised `name:port` with its recipients. */
+/** Returns every advertised `name:port` with a description of the clients that connect to it. */
 function endpointsOf({ services, networks: { fabric } }: PlanWithFabric) {
   const reported = (by: string, text: string | undefined) =>
     (text ?? "")
@@ -205,7 +205,7 @@ export const duplicateMspId: Rule<FabricSettings> = {
     return repeated(ids, ({ value }) => value).flatMap(([first, ...others]) =>
       others.map(({ value, path }) =>
         at(path, {
-          message: "the MSP id of another organisation",
+          message: "another organisation has the same MSP id",
           found: `${value}, which is also used by ${first?.owner}`,
           allowed: "a unique id",
           remedy: "change the mspId of one of the organisations",
@@ -228,7 +228,7 @@ export const duplicateDomain: Rule<FabricSettings> = {
     return repeated(domains, ({ value }) => value).flatMap(([first, ...others]) =>
       others.map(({ value, path }) =>
         at(path, {
-          message: "the domain of another organisation",
+          message: "another organisation has the same domain",
           found: `${value}, which is also used by ${first?.owner}`,
           allowed: "a unique domain",
           remedy: `change the domain of one of the organisations, e.g. to a subdomain of ${value}`,

@@ -12,13 +12,16 @@ describe("orderer count", () => {
     { tier: "economy", count: 1, ok: false },
     { tier: "trial", count: 1, ok: true },
     { tier: "trial", count: 0, ok: false },
-  ])("$count orderers in $tier are enough: $ok", ({ tier, count, ok }) => {
-    const orderers = Object.fromEntries(
-      Array.from({ length: count }, (_, index) => [`orderer${index}`, "o1"]),
-    );
-    const stack = settingsWith({ tier, "fabric.ordering.orderers": orderers }) as FabricStack;
-    expect(pathsOf(ordererCount, stack)).toEqual(ok ? [] : ["fabric.ordering.orderers"]);
-  });
+  ])(
+    "the orderer count rule evaluates $count orderers in tier $tier (accepted: $ok)",
+    ({ tier, count, ok }) => {
+      const orderers = Object.fromEntries(
+        Array.from({ length: count }, (_, index) => [`orderer${index}`, "o1"]),
+      );
+      const stack = settingsWith({ tier, "fabric.ordering.orderers": orderers }) as FabricStack;
+      expect(pathsOf(ordererCount, stack)).toEqual(ok ? [] : ["fabric.ordering.orderers"]);
+    },
+  );
 });
 
 describe("orderer names", () => {
@@ -57,10 +60,13 @@ describe("consenters", () => {
     { type: "BFT", count: 1, tier: "trial", refused: false },
     { type: "etcdraft", count: 3, tier: "production", refused: false },
     { type: "kafka", count: 3, tier: "production", refused: false },
-  ])("$count orderers in $type in $tier are refused: $refused", ({ type, count, tier, refused }) => {
-    const paths = runRules([bftQuorum], stackOf(type, count, tier)).map(({ path }) => path);
-    expect(paths).toEqual(refused ? ["fabric.ordering.orderers"] : []);
-  });
+  ])(
+    "$count $type orderers in tier $tier are validated (refused: $refused)",
+    ({ type, count, tier, refused }) => {
+      const paths = runRules([bftQuorum], stackOf(type, count, tier)).map(({ path }) => path);
+      expect(paths).toEqual(refused ? ["fabric.ordering.orderers"] : []);
+    },
+  );
 
   test.each([
     { type: "etcdraft", count: 3, allowed: [] },
@@ -90,8 +96,11 @@ describe("consensus version", () => {
     { version: "2.5", type: "BFT", ok: false },
     { version: "3.0", type: "BFT", ok: true },
     { version: "3.1", type: "BFT", ok: true },
-  ])("Fabric $version runs $type: $ok", ({ version, type, ok }) => {
-    const fabric = fabricWith({ "fabric.version": version, "fabric.ordering.type": type });
-    expect(pathsOf(consensusVersion, fabric)).toEqual(ok ? [] : ["ordering.type"]);
-  });
+  ])(
+    "the version rule evaluates $type ordering on Fabric $version (supported: $ok)",
+    ({ version, type, ok }) => {
+      const fabric = fabricWith({ "fabric.version": version, "fabric.ordering.type": type });
+      expect(pathsOf(consensusVersion, fabric)).toEqual(ok ? [] : ["ordering.type"]);
+    },
+  );
 });

@@ -74,7 +74,7 @@ export const bftQuorum: Rule<FabricStack> = {
       at(path, {
         message: "too few orderers to tolerate a faulty one",
         found: String(count),
-        allowed: "4 or more; 7 tolerate two",
+        allowed: "4 or more; 7 orderers tolerate two faulty ones",
         remedy: "define 4 orderers, each on a separate server",
       }),
     ];
@@ -99,7 +99,7 @@ export const consenterSurplus: Rule<FabricStack> = {
     if (many === 0) return [];
     return [
       at(path, {
-        message: `fault tolerance would be the same with ${many} fewer`,
+        message: `fault tolerance would be the same with ${count - many} orderers`,
         found: `${count} orderers in ${ordering.type}`,
         allowed: `${count - many}, or ${isByzantine(ordering) ? count - many + 3 : count + 1} to tolerate one more failure`,
         remedy: "use one of the allowed orderer counts, or add consenter-surplus to consortium:accept",
@@ -137,7 +137,7 @@ export const consensusVersion: Rule<FabricSettings> = {
         allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[version].join(", ")}`,
         remedy: usesBrokers(ordering)
           ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
-          : "use a version that supports it",
+          : `use a Fabric version that supports ${ordering.type} ordering`,
       }),
     ];
   },

@@ -11,7 +11,7 @@ describe("organization peers", () => {
       change: { "fabric.organizations.Far": { domain: "far.example.com", foreign: { bundle: "far.json" } } },
       paths: [],
     },
-  ])("an organisation has peers: %j", ({ change, paths }) => {
+  ])("an organisation must have peers: %j", ({ change, paths }) => {
     expect(pathsOf(organizationPeers, fabricWith(change))).toEqual(paths);
   });
 });
@@ -42,7 +42,7 @@ describe("anchors", () => {
       change: { "fabric.channels.mychannel.peers": { Org5: ["foo27"] } },
       paths: ["channels.mychannel.peers.Org5"],
     },
-  ])("an organisation that shares a channel has an anchor: %j", ({ change, paths }) => {
+  ])("an organisation that shares a channel must have an anchor peer: %j", ({ change, paths }) => {
     expect(pathsOf(anchorMissing, fabricWith(change))).toEqual(paths);
   });
 });
@@ -58,7 +58,7 @@ describe("state database", () => {
     { change: couchdb("Org1", "Org5"), paths: [] },
     { change: couchdb("Org5"), paths: ["channels.mychannel.organizations"] },
     { change: { ...couchdb("Org5"), "fabric.channels.mychannel.organizations": ["Org1"] }, paths: [] },
-  ])("a channel's organisations have one kind of state database: %j", ({ change, paths }) => {
+  ])("a channel's organisations must use the same type of state database: %j", ({ change, paths }) => {
     expect(pathsOf(stateDatabaseMixed, fabricWith(change))).toEqual(paths);
   });
 });

@@ -14,10 +14,10 @@ export const organizationPeers: Rule<FabricSettings> = {
       .filter(([name, { orderers }]) => Object.keys(orderers).length === 0 || members.includes(name))
       .map(([name, { orderers }]) =>
         at(["organizations", name, "peers"], {
-          message: "an organisation without peers",
+          message: "the organisation has no peers",
           found: "no peers",
           allowed: "one peer or more",
-          remedy: `add one, e.g. peers: { peer0: SERVER }, or ${Object.keys(orderers).length === 0 ? `remove ${name}` : `remove ${name} from the channels`}`,
+          remedy: `add a peer, e.g. peers: { peer0: SERVER }, or ${Object.keys(orderers).length === 0 ? `remove ${name}` : `remove ${name} from the channels`}`,
         }),
       );
   },
@@ -38,7 +38,7 @@ export const anchorUnknown: Rule<FabricSettings> = {
             message: Object.hasOwn(peers, anchor) ? "duplicate anchor" : "not a peer of this organisation",
             found: anchor,
             allowed: Object.keys(peers).join(", ") || "a peer; the organisation has none",
-            remedy: "list one of its peers, once",
+            remedy: "list only the organisation's own peers, each once",
           }),
         ];
       }),
@@ -62,10 +62,11 @@ export const anchorMissing: Rule<FabricSettings> = {
       .filter(([name, { anchors, foreign }]) => !foreign && sharing.has(name) && anchors.length === 0)
       .map(([name, { peers }]) =>
         at(["organizations", name, "anchors"], {
-          message: "other organisations cannot discover its peers",
+          message: "other organisations cannot discover this organisation's peers",
           found: "no anchors",
           allowed: Object.keys(peers).join(", "),
-          remedy: "list one of its peers as an anchor, or add anchor-missing to consortium:accept",
+          remedy:
+            "list one of the organisation's peers as an anchor, or add anchor-missing to consortium:accept",
         }),
       );
     const outside = Object.entries(channels)
@@ -76,10 +77,10 @@ export const anchorMissing: Rule<FabricSettings> = {
           if (anchors.length === 0 || peers.some((peer) => anchors.includes(peer))) return [];
           return [
             at(["channels", name, "peers", organization], {
-              message: "other organisations cannot discover its peers in this channel",
+              message: "other organisations cannot discover this organisation's peers in this channel",
               found: `no anchor among ${peers.join(", ")}`,
               allowed: anchors.join(", "),
-              remedy: `add ${anchors[0]}, or also list one of these peers as an anchor`,
+              remedy: `add ${anchors[0]} to this list, or make one of the listed peers an anchor`,
             }),
           ];
         }),
@@ -107,7 +108,7 @@ export const stateDatabaseMixed: Rule<FabricSettings> = {
           found: members.map(({ member, kind }) => `${member} ${kind}`).join(", "),
           allowed: "goleveldb for all, or couchdb for all",
           remedy:
-            "give them the same stateDatabase; if no chaincode uses rich queries, accept state-database-mixed",
+            "give the organisations the same stateDatabase; if no chaincode uses rich queries, add state-database-mixed to consortium:accept",
         }),
       ];
     });

@@ -65,7 +65,7 @@ export const sharedServer: Rule<FabricStack> = {
           message: `one server failure would stop both ${name} and ${earlier.name}`,
           found: `both on ${server}`,
           allowed: "a separate server for each member",
-          remedy: "move one of them to another server, or add shared-server to consortium:accept",
+          remedy: "move one of the two services to another server, or add shared-server to consortium:accept",
         }),
       ];
     });

@@ -29,7 +29,7 @@ const prerequisites = [
   collectionShape,
 ];
 
-/** Fabric accepts an unsatisfiable policy. For `Admins` that cannot be undone. */
+/** Fabric accepts unsatisfiable policies. An unsatisfiable `Admins` policy can never be corrected. */
 export const policySatisfiable: Rule<FabricSettings> = {
   id: "policy-satisfiable",
   severity: "error",
@@ -82,38 +82,43 @@ function channelRequirement(policy: string, { admins, peers, firstPeers, users }
       return {
         how: "together",
         signers: admins,
-        message: "the admins cannot satisfy it, so the channel could never be changed again",
+        message: "the admins cannot satisfy this policy, so the channel could never be changed again",
       };
     case "Readers":
       return {
         how: "each",
         signers: [...admins, ...peers],
-        message: "an admin or a peer could not read the channel",
+        message: "this policy would prevent an admin or a peer from reading the channel",
       };
     case "Writers":
       return {
         how: "each",
         signers: admins,
-        message: "an admin could not set anchor peers or approve a chaincode",
+        message: "this policy would prevent an admin from setting anchor peers or approving a chaincode",
       };
     case "Endorsement":
-      return { how: "together", signers: peers, message: "the peers in the channel cannot satisfy it" };
+      return {
+        how: "together",
+        signers: peers,
+        message: "the peers in the channel cannot satisfy this policy",
+      };
     case "LifecycleEndorsement":
       return {
         how: "together",
         signers: firstPeers,
-        message: "one peer of each organisation cannot satisfy it, so no chaincode could be committed",
+        message:
+          "one endorsement per organisation cannot satisfy this policy, so no chaincode could be committed",
       };
     default:
       return {
         how: "together",
         signers: [...users, ...peers, ...admins],
-        message: "the identities in the channel cannot satisfy it",
+        message: "the identities in the channel cannot satisfy this policy",
       };
   }
 }
 
-/** The ACL resources that `pulumi up` calls as an admin, either of every organisation or of only the first. */
+/** The ACL resources that `pulumi up` calls as every organisation's admin, and as only the first one's admin. */
 const calledByAll = [
   "_lifecycle/QueryChaincodeDefinition",
   "qscc/GetChainInfo",
@@ -127,7 +132,7 @@ function aclRequirement(
   { chaincodes }: ChannelSettings,
   { admins, peers, users }: Members,
 ): Requirement {
-  const message = "pulumi up calls this resource as an admin, who would be denied";
+  const message = "pulumi up calls this resource as an admin, and this policy would deny the call";
   const invoked =
     resource === "peer/Propose" && Object.values(chaincodes).some(({ init, check }) => init ?? check);
   if (calledByAll.includes(resource)) return { how: "each", signers: admins, message };
@@ -165,7 +170,7 @@ function problemsOf(channel: ChannelSettings, members: Members): Problem[] {
   const own = Object.entries(policies).flatMap(([name, text]) =>
     unmet(["policies", name], text, named(name), channelRequirement(name, members)),
   );
-  // The remaining policies may refer to these.
+  // Stop at errors in the channel's own policies, because ACLs and chaincodes may refer to them.
   if (own.length > 0) return own;
   const endorsed = (path: Path, text: string) => {
     const policy = /[('"]/.test(text) ? attempt(() => parseSignaturePolicy(text)) : named(text);
@@ -215,7 +220,7 @@ function unmet(
         how === "together"
           ? `a policy that these identities can satisfy together: ${counted.join(", ")}`
           : `a policy that ${how} of these identities can satisfy alone: ${distinct.join(", ")}`,
-      remedy: `${byName ? "reference a policy" : "write it"} like ${example}`,
+      remedy: `${byName ? "reference" : "use"} a policy such as ${example}`,
     },
   ];
 }
@@ -237,8 +242,8 @@ function tooFewPeers(
       path,
       message: "the collection has too few peers, so none of them could endorse a write",
       found: String(requiredPeerCount),
-      allowed: `at most ${others}: the collection's peers in the channel, without the endorser`,
-      remedy: `set it to ${others}, or add a peer to a member of the collection`,
+      allowed: `at most ${others}, the number of the collection's peers in the channel other than the endorser`,
+      remedy: `set requiredPeerCount to ${others}, or add a peer to an organisation of the collection`,
     },
   ];
 }

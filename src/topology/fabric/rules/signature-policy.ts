@@ -6,7 +6,7 @@ import { mspIdOf } from "./stack.js";
 
 /** The signers available to satisfy a policy. */
 export interface Signers {
-  /** MSP ids of those channel members that are known. */
+  /** MSP ids of the channel's organisations that are defined in the stack file. */
   readonly mspIds: readonly string[];
   /** `members` validates only the ids of known channel members. `all` also reports every other id as an error. */
   readonly validated: "all" | "members";
@@ -30,7 +30,7 @@ export function signaturePolicyFindings(
   path: Path,
   at: At,
 ): Finding[] {
-  const remedy = `write it like OR(${mspIds.map((mspId) => `'${mspId}.peer'`).join(",")})`;
+  const remedy = `use a policy such as OR(${mspIds.map((mspId) => `'${mspId}.peer'`).join(",")})`;
   let principals: readonly Principal[];
   try {
     principals = principalsIn(policy);
@@ -50,7 +50,7 @@ export function signaturePolicyFindings(
   return [
     ...unknown.map(({ mspId }) =>
       at(path, {
-        message: "names an organisation that is not in the channel",
+        message: "the policy names an organisation that is not in the channel",
         found: mspId,
         allowed: mspIds.join(", "),
         remedy,
@@ -58,7 +58,7 @@ export function signaturePolicyFindings(
     ),
     ...wrongRole.map(({ mspId, role }) =>
       at(path, {
-        message: "names a role that can never sign here",
+        message: "the policy names a role that can never sign for it",
         found: `${mspId}.${role}`,
         allowed: roles.join(", "),
         remedy,

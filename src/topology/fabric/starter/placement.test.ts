@@ -26,14 +26,17 @@ test.each([
   { tier: "production", servers: 4, orderers: 3 },
   { tier: "production", servers: 5, orderers: 5 },
   { tier: "production", servers: 8, orderers: 5 },
-] as const)("Raft in $tier on $servers servers: $orderers orderers, each on its own", (one) => {
-  const placed = placeStarter(answers(one.servers, { topology: "raft", tier: one.tier }));
-  expect(new Set(placed.orderers).size).toBe(one.orderers);
-  expect(placed.orderers).toHaveLength(one.orderers);
-  expect([...placed.zookeeper, ...placed.kafka]).toEqual([]);
-  const used = [...placed.orderers, ...Object.values(placed.peers).flat()];
-  expect(new Set(used).size).toBe(one.servers);
-});
+] as const)(
+  "Raft in tier $tier on $servers servers gets $orderers orderers, each on a separate server",
+  (one) => {
+    const placed = placeStarter(answers(one.servers, { topology: "raft", tier: one.tier }));
+    expect(new Set(placed.orderers).size).toBe(one.orderers);
+    expect(placed.orderers).toHaveLength(one.orderers);
+    expect([...placed.zookeeper, ...placed.kafka]).toEqual([]);
+    const used = [...placed.orderers, ...Object.values(placed.peers).flat()];
+    expect(new Set(used).size).toBe(one.servers);
+  },
+);
 
 test("dedicated servers are named after their roles on Raft", () => {
   expect(placeStarter(answers(8, { topology: "raft", tier: "production" })).servers).toEqual(
@@ -71,7 +74,7 @@ test("a single server runs all services", () => {
   expect(placeStarter(answers(1)).kafka).toEqual(["s1", "s1", "s1", "s1"]);
 });
 
-test("more servers than services are refused", () => {
+test("a placement with more servers than services is refused", () => {
   expect(() => placeStarter(answers(14))).toThrow("14 servers for 13 services; give 13 or fewer");
 });
 

@@ -27,7 +27,7 @@ export interface StarterPlacement {
 }
 
 /**
- * Assigns services to servers. It separates services of the same role first, then prefers the most free memory.
+ * Assigns services to servers. It spreads each role over the servers first, then prefers the most free memory.
  * If each service has its own server, servers are named after their roles (zk1, k1, o1, p1), otherwise s1, s2, …
  * @throws AnswerError if there are more servers than services
  */
@@ -61,7 +61,7 @@ export function placeStarter(responses: Answers): StarterPlacement {
       return best.name;
     });
   if (dedicated) return dedicatedPlacement(organizations, peerCount, counts);
-  // The heaviest services first, so that the light ones even out the difference.
+  // Place the largest services first, so that the smaller ones even out the memory usage.
   const kafka = place("kafka", counts.kafka);
   const peers = organizations.map(({ name, peers: count }) => [name, place("peer", count)] as const);
   return {

@@ -74,7 +74,7 @@ export function partitionsAtRisk({
     ),
     ...finding(
       underReplicated.filter((one) => !belowMinInSync.includes(one)),
-      "under-replicated",
+      "these partitions are under-replicated",
     ),
   ];
 }

@@ -57,7 +57,7 @@ export function channelsAtRisk(quorums: readonly ObservedQuorum[]): StatusFindin
       const subject = `channel ${channel}`;
       if (leader === undefined)
         return someDown ? [{ level: "bad", subject, says: "has no leader, so nothing is ordered" }] : [];
-      // One or two orderers never have a spare, which `validate` already reports.
+      // One or two orderers never tolerate a failure, which `validate` already reports.
       if (size < 3 || active > raftQuorum(size)) return [];
       return [
         {

@@ -76,12 +76,13 @@ const fabricAlarms = {
   "state-database": {
     cause: "the peer's CouchDB is down, or its state database is corrupt",
     action:
-      "./consortium restart 'couchdb-PEER'; if the state database is corrupt, run ./consortium restart PEER --rebuild-state",
+      "run ./consortium restart 'couchdb-PEER'; if the state database is corrupt, run ./consortium restart PEER --rebuild-state",
   },
   "ledger-behind": {
     cause:
       "the node is catching up, or is not receiving blocks from the orderers (peers do not use gossip to distribute blocks)",
-    action: "check again; if its height does not increase, ./consortium restart SERVICE",
+    action:
+      "check the status again; if the node's block height does not increase, run ./consortium restart SERVICE",
   },
 } as const satisfies Alarms;
 
@@ -169,7 +170,7 @@ function orderersAtRisk({ orderers, planned, needed }: BftStatus): StatusFinding
   const subject = "orderers";
   const says = `${orderers} of ${planned} are up, and ${needed} must sign each block`;
   if (orderers < needed) return [{ level: "bad", subject, says: `${says}: nothing is ordered` }];
-  // 1 to 3 orderers never have a spare, which `validate` already reports.
+  // Fewer than 4 orderers never tolerate a failure, which `validate` already reports.
   if (orderers > needed || orderers === planned) return [];
   return [{ level: "warn", subject, says: `${says}: one more failure stops ordering` }];
 }
@@ -202,6 +203,6 @@ export function migrationFindings(
     return [{ level: "bad", subject, says }];
   }
   if (!records.some((record) => record.way === way)) return [];
-  const says = `it runs on ${to}, but the stack file specifies ${from}; ./consortium ${command} prints the required changes`;
+  const says = `the network runs on ${to}, but the stack file specifies ${from}; ./consortium ${command} prints the required changes`;
   return [{ level: "bad", subject, says }];
 }

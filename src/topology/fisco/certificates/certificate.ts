@@ -7,7 +7,7 @@ import type { CertificateUse } from "../types.js";
 import type { Signer } from "./signer.js";
 import type { SubjectName } from "./subject.js";
 
-/** A validity period. The start is stored in the state, so that certificates do not change daily. */
+/** A validity period. The start is stored in the state, so that certificates do not change on every run. */
 export interface ValidityPeriod {
   readonly notBefore: Date;
   readonly validityDays: number;

@@ -115,7 +115,7 @@ describe("openssl reads", () => {
       usage: [" critical", "Digital Signature, Key Encipherment"],
       signature: "sha256WithRSAEncryption",
     },
-  ])("$id", ({ id, subject, issuer, constraints, usage, signature }) => {
+  ])("the expected fields from certificate $id", ({ id, subject, issuer, constraints, usage, signature }) => {
     const text = runOpensslText(getIssued(rsa, id));
     expect(text).toContain("Version: 3 (0x2)");
     expect(text).toContain(`Signature Algorithm: ${signature}`);
@@ -172,7 +172,7 @@ describe("openssl verifies", () => {
       ).toBe("leaf.crt: OK\n");
   });
 
-  test("a node certificate as invalid under another chain's CA", () => {
+  test("that a node certificate is invalid under another chain's CA", () => {
     const { fisco } = planOf(settingsOf(fourNodes));
     const sources = keySources(fisco);
     const random = { ...sources.random, chain: "77".repeat(32) };
@@ -182,7 +182,7 @@ describe("openssl verifies", () => {
     ).toThrow();
   });
 
-  test("an expired certificate as invalid", () => {
+  test("that an expired certificate is invalid", () => {
     const late = String(Date.parse("2036-02-28T00:00:00Z") / 1000);
     expect(() =>
       verify(getIssued(rsa, "node/node0").bundle, getIssued(rsa, "chain").bundle, "-attime", late),
@@ -202,7 +202,7 @@ describe("openssl verifies", () => {
   });
 });
 
-test("node.crt is the node's certificate, its agency's and the chain's, in this order", () => {
+test("node.crt contains the node, agency and chain certificates, in this order", () => {
   const { bundle } = getIssued(rsa, "node/node2");
   expect(bundle).toBe(
     getIssued(rsa, "node/node2").certificate +

@@ -31,7 +31,7 @@ interface Holder {
 }
 
 /**
- * Issues a chain's certificates. Pure: the same sources and term produce the same text.
+ * Issues a chain's certificates. The same key material and validity period always produce the same certificates.
  * @param planned ordered so that each CA precedes the certificates that it signs
  * @throws Error when the source of a key is missing
  */

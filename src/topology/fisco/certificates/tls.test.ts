@@ -81,7 +81,7 @@ describe("a handshake", () => {
       client: tlsOptions(rsa, "sdk/union", "chain"),
       accepted: false,
     },
-  ])("between $between: accepted $accepted", async ({ server, client, accepted }) => {
+  ])("is attempted between $between (accepted: $accepted)", async ({ server, client, accepted }) => {
     expect((await handshake(server, client)) === "ok").toBe(accepted);
   });
 });

@@ -68,7 +68,7 @@ function evaluate(story: ChainScenario): ChainHealth {
   return evaluateChain(declaredOf(story.nodes.length), before, now);
 }
 
-describe("a chain", () => {
+describe("the health of a chain", () => {
   test.each<ChainScenario & { what: string; state: ChainHealth["state"]; working: number }>([
     { what: "idle with an advancing view", nodes: "mmmm", state: "healthy", working: 4 },
     { what: "one of four down", nodes: "mmmx", state: "degraded", working: 3 },
@@ -94,7 +94,7 @@ describe("a chain", () => {
     },
     { what: "a single node", nodes: "m", state: "healthy", working: 1 },
     { what: "all down", nodes: "xxxx", state: "quorum lost", working: 0 },
-  ])("$what ($nodes): $state", ({ what: _what, state, working, ...story }) => {
+  ])("is $state in the case $what (node states $nodes)", ({ what: _what, state, working, ...story }) => {
     const health = evaluate(story);
     expect([health.state, health.working]).toEqual([state, working]);
   });
@@ -107,7 +107,7 @@ describe("a chain", () => {
     expect(evaluate({ nodes }).summary).toBe(says);
   });
 
-  test("reports no undeclared sealers if an unresponsive node's ID is unknown", () => {
+  test("includes no undeclared sealers if an unresponsive node's ID is unknown", () => {
     const { before, now } = readings({ nodes: "mmmq" });
     const { nodes } = declaredOf(4);
     const declared = { version: "2.9.1", nodes: { ...nodes, node3: undefined } };
@@ -118,7 +118,7 @@ describe("a chain", () => {
     ]);
   });
 
-  test("is healthy if only its height advances", () => {
+  test("is healthy if the height advances but the view does not", () => {
     const { before, now } = readings({ nodes: "ssss" });
     const higher = Object.fromEntries(
       Object.entries(now).map(([name, reading]): [string, NodeReading] => [
@@ -178,29 +178,32 @@ describe("a node", () => {
     },
     { what: "a few blocks behind", nodes: "mmmm", but: { node0: { height: 30 } }, works: true, problems: [] },
     {
-      what: "with a different key",
+      what: "using a different key",
       nodes: "mmmm",
       but: { node0: { nodeId: foreign } },
       works: false,
       problems: ["reports ID ffffffff…, expected 00000000…: wrong key, or another node on its port"],
     },
     {
-      what: "with a different genesis block",
+      what: "using a different genesis block",
       nodes: "mmmm",
       but: { node0: { genesisHash: "b".repeat(64), height: 900 } },
       works: false,
       problems: ["has genesis block bbbbbbbb…, but the other nodes have aaaaaaaa…"],
     },
     {
-      what: "of an older version",
+      what: "running an older version",
       nodes: "mmmm",
       but: { node0: { supportedVersion: "2.9.0" } },
       works: true,
-      problems: ["runs as 2.9.0, but the stack file specifies 2.9.1"],
+      problems: ["runs with supported_version 2.9.0, but the stack file specifies 2.9.1"],
     },
-  ])("$what: works $works, $problems", ({ what: _what, works, problems, ...story }) => {
-    expect(evaluate(story).nodes.node0).toEqual({ works, problems });
-  });
+  ])(
+    "that is $what has the problems $problems (counts towards the quorum: $works)",
+    ({ what: _what, works, problems, ...story }) => {
+      expect(evaluate(story).nodes.node0).toEqual({ works, problems });
+    },
+  );
 
   test("that was removed from the sealers does not count, and the quorum shrinks", () => {
     const left = [0, 1, 2, 3].map(idOf);

@@ -48,13 +48,13 @@ interface RespondingNode {
  */
 export function evaluateChain(declared: DeclaredChain, before: ChainReading, now: ChainReading): ChainHealth {
   const names = Object.keys(declared.nodes).sort(byName);
-  const answering = names.flatMap((name): RespondingNode[] => {
+  const respondingNodes = names.flatMap((name): RespondingNode[] => {
     const reading = now[name];
     return reading?.kind === "answers" ? [{ name, answers: reading.answers }] : [];
   });
-  const genesisHash = mostCommon(answering.map(({ answers }) => answers.genesisHash));
+  const genesisHash = mostCommon(respondingNodes.map(({ answers }) => answers.genesisHash));
   // A node with a different genesis block belongs to another chain, so its height does not count.
-  const best = answering
+  const best = respondingNodes
     .map(({ answers }) => answers)
     .filter((responses) => responses.genesisHash === genesisHash)
     .sort((a, b) => b.height - a.height)[0];
@@ -67,7 +67,7 @@ export function evaluateChain(declared: DeclaredChain, before: ChainReading, now
     bestHeight: best?.height ?? 0,
     genesisHash,
     live: new Set(
-      answering
+      respondingNodes
         .filter(({ name, answers }) => answers.nodeId === (declared.nodes[name] ?? answers.nodeId))
         .map(({ answers }) => answers.nodeId),
     ),
@@ -75,8 +75,8 @@ export function evaluateChain(declared: DeclaredChain, before: ChainReading, now
   const nodes = Object.fromEntries(
     names.map((name) => [name, evaluateNode(chain, name, before[name], now[name])]),
   );
-  const ours = names.filter((name) => nodes[name]?.works).length;
-  const working = ours + countExternalSealers(chain, answering, nodes);
+  const activeNodes = names.filter((name) => nodes[name]?.works).length;
+  const working = activeNodes + countExternalSealers(chain, respondingNodes, nodes);
   const state =
     working < tolerance.needed
       ? "quorum lost"
@@ -110,32 +110,33 @@ function evaluateNode(
     return { works: false, problems: [`is running, but its RPC does not respond: ${now.problem}`] };
   const { answers } = now;
   const id = chain.declared.nodes[name] ?? answers.nodeId;
-  const stopping: string[] = [];
-  const disturbing: string[] = [];
+  const blockingProblems: string[] = [];
+  const minorProblems: string[] = [];
 
   if (answers.nodeId !== id)
-    stopping.push(
+    blockingProblems.push(
       `reports ID ${short(answers.nodeId)}, expected ${short(id)}: wrong key, or another node on its port`,
     );
   if (answers.genesisHash !== chain.genesisHash)
-    stopping.push(
+    blockingProblems.push(
       `has genesis block ${short(answers.genesisHash)}, but the other nodes have ${short(chain.genesisHash ?? "")}`,
     );
-  if (!chain.sealers.includes(id)) stopping.push("is not among the chain's sealers");
+  if (!chain.sealers.includes(id)) blockingProblems.push("is not among the chain's sealers");
 
   const others = chain.sealers.filter((sealer) => sealer !== id);
   const connected = others.filter((sealer) => answers.peers.includes(sealer));
   if (connected.length < chain.tolerance.needed - 1)
-    stopping.push(
+    blockingProblems.push(
       `is connected to ${connected.length} of ${others.length} sealers, ${chain.tolerance.needed - 1} required`,
     );
   const missed = others.filter((sealer) => chain.live.has(sealer) && !connected.includes(sealer));
   if (missed.length > 0 && connected.length >= chain.tolerance.needed - 1)
-    disturbing.push(`is not connected to ${missed.map((sealer) => nameOf(chain, sealer)).join(", ")}`);
+    minorProblems.push(`is not connected to ${missed.map((sealer) => nameOf(chain, sealer)).join(", ")}`);
 
   const behind = chain.bestHeight - answers.height;
-  if (behind > maxBlockLag) stopping.push(`is catching up: height ${answers.height} of ${chain.bestHeight}`);
-  if (!madeProgress(before, answers)) stopping.push(describeStall(before, answers));
+  if (behind > maxBlockLag)
+    blockingProblems.push(`is catching up: height ${answers.height} of ${chain.bestHeight}`);
+  if (!madeProgress(before, answers)) blockingProblems.push(describeStall(before, answers));
 
   const declared = Object.values(chain.declared.nodes);
   // If a declared ID is unknown, any sealer may be that node.
@@ -143,12 +144,12 @@ function evaluateNode(
     ? []
     : answers.sealers.filter((sealer) => !declared.includes(sealer));
   if (undeclared.length > 0)
-    disturbing.push(`lists sealers that are not in the stack: ${undeclared.map(short).join(", ")}`);
+    minorProblems.push(`lists sealers that are not in the stack: ${undeclared.map(short).join(", ")}`);
   if (answers.supportedVersion !== chain.declared.version)
-    disturbing.push(
-      `runs as ${answers.supportedVersion}, but the stack file specifies ${chain.declared.version}`,
+    minorProblems.push(
+      `runs with supported_version ${answers.supportedVersion}, but the stack file specifies ${chain.declared.version}`,
     );
-  return { works: stopping.length === 0, problems: [...stopping, ...disturbing] };
+  return { works: blockingProblems.length === 0, problems: [...blockingProblems, ...minorProblems] };
 }
 
 /**
@@ -169,14 +170,14 @@ function describeStall(before: NodeReading | undefined, { height, view }: FiscoN
 /** Counts the sealers outside the stack that are connected to an active node. They are assumed to be active. */
 function countExternalSealers(
   { declared, sealers }: Chain,
-  answering: readonly RespondingNode[],
+  respondingNodes: readonly RespondingNode[],
   nodes: Readonly<Record<string, NodeHealth>>,
 ): number {
   const known = Object.values(declared.nodes);
   const connected = sealers.filter(
     (sealer) =>
       !known.includes(sealer) &&
-      answering.some(({ name, answers }) => nodes[name]?.works && answers.peers.includes(sealer)),
+      respondingNodes.some(({ name, answers }) => nodes[name]?.works && answers.peers.includes(sealer)),
   );
   // An unrecognised sealer may be a declared node whose ID is unknown.
   return Math.max(0, connected.length - known.filter((id) => id === undefined).length);

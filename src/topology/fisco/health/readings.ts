@@ -32,7 +32,7 @@ const viewSeconds = 3;
 const growth = 1.5;
 
 /**
- * Returns the minimum interval between two readings in which a healthy chain makes progress. Up to `mayFail`
+ * Returns the shortest interval between two readings that guarantees progress on a healthy chain. Up to `mayFail`
  * consecutive leaders may be down, and the chain waits for each of them.
  */
 export function progressWindowSeconds(mayFail: number): number {

@@ -59,12 +59,12 @@ test("responses are parsed into the node's state", () => {
   });
 });
 
-test("a hash with 0x, as the documentation shows it, is the same hash", () => {
+test("a hash is parsed the same with or without the 0x prefix", () => {
   const sync = { nodeId: id, genesisHash: `0x${hash}`, isSyncing: true, blockNumber: 0 };
   expect(parseRpcResult("getSyncStatus", reply(sync)).genesisHash).toBe(hash);
 });
 
-test("the first block is 0x0", () => {
+test("the block number 0x0 is parsed as height 0", () => {
   expect(parseRpcResult("getBlockNumber", reply("0x0"))).toBe(0);
 });
 
@@ -118,7 +118,7 @@ describe("an invalid response is rejected", () => {
     },
     // 3.x returns a string that contains JSON.
     { method: "getSyncStatus", response: reply("{}"), says: "getSyncStatus: result: Invalid input" },
-  ])("$method: $response", ({ method, response, says }) => {
+  ])("when $method returns $response", ({ method, response, says }) => {
     expect(() => parseRpcResult(method, response)).toThrow(says);
   });
 });

@@ -11,7 +11,7 @@ export interface SealerResponse extends MemberProbeResult {
   readonly heights: Heights;
   /** Number of other sealers that it is connected to. */
   readonly connected?: number;
-  /** Whether height or view advanced between two readings. In an idle chain only the view advances. */
+  /** Whether the block height or the PBFT view advanced between two readings. In an idle chain only the view does. */
   readonly moving?: boolean;
   /** The first and the last complete reading. */
   readonly readings?: { readonly first: FiscoNodeState; readonly last: FiscoNodeState };
@@ -40,25 +40,25 @@ export interface Consensus {
  * to enough sealers for a quorum, and have caught up with the other sealers.
  */
 export function consensusOf({ members }: Quorum, health: SealerHealth): Consensus {
-  const answering = members.filter((member) => isUp(member, health)).map(({ name }) => name);
+  const responding = members.filter((member) => isUp(member, health)).map(({ name }) => name);
   const heightOf = (name: string) => Math.max(0, ...Object.values(health.members[name]?.heights ?? {}));
-  const output = (name: string): FiscoNodeState | undefined => health.members[name]?.readings?.last;
-  const highest = Math.max(0, ...answering.map(heightOf));
-  const sealers = answering
+  const lastReading = (name: string): FiscoNodeState | undefined => health.members[name]?.readings?.last;
+  const highest = Math.max(0, ...responding.map(heightOf));
+  const sealers = responding
     .filter((name) => heightOf(name) === highest)
-    .map((name) => output(name)?.sealers)
+    .map((name) => lastReading(name)?.sealers)
     .find((list) => list !== undefined);
   const tolerance = faultTolerance(sealers?.length ?? members.length);
   const sealing = new Set(
     members
       .map(({ name }) => name)
       .filter((name) => {
-        const id = output(name)?.nodeId;
+        const id = lastReading(name)?.nodeId;
         return sealers === undefined || id === undefined || sealers.includes(id);
       }),
   );
   const idle = new Map<string, string>();
-  for (const name of answering) {
+  for (const name of responding) {
     const connected = health.members[name]?.connected ?? 0;
     const height = heightOf(name);
     if (!sealing.has(name)) idle.set(name, "is not among the chain's sealers");
@@ -66,10 +66,12 @@ export function consensusOf({ members }: Quorum, health: SealerHealth): Consensu
       idle.set(name, `is connected to ${connected} other sealers, ${tolerance.needed - 1} required`);
     else if (highest - height > maxBlockLag) idle.set(name, `has height ${height} of ${highest}`);
   }
-  const known = answering.map((name) => output(name)?.nodeId);
-  const carried = answering.filter((name) => !idle.has(name)).flatMap((name) => output(name)?.peers ?? []);
-  const unknown = sealers?.filter((id) => !known.includes(id) && carried.includes(id)) ?? [];
+  const known = responding.map((name) => lastReading(name)?.nodeId);
+  const connectedIds = responding
+    .filter((name) => !idle.has(name))
+    .flatMap((name) => lastReading(name)?.peers ?? []);
+  const unknown = sealers?.filter((id) => !known.includes(id) && connectedIds.includes(id)) ?? [];
   // An unrecognised sealer may be a member that does not respond, because that member's ID is unknown.
-  const externalSealers = Math.max(0, unknown.length - (members.length - answering.length));
+  const externalSealers = Math.max(0, unknown.length - (members.length - responding.length));
   return { tolerance, sealing, idle, externalSealers };
 }

@@ -22,7 +22,7 @@ export const sealerRules: QuorumRules<SealerResponse> = {
   members: "sealers",
   backWhen: "it has caught up, is connected to the other sealers and consensus progresses",
   refill: "it synchronises the whole chain from the other nodes.",
-  // The empty nodes must be too few to seal a block on their own.
+  // Nodes with empty volumes must be too few to seal a block on their own.
   maxEmpty: (size) => faultTolerance(size).needed - 1,
   // Empty, because the ledger name `group 1` needs no prefix.
   ledger: "",
@@ -32,11 +32,13 @@ export const sealerRules: QuorumRules<SealerResponse> = {
     const { tolerance, sealing, externalSealers } = consensusOf(walk.quorum, walk.health);
     const { sealers, needed } = tolerance;
     const rest = remainingMembers(walk, unreachable);
-    const carrying = rest.filter((name) => !walk.idle.has(name)).length + externalSealers;
-    if (carrying >= needed) return noLoss;
+    const activeSealers = rest.filter((name) => !walk.idle.has(name)).length + externalSealers;
+    if (activeSealers >= needed) return noLoss;
     const others = rest.filter((name) => sealing.has(name)).length;
     if (needed === sealers && others === sealers - 1) return interruption(sealers, sealerRules.members);
-    return refusal(`${carrying} of ${sealers} would be left, ${needed} must agree on a block`);
+    return refusal(
+      `${activeSealers} of ${sealers} sealers would be left, but ${needed} must agree on a block`,
+    );
   },
   unmetMemberConditions: (quorum, { name }, health, target) => [
     ...laggingLedgers(health, name, heightsOf(health, name), target),
@@ -50,10 +52,10 @@ export const sealerRules: QuorumRules<SealerResponse> = {
     ]),
   // Only a change of height or view proves that the chain works.
   probeTimeoutMs({ members }, health) {
-    const shown = Object.values(health.members).every(
+    const progressObserved = Object.values(health.members).every(
       ({ readings, moving }) => readings === undefined || moving,
     );
-    return shown ? 0 : 1000 * progressWindowSeconds(faultTolerance(members.length).mayFail);
+    return progressObserved ? 0 : 1000 * progressWindowSeconds(faultTolerance(members.length).mayFail);
   },
   // A chain without fault tolerance stalls until all nodes are back. Nodes may also reconnect only after all of them
   // have been updated, e.g. when their server's address changes.

@@ -60,14 +60,17 @@ test.each([
   { states: "5 5 ?", sealers: 2, targets: undefined, refused: "may have newer blocks" },
   { states: "5 9", sealers: 1, targets: undefined, refused: "copy the data volume of node1" },
   { states: "9 9", sealers: 1, targets: undefined, refused: undefined },
-])("a chain with an observer: heights $states, $sealers sealers", ({ states, sealers, targets, refused }) => {
-  const plan = planStart(
-    nodes(states).map((node) => (node.problem ? node : { ...node, sealers })),
-    "demo",
-  );
-  expect(plan.sync?.targets).toEqual(targets);
-  expect(plan.refused).toEqual(refused && expect.stringContaining(refused));
-});
+])(
+  "a start at heights $states counts only the $sealers sealers, not the observer",
+  ({ states, sealers, targets, refused }) => {
+    const plan = planStart(
+      nodes(states).map((node) => (node.problem ? node : { ...node, sealers })),
+      "demo",
+    );
+    expect(plan.sync?.targets).toEqual(targets);
+    expect(plan.refused).toEqual(refused && expect.stringContaining(refused));
+  },
+);
 
 test("nodes without the newest block never form a quorum, during or after synchronisation", () => {
   const state = fc.constantFrom("-", "1", "2", "3", "r1", "r2", "r3");

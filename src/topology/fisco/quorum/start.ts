@@ -15,7 +15,7 @@ export interface StoredHeight {
   readonly problem?: string;
 }
 
-/** The prerequisites for starting nodes without a running quorum. */
+/** The result of planning a start of nodes while no quorum is running. */
 export interface StartPlan {
   /** The reason that the nodes must not start, with the remedy. */
   readonly refused?: string;
@@ -44,14 +44,14 @@ export function planStart(
   const unreadable = nodes.filter(({ height }) => height === undefined);
   const problems = unreadable.map(({ name, problem }) => `${name}: ${problem}`);
   const intact = nodes.filter(({ running, height, empty }) => !running && height !== undefined && !empty);
-  // A running node can still be outdated: Docker also starts containers on a machine restored from a snapshot.
-  // One unreadable node is safe if the quorum needs all nodes. Two might have removed the other sealers.
+  // A running node can be stale, because Docker also starts containers on a machine restored from a snapshot.
+  // One unreadable node is safe if the quorum needs all nodes. Two such nodes might have voted out the other sealers.
   if (unreadable.length > (needed < nodes.length ? 0 : 1))
     return refusal(
       "a node that cannot be read may have newer blocks than the others",
       problems,
       [
-        "fix that and run the command again. Only if no other node was restored from a backup, start them manually:",
+        "fix these problems and run the command again. Alternatively, and only if no other node was restored from a backup, start them manually:",
         ...intact.map(({ server, container }) => `  on ${server}: docker start ${container}`),
       ].join("\n"),
     );
@@ -61,7 +61,7 @@ export function planStart(
   if (newest < before && unreadable.length < nodes.length)
     return refusal(
       "their data is older than the hibernation",
-      [`height ${newest}, and ${before} at hibernation`, ...problems],
+      [`the current height is ${newest}, but the height at hibernation was ${before}`, ...problems],
       `if you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${stack}`,
     );
 
@@ -80,9 +80,9 @@ export function planStart(
   const online = behind.filter((node) => node.running || targets.includes(node));
   if (online.length >= needed && online.some(({ running }) => !running))
     return refusal(
-      `the outdated nodes could seal a block before they have synchronised with ${source.name}`,
+      `the nodes with stale ledgers could seal a block before they have synchronised with ${source.name}`,
       behind.map(({ name, height }) => `${name}: height ${height} of ${newest}`),
-      `copy the data volume of ${source.name} to them and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.`,
+      `copy the data volume of ${source.name} to these nodes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.`,
     );
   return { sync: { source: source.name, targets: targets.map(({ name }) => name), height: newest } };
 }

@@ -38,7 +38,7 @@ export const uniqueNodeNames: Rule<FiscoStack> = {
           message: "duplicate node name",
           found: name,
           allowed: `unique names, ignoring case; agency ${first?.agency} has ${first?.name}`,
-          remedy: "rename one of the two",
+          remedy: "rename one of the two nodes",
         }),
       ),
     );

@@ -37,10 +37,13 @@ test.each([
   { count: 2, accept: true, refused: false },
   { count: 1, accept: true, refused: false },
   { count: 0, accept: true, refused: true },
-])("$count nodes with acceptNoFaultTolerance=$accept: rejected=$refused", ({ count, accept, refused }) => {
-  const paths = runRules([enoughSealers], spreadOut(count, accept)).map(({ path }) => path);
-  expect(paths).toEqual(refused ? ["fisco.agencies"] : []);
-});
+])(
+  "a chain of $count nodes with acceptNoFaultTolerance=$accept is validated (rejected: $refused)",
+  ({ count, accept, refused }) => {
+    const paths = runRules([enoughSealers], spreadOut(count, accept)).map(({ path }) => path);
+    expect(paths).toEqual(refused ? ["fisco.agencies"] : []);
+  },
+);
 
 test.each([
   { count: 2, better: [] },
@@ -95,7 +98,7 @@ describe("the number of nodes per server or zone is limited", () => {
     { tier: "production" as const, servers: ["u1", "u1"], accept: false, warned: false },
     { tier: "trial" as const, servers: ["u1", "u1"], accept: true, warned: false },
   ])(
-    "tier $tier on servers $servers with acceptNoFaultTolerance=$accept: warning=$warned",
+    "the single-server rule evaluates servers $servers in tier $tier with acceptNoFaultTolerance=$accept (warning: $warned)",
     ({ tier, servers, accept, warned }) => {
       const stack = stackWith({ agencies: onServers(...servers), acceptNoFaultTolerance: accept }, { tier });
       expect(runRules([singleServer], stack).map(({ path }) => path)).toEqual(
@@ -109,15 +112,18 @@ describe("the number of nodes per server or zone is limited", () => {
     { what: "2 of 4 nodes on one server", servers: ["u1", "u1", "b1", "b2"], zones: {}, warned: false },
     { what: "2 of 4 nodes in one zone", servers: ["u1", "u2", "b1", "b2"], zones, warned: false },
     { what: "2 nodes", servers: ["u1", "u2"], zones: {}, warned: false },
-  ])("acceptNoFaultTolerance with $what: warned $warned", ({ servers, zones: given, warned }) => {
-    const all = { u1: undefined, u2: undefined, b1: undefined, b2: undefined, ...given };
-    const stack = stackWith(
-      { agencies: onServers(...servers), acceptNoFaultTolerance: true },
-      { servers: serversOf(all) },
-    );
-    const paths = runRules([toleranceAccepted], stack).map(({ path }) => path);
-    expect(paths).toEqual(warned ? ["fisco.acceptNoFaultTolerance"] : []);
-  });
+  ])(
+    "acceptNoFaultTolerance is checked for a chain with $what (reported as unnecessary: $warned)",
+    ({ servers, zones: given, warned }) => {
+      const all = { u1: undefined, u2: undefined, b1: undefined, b2: undefined, ...given };
+      const stack = stackWith(
+        { agencies: onServers(...servers), acceptNoFaultTolerance: true },
+        { servers: serversOf(all) },
+      );
+      const paths = runRules([toleranceAccepted], stack).map(({ path }) => path);
+      expect(paths).toEqual(warned ? ["fisco.acceptNoFaultTolerance"] : []);
+    },
+  );
 });
 
 /** 4 to 13 nodes, each on one of up to 13 servers, each server in one of up to 6 zones or in none. */

@@ -43,7 +43,7 @@ export const enoughSealers: Rule<FiscoStack> = {
       at(path, {
         message: sealers === 0 ? "the chain has no node" : "the chain stops if one node fails",
         found: `${sealers} ${sealers === 1 ? "node" : "nodes"}`,
-        allowed: "4 or more; 7 tolerate two failures",
+        allowed: "4 or more; 7 nodes tolerate two failures",
         remedy:
           sealers === 0
             ? "add nodes to agencies.NAME.nodes"
@@ -108,7 +108,7 @@ export const portRange: Rule<FiscoStack> = {
           message: "a node does not start with this port",
           found: String(port),
           allowed: "1025 to 65535",
-          remedy: "use another port, or omit it to get the next free one",
+          remedy: "use another port, or omit the setting to get the next free port",
         }),
       );
   },
@@ -128,7 +128,7 @@ export const uniqueNodePorts: Rule<FiscoStack> = {
             message: `the port is already in use on ${server}`,
             found: String(port),
             allowed: `a unique port; ${first?.node} uses it as ${first?.key}`,
-            remedy: "use another port, or omit it to get the next free one",
+            remedy: "use another port, or omit the setting to get the next free port",
           }),
         ),
     );
@@ -160,7 +160,7 @@ export const logLevel: Rule<FiscoStack> = {
           message: "this level fills the disk and slows down the node",
           found: level ?? "",
           allowed: "info or less verbose",
-          remedy: "set it to info, or add fisco-log-level to consortium:accept while debugging",
+          remedy: "set the level to info, or add fisco-log-level to consortium:accept while debugging",
         }),
       );
   },

@@ -30,7 +30,7 @@ test.each([
   { version: "2.9.1", refused: [] },
   { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not supported yet"] },
   { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported yet"] },
-])("version $version: rejected=$refused", ({ version, refused }) => {
+])("version $version is validated (rejected: $refused)", ({ version, refused }) => {
   expect(runRules([supportedFiscoVersion], stackWith({ version })).map(({ message }) => message)).toEqual(
     refused,
   );
@@ -91,7 +91,7 @@ describe("explicit ports", () => {
     { port: 1024, refused: true },
     { port: 1025, refused: false },
     { port: 65_535, refused: false },
-  ])("port $port: rejected=$refused", ({ port, refused }) => {
+  ])("port $port is validated (rejected: $refused)", ({ port, refused }) => {
     for (const key of ["p2pPort", "channelPort", "rpcPort"]) {
       const paths = runRules([portRange], stackOf({ [key]: port }, {})).map(({ path }) => path);
       expect(paths).toEqual(refused ? [`fisco.agencies.union.nodes.node0.${key}`] : []);
@@ -151,7 +151,7 @@ test.each([
   { reference: `fiscoorg/fiscobcos:v2.9.1@${digest}`, refused: false },
   { reference: `registry.example.com:5000/fiscobcos:v2.9.0@${digest}`, refused: true },
   { reference: `fiscoorg/fiscobcos:v3.6.0@${digest}`, refused: true },
-])("image $reference for version 2.9.1: rejected=$refused", ({ reference, refused }) => {
+])("image $reference is validated against version 2.9.1 (rejected: $refused)", ({ reference, refused }) => {
   const images = { references: reference === undefined ? {} : { "fisco-bcos": reference } };
   const paths = runRules([imageVersion], stackWith({}, { images })).map(({ path }) => path);
   expect(paths).toEqual(refused ? ["images.references.fisco-bcos"] : []);

@@ -94,8 +94,8 @@ export const toleranceAccepted: Rule<FiscoStack> = {
       at(["fisco", "acceptNoFaultTolerance"], {
         message: "this setting is not needed",
         found: "true",
-        allowed: "false: this chain tolerates the loss of any node, server or zone",
-        remedy: "remove it",
+        allowed: "false, because this chain tolerates the loss of any node, server or zone",
+        remedy: "remove acceptNoFaultTolerance",
       }),
     ];
   },

@@ -30,7 +30,7 @@ function validStack(): Record<string, unknown> {
   };
 }
 
-/** Returns the valid stack with values overridden by path, e.g. `{ "servers.k1.cpus": 2 }`. `undefined` removes one. */
+/** Returns the valid stack with overrides by path, e.g. `{ "servers.k1.cpus": 2 }`. `undefined` removes the key. */
 export function stackWith(changes: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const stack = validStack();
   for (const [path, value] of Object.entries(changes)) {

@@ -15,7 +15,7 @@ test.each([
   { written: `\\${a}  back\\\\slash`, line: { line: 1, sha256: a, path: "back\\slash" } },
   { written: `\\${a}  new\\nline`, line: { line: 1, sha256: a, path: "new\nline" } },
   { written: `\n# reviewed\n${a}  wefe.tar\n`, line: { line: 3, sha256: a, path: "wefe.tar" } },
-])("$written is read", ({ written, line }) => {
+])("$written is parsed as a checksum line", ({ written, line }) => {
   expect(parseChecksums(written)).toEqual({ lines: [line], unreadable: [] });
 });
 
@@ -43,7 +43,10 @@ test.each([
   { path: "../all.tar", file: "/project/all.tar", found: 1 },
   { path: "/elsewhere/all.tar", file: "/elsewhere/all.tar", found: 1 },
   { path: "all.tar", file: "/project/all.tar", found: 0 },
-])("entry $path in /project/vendor/SHA256SUMS matches $file: $found", ({ path, file, found }) => {
-  const checksums = parseChecksums(`${a}  ${path}\n`);
-  expect(linesFor(checksums, "/project/vendor", file)).toHaveLength(found);
-});
+])(
+  "looking up $file finds $found lines if /project/vendor/SHA256SUMS lists $path",
+  ({ path, file, found }) => {
+    const checksums = parseChecksums(`${a}  ${path}\n`);
+    expect(linesFor(checksums, "/project/vendor", file)).toHaveLength(found);
+  },
+);

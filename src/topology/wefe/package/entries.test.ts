@@ -12,7 +12,7 @@ const found = (path: string, rest: Partial<FoundEntry> = {}): FoundEntry => ({
   ...rest,
 });
 
-describe("an entry that is unsafe to extract is rejected by name", () => {
+describe("an entry that is unsafe to extract is rejected, and the finding names it", () => {
   test.each([
     { entry: found("/etc/passwd"), message: "is an absolute path" },
     { entry: found("a/../../b"), message: "leaves the package by `..`" },
@@ -32,20 +32,23 @@ describe("an entry that is unsafe to extract is rejected by name", () => {
       entry: found("a/l", { kind: "link", target: "b/../../.." }),
       message: "is a link that leaves the package",
     },
-  ])("$entry.path -> $entry.target: $message", ({ entry, message }) => {
-    const { findings, entries } = validateEntries([entry]);
-    expect(findings).toMatchObject([{ rule: "package-file", severity: "error", message }]);
-    expect(findings[0]?.path).toMatch(/^wefe\.package: /);
-    expect(entries.size).toBe(0);
-  });
+  ])(
+    "$entry.path with link target $entry.target is rejected with the message $message",
+    ({ entry, message }) => {
+      const { findings, entries } = validateEntries([entry]);
+      expect(findings).toMatchObject([{ rule: "package-file", severity: "error", message }]);
+      expect(findings[0]?.path).toMatch(/^wefe\.package: /);
+      expect(entries.size).toBe(0);
+    },
+  );
 
-  test("a duplicate path", () => {
+  test("a duplicate path is rejected", () => {
     expect(validateEntries([found("a"), found("./a")]).findings).toMatchObject([
       { path: "wefe.package: ./a", message: "occurs twice in the package" },
     ]);
   });
 
-  test("a file below a link, which unpacking would follow", () => {
+  test("a file below a symbolic link is rejected, because extraction would follow the link", () => {
     const connection = found("a", { kind: "link", target: "b" });
     expect(
       validateEntries([found("b", { kind: "directory" }), connection, found("a/x")]).findings,
@@ -62,7 +65,7 @@ describe("a single leading directory is stripped", () => {
     { paths: ["./docker-compose.yml", "./mysql/docker-compose.yml"], root: "" },
     { paths: ["mysql/docker-compose.yml"], root: "" },
     { paths: ["a/b/docker-compose.yml", "c"], root: "" },
-  ])("$paths: $root", ({ paths, root }) => {
+  ])("the leading directory of $paths is $root", ({ paths, root }) => {
     const evaluated = validateEntries(paths.map((path) => found(path)));
     expect(evaluated.root).toBe(root);
     expect([...evaluated.entries.keys()].every((path) => !path.startsWith("wefe"))).toBe(true);
@@ -86,7 +89,7 @@ describe("links inside the package are followed", () => {
     { path: "./board/../board/a.jar", at: "common/lib/a.jar" },
     { path: "loop/a", at: undefined },
     { path: "none", at: undefined },
-  ])("$path", ({ path, at }) => {
+  ])("$path resolves to $at", ({ path, at }) => {
     expect(entryAt(files, path)?.path).toBe(at);
   });
 
@@ -98,7 +101,7 @@ describe("links inside the package are followed", () => {
     { path: "none", content: false },
     { path: "commo", content: false },
     { path: "loop", content: false },
-  ])("$path has content: $content", ({ path, content }) => {
+  ])("hasContent returns $content for $path", ({ path, content }) => {
     expect(hasContent(files, path)).toBe(content);
   });
 
@@ -108,7 +111,7 @@ describe("links inside the package are followed", () => {
     { path: "board/lib/a.jar", below: ["board/lib/a.jar"] },
     { path: "commo", below: [] },
     { path: "loop", below: [] },
-  ])("$path holds $below", ({ path, below }) => {
+  ])("the files below $path are $below", ({ path, below }) => {
     const observed = entriesBelow(files, path).filter(({ kind }) => kind === "file");
     expect(observed.map((entry) => entry.path)).toEqual(below);
   });

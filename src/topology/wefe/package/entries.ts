@@ -55,7 +55,8 @@ export function validateEntries(found: readonly FoundEntry[]): ValidatedEntries 
       fileFinding("package-file", path, {
         message: "has a parent that is not a directory",
         found: `${above} is a ${kept.get(above)?.kind}`,
-        remedy: "ask the vendor for a valid package: extracting this one would write to another path",
+        remedy:
+          "ask the vendor for a valid package, because extracting this entry would write to a different path",
       }),
     );
   }
@@ -74,7 +75,8 @@ export function validateEntries(found: readonly FoundEntry[]): ValidatedEntries 
 
 const duplicateEntry = {
   message: "occurs twice in the package",
-  remedy: "ask the vendor for a valid package: the extracted content would depend on the extraction tool",
+  remedy:
+    "ask the vendor for a valid package, because the extracted content would depend on the extraction tool",
 };
 
 function entryOf({ kind, mode, size, sha256, target }: FoundEntry, path: string): PackageEntry {
@@ -84,7 +86,7 @@ function entryOf({ kind, mode, size, sha256, target }: FoundEntry, path: string)
 }
 
 function problemOf({ path, kind, mode, target }: FoundEntry, normal: string) {
-  const remedy = "remove it from the package, or ask the vendor for a valid package";
+  const remedy = "remove the entry from the package, or ask the vendor for a valid package";
   if (path.startsWith("/"))
     return { message: "is an absolute path", found: path, allowed: "a path inside the package", remedy };
   if (path.split("/").includes(".."))
@@ -147,7 +149,7 @@ export function listingDigest(entries: Iterable<PackageEntry>): string {
     const path = `./${entry.path}`;
     if (entry.kind === "directory") return [];
     if (entry.kind === "link") return [`link to ${entry.target}  ${path}`];
-    // sha256sum marks a line whose name it had to escape.
+    // sha256sum prefixes a line with a backslash if it had to escape the file name.
     const named = path.includes("\\")
       ? `\\${entry.sha256}  ${path.replaceAll("\\", "\\\\")}`
       : `${entry.sha256}  ${path}`;
@@ -167,13 +169,13 @@ export function entryAt(files: Pick<PackageFiles, "entries">, path: string): Pac
 function follow({ entries }: Pick<PackageFiles, "entries">, path: string): string | undefined {
   let at = posix.normalize(path).replace(/\/$/, "");
   for (let hops = 0; hops < 20; hops++) {
-    const connection = [...parents(at).reverse(), at]
+    const symlink = [...parents(at).reverse(), at]
       .map((one) => entries.get(one))
       .find((entry) => entry?.kind === "link");
-    if (connection?.kind !== "link") return at;
-    const target = targetOf(connection.path, connection.target);
+    if (symlink?.kind !== "link") return at;
+    const target = targetOf(symlink.path, symlink.target);
     if (target === undefined) return undefined;
-    at = posix.normalize(target + at.slice(connection.path.length));
+    at = posix.normalize(target + at.slice(symlink.path.length));
   }
   return undefined;
 }

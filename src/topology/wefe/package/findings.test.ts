@@ -6,7 +6,7 @@ test.each([
   { key: "services.mysql.secrets", found: '{"root_password":"wefe2020"}', shown: '{"root_password":***}' },
   { key: "services.a.x", found: "mongodb://wefe:wefepass@h/", shown: "mongodb://wefe:***@h/" },
   { key: "services.a.ports[0]", found: "80/udp", shown: "80/udp" },
-])("a finding at $key shows $found as $shown", ({ key, found, shown }) => {
+])("a finding at $key displays the value $found as $shown", ({ key, found, shown }) => {
   const finding = keyFinding("compose-value", { file: "a.yml", line: 1 }, key, {
     message: "cannot be had",
     found,

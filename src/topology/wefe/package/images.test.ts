@@ -30,7 +30,7 @@ const need = (
 });
 const path = "wefe.package: mysql/docker-compose.yml:3 services.mysql.image";
 
-test("an image is found by its compose name in the archive of each architecture", () => {
+test("the image that a compose file names is found in the archive of each architecture", () => {
   const { images, findings } = findVendorImages(
     [need("hub.example.com/mysql:5.7.24", "amd64", "arm64")],
     [x86, arm],
@@ -44,13 +44,13 @@ test("an image is found by its compose name in the archive of each architecture"
 
 test.each([
   {
-    why: "no archive has it",
+    why: "no archive contains the image",
     needed: need("redis:6", "amd64"),
     archives: [x86],
     finding: { rule: "package-image-missing", message: "no archive for amd64 holds the image redis:6" },
   },
   {
-    why: "another tag",
+    why: "the archive has a different tag",
     needed: need("mysql", "amd64"),
     archives: [x86],
     finding: {
@@ -60,13 +60,13 @@ test.each([
     },
   },
   {
-    why: "another architecture's archive",
+    why: "only the archive of another architecture contains the image",
     needed: need("wefe/board:3.8.3", "arm64"),
     archives: [x86, arm],
     finding: { rule: "package-image-missing", found: "only among the archives for amd64" },
   },
   {
-    why: "an image for another architecture than its archive",
+    why: "the image and its archive have different architectures",
     needed: need("wefe/flow:1", "arm64"),
     archives: [arm],
     finding: {
@@ -76,7 +76,7 @@ test.each([
     },
   },
   {
-    why: "two archives with different images of that name",
+    why: "two archives contain different images of that name",
     needed: need("mysql:5.7.24", "amd64"),
     archives: [
       x86,
@@ -116,10 +116,10 @@ test("the same image in two archives counts once", () => {
 });
 
 test.each([
-  { why: "of the architecture that it is listed for", archive: x86, findings: [] },
-  { why: "of several architectures, which are validated individually", archive: arm, findings: [] },
+  { why: "of its listed architecture is accepted", archive: x86, findings: [] },
+  { why: "of several architectures is accepted", archive: arm, findings: [] },
   {
-    why: "of another architecture only",
+    why: "of only another architecture is reported",
     archive: { ...x86, arch: "arm64" as const },
     findings: [
       {
@@ -129,7 +129,7 @@ test.each([
         message: "the archive vendor/x86_64/allImages.tar holds no image for arm64",
         found: "2 images for amd64: mysql:5.7.24, wefe/mysql:5.7, wefe/board:3.8.3",
         allowed: "images for arm64",
-        remedy: "get the vendor's archive for arm64, or list this one under amd64",
+        remedy: "get the vendor's archive for arm64, or list this archive under amd64",
       },
     ],
   },

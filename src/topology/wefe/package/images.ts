@@ -12,7 +12,7 @@ type Architecture = "amd64" | "arm64";
 export interface NeededVendorImage {
   /** The image reference from the Compose file, not normalised. */
   readonly reference: string;
-  /** A service that runs it. `place` is the service's location. */
+  /** One of the services that run the image. `place` is the location of that service's definition. */
   readonly service: string;
   readonly place: SourceLocation;
   readonly architectures: readonly Architecture[];
@@ -36,7 +36,7 @@ export function archiveArchitectureFindings({ path, arch, images }: VendorArchiv
         message: `the archive ${path} holds no image for ${arch}`,
         found: `${images.length} images for ${others.join(" and ")}: ${formatTags(images.flatMap(({ tags }) => tags))}`,
         allowed: `images for ${arch}`,
-        remedy: `get the vendor's archive for ${arch}, or list this one under ${others.join(" or ")}`,
+        remedy: `get the vendor's archive for ${arch}, or list this archive under ${others.join(" or ")}`,
       }),
       path: `wefe.package.images.${arch}`,
     },
@@ -98,7 +98,7 @@ function findOne(
       message: `the image ${reference} is for ${first.image.architecture}`,
       found: `${first.path}, which is listed for ${arch}`,
       allowed: arch,
-      remedy: `get the vendor's archive for ${arch}, or list this one under ${first.image.architecture}`,
+      remedy: `get the vendor's archive for ${arch}, or list this archive under ${first.image.architecture}`,
     });
   return { reference, arch, archive: first.path, image: first.image };
 }
@@ -120,7 +120,7 @@ function missing(
   return imageFinding("package-image-missing", need, {
     message: `no archive for ${arch} holds the image ${need.reference}`,
     ...(found === undefined ? {} : { found }),
-    remedy: `add the archive that has it to wefe.package.images.${arch} (docker save -o FILE ${need.reference})`,
+    remedy: `add an archive that contains the image to wefe.package.images.${arch} (docker save -o FILE ${need.reference})`,
   });
 }
 

@@ -17,6 +17,6 @@ test.each([
   { name: "redis", found: ["redis"], why: "by its key" },
   { name: "welab-iam", found: ["iam"], why: "by its container's name" },
   { name: "nacos", found: [], why: "the package has none" },
-])("$name: $why", ({ name, found }) => {
+])("looking up $name finds $found ($why)", ({ name, found }) => {
   expect(servicesNamed(services, name).map((service) => service.name)).toEqual(found);
 });

@@ -4,12 +4,12 @@ import { pinFindings } from "./pin.js";
 describe("the pinned checksum", () => {
   const pin = { path: "vendor/it's.tar", kind: "tar", expected: "aa", found: "bb" } as const;
 
-  test("is accepted if it matches, ignoring case", () => {
+  test("a matching checksum is accepted, ignoring case", () => {
     expect(pinFindings({ ...pin, found: "aa" })).toEqual([]);
     expect(pinFindings({ ...pin, expected: "AA", found: "aa" })).toEqual([]);
   });
 
-  test("is rejected on a mismatch, with both values and the command that prints it", () => {
+  test("a mismatch is reported with both checksums and the command that computes the checksum", () => {
     expect(pinFindings(pin)).toEqual([
       {
         path: "wefe.package",
@@ -19,7 +19,7 @@ describe("the pinned checksum", () => {
         found: "the file has sha256 bb",
         allowed: "aa",
         remedy:
-          "restore the reviewed version, or review this one and pin the output of: sha256sum 'vendor/it'\\''s.tar'",
+          "restore the reviewed version, or review this version and pin the output of: sha256sum 'vendor/it'\\''s.tar'",
       },
     ]);
   });

@@ -21,7 +21,7 @@ export function pinFindings({ path, kind, expected, found }: Pinned): Finding[] 
       message: `${path} does not match the pinned checksum`,
       found: `the ${what} has sha256 ${found}`,
       allowed: expected,
-      remedy: `restore the reviewed version, or review this one and pin the output of: ${digestCommand(path, kind)}`,
+      remedy: `restore the reviewed version, or review this version and pin the output of: ${digestCommand(path, kind)}`,
     }),
   ];
 }

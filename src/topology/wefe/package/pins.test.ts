@@ -41,7 +41,7 @@ test.each([
 describe("an invalid pin is reported with its path in the stack file", () => {
   test.each([
     {
-      why: "no pin at all",
+      why: "a missing pin",
       change: { checksums: undefined },
       text: "",
       found: [
@@ -50,7 +50,7 @@ describe("an invalid pin is reported with its path in the stack file", () => {
       ],
     },
     {
-      why: "no line for the archive",
+      why: "an archive without a checksum line",
       change: {},
       text: `${a}  wefe.tar\n${b}  aarch64/all.tar\n`,
       found: [
@@ -58,12 +58,12 @@ describe("an invalid pin is reported with its path in the stack file", () => {
           path: "wefe.package.images.amd64[0].sha256",
           found: "no checksum here, and no line for it in vendor/SHA256SUMS",
           remedy:
-            "add its line to vendor/SHA256SUMS, with its path relative to that file, or set wefe.package.images.amd64[0].sha256; ./consortium wefe-package PATH prints both forms for a reviewed file",
+            "add the checksum to vendor/SHA256SUMS, with a path relative to that file, or set wefe.package.images.amd64[0].sha256; ./consortium wefe-package PATH prints both forms for a reviewed file",
         },
       ],
     },
     {
-      why: "another checksum in the stack file",
+      why: "a different checksum in the stack file",
       change: { sha256: b },
       text: lines,
       found: [
@@ -91,7 +91,7 @@ describe("an invalid pin is reported with its path in the stack file", () => {
       text: `${lines}wefe.tar\n`,
       found: [{ path: "wefe.package.checksums", found: "line 3" }],
     },
-  ])("$why", ({ change, text, found }) => {
+  ])("a finding is reported for $why", ({ change, text, found }) => {
     const { findings } = pins(change, text);
     expect(findings).toMatchObject(found.map((one) => ({ rule: "package-pin", severity: "error", ...one })));
     expect(findings).toHaveLength(found.length);

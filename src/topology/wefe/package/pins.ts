@@ -59,7 +59,7 @@ export function unusableChecksums(message: string, found: string): Finding {
       found,
       allowed: "lines `HEX  PATH` as sha256sum writes them",
       remedy:
-        "create it with sha256sum FILE… > SHA256SUMS in the files' directory, or correct wefe.package.checksums (relative to the project)",
+        "create the checksum file with sha256sum FILE… > SHA256SUMS in the files' directory, or correct wefe.package.checksums (relative to the project)",
     }),
     path: "wefe.package.checksums",
   };
@@ -69,7 +69,7 @@ function unpinned({ path, at }: Pinnable, file: string | undefined): Finding {
   const inFile =
     file === undefined
       ? "set wefe.package.checksums to a checksum file"
-      : `add its line to ${file}, with its path relative to that file`;
+      : `add the checksum to ${file}, with a path relative to that file`;
   return {
     ...packageFinding("package-pin", {
       message: `${path} is not pinned`,

@@ -28,7 +28,7 @@ export type PackageEntry =
   | {
       readonly kind: "link";
       readonly path: string;
-      /** As written; it stays inside the package. */
+      /** The link target as written. It always points inside the package. */
       readonly target: string;
     };
 

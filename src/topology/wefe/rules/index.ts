@@ -92,7 +92,7 @@ export const chainKind: Rule<WefeStack> = {
         found: chain,
         allowed: "fisco",
         remedy:
-          "use FISCO BCOS; or apply the vendor's wefe-blockchain-huawei.zip (jars and settings of three services; untested, the archive was unavailable) to the package manually and set union.existing.fisco",
+          "use FISCO BCOS, or manually apply the vendor's wefe-blockchain-huawei.zip to the package and set union.existing.fisco. That archive contains jars and settings for three services, and has not been tested with consortium",
       }),
     ];
   },
@@ -112,7 +112,7 @@ export const chainMissing: Rule<WefeStack> = {
         message: "the union has no chain",
         found: "neither consortium:fisco nor union.existing.fisco",
         allowed: "a FISCO BCOS 2.9 chain",
-        remedy: "define one in consortium:fisco, or set existing: { fisco: ADDRESS }",
+        remedy: "define a chain in consortium:fisco, or set existing: { fisco: ADDRESS }",
       }),
     ];
   },
@@ -158,7 +158,7 @@ export const partArchitecture: Rule<WefeStack> = {
         at([...pathOf(side), "optional"], {
           message: `${part} supports only x86_64`,
           found: `${side.server} is ${server.arch}`,
-          allowed: "a server with amd64",
+          allowed: "an amd64 (x86_64) server",
           remedy: `remove ${part}, or move the member to an x86_64 server`,
         }),
       );
@@ -166,7 +166,7 @@ export const partArchitecture: Rule<WefeStack> = {
   },
 };
 
-/** A server's ARM version determines its images. The wrong image exits with "illegal instruction". */
+/** A server's Arm architecture version determines its images. The wrong image exits with "illegal instruction". */
 export const armLevel: Rule<WefeStack> = {
   id: "wefe-arm-level",
   severity: "error",
@@ -220,10 +220,10 @@ export const noLoopback: Rule<WefeStack> = {
       .filter(({ address }) => loopback.test(address))
       .map(({ path, address }) =>
         at(path, {
-          message: "in a container this address is the container itself",
+          message: "inside a container, this address refers to the container itself",
           found: address,
-          allowed: "an address at which the other servers reach that server",
-          remedy: "use the address that `ip -brief address` shows on that server",
+          allowed: "an address at which the other servers can reach the service's machine",
+          remedy: "use the address that `ip -brief address` shows on that machine",
         }),
       );
   },
@@ -243,7 +243,7 @@ export const existingAddress: Rule<WefeStack> = {
           message: "a host entry cannot point to a host name",
           found: address,
           allowed: "an IP address",
-          remedy: `use its IP address: getent hosts ${address}`,
+          remedy: `use the IP address that \`getent hosts ${address}\` prints`,
         }),
       );
   },

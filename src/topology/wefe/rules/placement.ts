@@ -32,8 +32,8 @@ export const unionLocation: Rule<WefeStack> = {
         found:
           union.server === undefined ? "neither server nor url" : `server ${union.server} and ${union.url}`,
         allowed:
-          "server: NAME to create one, or url: http://ADDRESS:8086/union-service/ to use an existing one",
-        remedy: union.server === undefined ? "set one of them" : "remove one of them",
+          "server: NAME to create a union, or url: http://ADDRESS:8086/union-service/ to use an existing union",
+        remedy: union.server === undefined ? "set either server or url" : "remove either server or url",
       }),
     ];
   },
@@ -72,7 +72,7 @@ export const memberServer: Rule<WefeStack> = {
           message: "two members on one server",
           found: `${first?.name} and ${member.name} on ${member.server}`,
           allowed: "a server for each member",
-          remedy: "move one of them to another server",
+          remedy: "move one of the members to another server",
         }),
       ),
     );

@@ -26,7 +26,7 @@ import {
 } from "./placement.js";
 import type { WefeStack } from "./subject.js";
 
-/** Returns the trial federation with overrides of its own or the stack's settings. */
+/** Returns the trial federation, with overrides of the WeFe settings or of other stack settings. */
 function stackWith(wefe: Partial<WefeInput> = {}, more: Partial<StackInput> = {}): WefeStack {
   const { wefe: own, ...settings } = settingsOf(wefeStack(wefe, more));
   if (!own) throw new Error("no federation");
@@ -58,7 +58,7 @@ test.each<{ union: WefeInput["union"]; place: string[]; nothing: string[] }>([
   { union: { url }, place: [], nothing: ["wefe.members"] },
   { union: { server: "u1", url }, place: ["wefe.union"], nothing: [] },
   { union: {}, place: ["wefe.union"], nothing: ["wefe.members"] },
-])("reports $place for the location of union $union", ({ union, place, nothing }) => {
+])("the location rule reports $place for union $union", ({ union, place, nothing }) => {
   expect(pathsOf(unionLocation, stackWith({ union }))).toEqual(place);
   expect(pathsOf(nothingDeployed, stackWith({ union, members: {} }))).toEqual(nothing);
 });
@@ -67,7 +67,7 @@ test.each<{ members: WefeInput["members"]; union?: string; paths: string[] }>([
   { members: { alpha: { server: "m1" }, beta: { server: "m2" } }, paths: [] },
   { members: { alpha: { server: "m1" }, beta: { server: "m1" } }, paths: ["wefe.members.beta.server"] },
   { members: { alpha: { server: "u1" } }, paths: [] },
-])("reports $paths for members $members", ({ members = {}, paths }) => {
+])("the member server rule reports $paths for members $members", ({ members = {}, paths }) => {
   expect(pathsOf(memberServer, stackWith({ members }))).toEqual(paths);
 });
 
@@ -75,7 +75,7 @@ test.each([
   { name: "alpha", paths: [] },
   { name: "union", paths: ["wefe.members.union"] },
   { name: "Union", paths: ["wefe.members.Union"] },
-])("reports $paths for a member named $name", ({ name, paths }) => {
+])("the member name rule reports $paths for a member named $name", ({ name, paths }) => {
   expect(pathsOf(memberName, stackWith({ members: { [name]: { server: "m1" } } }))).toEqual(paths);
 });
 
@@ -88,7 +88,7 @@ test("unknown servers are reported", () => {
 test.each([
   { tier: "trial" as const, paths: [] },
   { tier: "economy" as const, paths: ["wefe.members.alpha.server"] },
-])("reports $paths when the union and a member share a server in tier $tier", ({ tier, paths }) => {
+])("a union and a member that share a server in tier $tier produce findings at $paths", ({ tier, paths }) => {
   expect(pathsOf(sharedServer, stackWith({ members: { alpha: { server: "u1", tier } } }))).toEqual(paths);
 });
 
@@ -100,7 +100,7 @@ describe("addresses", () => {
     { address: "localhost", loopback: true, name: false },
     { address: "10.0.0.9", loopback: false, name: false },
     { address: "mysql.example.com", loopback: false, name: true },
-  ])("classifies $address as loopback=$loopback, host name=$name", ({ address, loopback, name }) => {
+  ])("$address is classified as loopback=$loopback, host name=$name", ({ address, loopback, name }) => {
     const stack = stackWith({
       union: { server: "u1", existing: { fisco: address } },
       members: { alpha: { server: "m1", existing: { mysql: address } } },
@@ -114,7 +114,7 @@ describe("addresses", () => {
     { host: "127.0.0.1", paths: ["wefe.union.url"] },
     { host: "localhost", paths: ["wefe.union.url"] },
     { host: "union.example.com", paths: [] },
-  ])("reports $paths for a union at $host", ({ host, paths }) => {
+  ])("a union URL with host $host produces findings at $paths", ({ host, paths }) => {
     const stack = stackWith({ union: { url: `http://${host}:8086/union-service/` } });
     expect(pathsOf(noLoopback, stack)).toEqual(paths);
   });
@@ -136,13 +136,16 @@ describe("WeFe's hardware requirements", () => {
     { tier: "economy" as const, cpus: 4, memory: "16GiB", disk: "300GiB", short: ["cpus", "disk"] },
     { tier: "production" as const, cpus: 16, memory: "32GiB", disk: "500GiB", short: [] },
     { tier: "production" as const, cpus: 8, memory: "16GiB", disk: "500GiB", short: ["cpus", "memory"] },
-  ])("a union in $tier with $cpus CPUs, $memory, $disk lacks $short", (row) => {
-    const stack = stackWith(
-      { union: { server: "u1", tier: row.tier } },
-      { servers: servers(row.cpus, row.memory, row.disk) },
-    );
-    expect(pathsOf(hardware, stack)).toEqual(row.short.map((key) => `servers.u1.${key}`));
-  });
+  ])(
+    "in tier $tier, a union server with $cpus CPUs, $memory of memory and $disk of disk is short of $short",
+    (row) => {
+      const stack = stackWith(
+        { union: { server: "u1", tier: row.tier } },
+        { servers: servers(row.cpus, row.memory, row.disk) },
+      );
+      expect(pathsOf(hardware, stack)).toEqual(row.short.map((key) => `servers.u1.${key}`));
+    },
+  );
 
   test("a union and a member on one server need 32 GiB, and the finding names both", () => {
     const of = (memory: string) =>
@@ -159,7 +162,7 @@ describe("the chain", () => {
   test("Huawei BCS is rejected with a reason", () => {
     const [finding] = runRules([chainKind], stackWith({ chain: "huawei" }));
     expect(finding?.path).toBe("wefe.chain");
-    expect(finding?.remedy).toMatch(/the archive was unavailable/);
+    expect(finding?.remedy).toMatch(/has not been tested/);
   });
 
   test.each<{ union: WefeInput["union"]; fisco: boolean; paths: string[] }>([
@@ -167,7 +170,7 @@ describe("the chain", () => {
     { union: { server: "u1" }, fisco: false, paths: ["wefe.union"] },
     { union: { server: "u1", existing: { fisco: "10.0.0.9" } }, fisco: false, paths: [] },
     { union: { url }, fisco: false, paths: [] },
-  ])("reports $paths for union $union with consortium:fisco=$fisco", ({ union, fisco, paths }) => {
+  ])("union $union with consortium:fisco=$fisco produces findings at $paths", ({ union, fisco, paths }) => {
     expect(pathsOf(chainMissing, stackWith({ union }, fisco ? {} : { fisco: undefined }))).toEqual(paths);
   });
 
@@ -175,7 +178,7 @@ describe("the chain", () => {
     { union: { server: "u1" }, paths: ["fisco.console"] },
     { union: { server: "u1", existing: { fisco: "10.0.0.9" } }, paths: [] },
     { union: { url }, paths: [] },
-  ])("reports $paths for union $union when the chain has no console", ({ union, paths }) => {
+  ])("if the chain has no console, union $union produces findings at $paths", ({ union, paths }) => {
     const fisco = {
       version: "2.9.1",
       agencies: { union: { nodes: { node0: "u1" } } },
@@ -205,7 +208,7 @@ describe("CPU architecture", () => {
     { arch: "arm64-v8.0" as const, level: [], parts: 2 },
     { arch: "arm64-v8.2" as const, level: [], parts: 2 },
   ])(
-    "on $arch, reports a missing ARM version at $level and rejects $parts optional parts",
+    "on $arch, a missing Arm version is reported at $level and $parts optional parts are rejected",
     ({ arch, level, parts }) => {
       expect(pathsOf(armLevel, onArch(arch))).toEqual(level);
       expect(runRules([partArchitecture], onArch(arch)).map(({ message }) => message)).toEqual(

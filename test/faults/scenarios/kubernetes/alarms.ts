@@ -53,7 +53,7 @@ const alarmCases: readonly AlarmCase[] = [
     title: "a firewall separates a peer from the orderers while a block is created",
     alarms: ["orderer-unreachable", "ledger-behind"],
     async inject(testEnv) {
-      // Use an organisation's only peer: a second one would forward the blocks by gossip.
+      // Use an organisation's only peer, because a second peer would forward the blocks by gossip.
       const node = await findNode(peer);
       const address = await kubectlInNamespace(`get ${podNamed(peer)} --output=jsonpath={.status.podIP}`);
       const rule = `FORWARD -s ${address} -p tcp --dport 7050 -j REJECT --reject-with tcp-reset`;
@@ -119,7 +119,7 @@ const alarmCases: readonly AlarmCase[] = [
     },
   },
   {
-    title: "a pod's Secret is deleted, then the pod",
+    title: "a pod's Secret is deleted, and then the pod is deleted",
     alarms: ["create-failed"],
     async inject(testEnv) {
       await kubectlInNamespace(`delete secret/orderer2-example-com ${podNamed(orderer)}`);
@@ -127,7 +127,7 @@ const alarmCases: readonly AlarmCase[] = [
     },
   },
   {
-    title: "a pod's node is cordoned, and the pod deleted",
+    title: "a pod's node is cordoned, and the pod is deleted",
     alarms: ["scheduling"],
     async inject() {
       await kubectl(["cordon", await findNode(orderer)]);
@@ -193,7 +193,7 @@ export const alarmsRaised: Scenario = {
   name: "kubernetes-alarms",
   title: "faults are injected in sequence, without load",
   holds:
-    "./consortium status raises each alarm with cause and action, and clears it once the fault is repaired",
+    "./consortium status raises each alarm with a cause and an action, and clears the alarm once the fault is repaired",
   testEnv: "kubernetes",
   starts: "network",
   async run({ testEnv, findings }) {
@@ -201,7 +201,7 @@ export const alarmsRaised: Scenario = {
     await testEnv.reset();
     await testEnv.ensureNetwork();
     const rows: string[][] = [];
-    for (const { title, alarms, inject: make } of alarmCases) {
+    for (const { title, alarms, inject } of alarmCases) {
       const without = () =>
         waitForStatus(
           testEnv,
@@ -210,7 +210,7 @@ export const alarmsRaised: Scenario = {
         );
       findings.logProgress(title);
       await without();
-      const repair = await make(testEnv);
+      const repair = await inject(testEnv);
       const raised = await waitForStatus(testEnv, `the alarms ${alarms}`, (report) =>
         alarms.every((name) => report.alarms[name]?.action),
       ).finally(repair);

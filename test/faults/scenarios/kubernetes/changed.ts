@@ -73,7 +73,7 @@ const hibernated: Episode = {
     await testEnv.stack.consortium("hibernate", "--yes");
     findings.expect(
       (await kubectlInNamespace("get pods --output=name")) === "",
-      "pods run in a hibernated network",
+      "pods are still running although the network is hibernated",
     );
     findings.expect(
       (await testEnv.stack.tryConsortium("status")).code === 3,
@@ -99,13 +99,13 @@ export const podsRolled: Scenario = episodeScenario(
   {
     name: "kubernetes-rolled",
     title: "orderer and peer pods are replaced; the network hibernates and wakes",
-    holds: "the leader is replaced last, every height is retained, and nothing is lost",
+    holds: "the leader is replaced last, every ledger keeps its block height, and nothing is lost",
     testEnv: "kubernetes",
   },
   [orderersRolled, peersRolled, hibernated],
 );
 
-/** Exits immediately because its MSP directory is missing. */
+/** An orderer image that exits immediately because its MSP directory is missing. */
 const brokenOrderer: LabImage = {
   ...fabricOrderer,
   version: "broken",
@@ -165,14 +165,14 @@ const upgraded: Episode = {
 export const imagesChanged: Scenario = episodeScenario(
   {
     name: "kubernetes-upgraded",
-    title: "an image fails and is rolled back; another one is upgraded",
-    holds: "the rolling update stops at the first member and shows its log, and nothing is lost",
+    title: "an orderer image fails to start and is rolled back; the CouchDB image is upgraded",
+    holds: "the rolling update stops at the first member and shows that member's log, and nothing is lost",
     testEnv: "kubernetes",
   },
   [rolledBack, upgraded],
 );
 
-/** The same edits as on servers. */
+/** Applies the same stack file edits on a cluster as the `raft-changed` scenario applies on servers. */
 export const clusterChanged: Scenario = episodeScenario(
   {
     name: "kubernetes-changed",
@@ -204,7 +204,7 @@ const onKafka = episodeScenario(
     name: "kubernetes-kafka",
     title:
       "ZooKeeper, Kafka and orderer pods are deleted or replaced; the stack is destroyed with its data retained",
-    holds: "nothing is lost, the network is restored from its claims, and purge leaves nothing",
+    holds: "nothing is lost, the network is restored from its PVCs, and purge leaves nothing",
     testEnv: "kubernetesKafka",
   },
   [...["zookeeper", "kafka", "orderer"].map(podDeleted), brokersRolled],
@@ -228,7 +228,7 @@ export const kafkaInPods: Scenario = {
     const after = await testEnv.stack.tryConsortium("verify");
     findings.expect(
       after.code === 0 && after.stdout === before.stdout,
-      `the ledgers were ${before.stdout} and are ${after.stdout}`,
+      `verify printed ${before.stdout} before the teardown and ${after.stdout} after it`,
     );
     await testEnv.reset();
   },

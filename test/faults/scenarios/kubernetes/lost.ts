@@ -10,7 +10,7 @@ import { waitForHealthyStatus, waitForStatus } from "./status.js";
 
 /** Deletes the first pod of a role. */
 export const podDeleted = (role: string): Episode => ({
-  title: `a pod is deleted: ${role}`,
+  title: `one ${role} pod is deleted`,
   interrupts: true,
   async run({ testEnv }) {
     const [pod] = (
@@ -22,7 +22,7 @@ export const podDeleted = (role: string): Episode => ({
 });
 
 const leaderDeleted: Episode = {
-  title: "a pod is deleted: the orderer leader",
+  title: "the pod of the leading orderer is deleted",
   interrupts: true,
   async run({ testEnv }) {
     await kubectlInNamespace(`delete ${podNamed(await findOrdererLeader(testEnv))}`);
@@ -30,7 +30,7 @@ const leaderDeleted: Episode = {
   },
 };
 
-/** The first peer has its CouchDB in its pod. */
+/** The deleted peer pod also contains the peer's CouchDB. */
 export const podsDeleted: Scenario = episodeScenario(
   {
     name: "kubernetes-pods-deleted",
@@ -41,7 +41,7 @@ export const podsDeleted: Scenario = episodeScenario(
   [leaderDeleted, podDeleted("peer"), podDeleted("chaincode")],
 );
 
-/** The second node holds the last peer of Org5 and its chaincode. */
+/** The second node runs Org5's only remaining peer and that peer's chaincode. */
 const drained: Episode = {
   title: "a node is drained, and the drain of a second one is blocked",
   interrupts: true,
@@ -59,7 +59,7 @@ const drained: Episode = {
         new RegExp(`pods/"${member}.*disruption budget`).test(stderr),
         `no disruption budget protected ${member}: ${stderr}`,
       );
-    // The load would fail over to the other organisation's peer, so `status` calls the chaincode on this one.
+    // Check this peer's chaincode with `status`, because the load would fail over to the other organisation's peer.
     const { services } = JSON.parse(
       (await testEnv.stack.tryConsortium("status", "*foo27*")).stdout,
     ) as StatusReport;
@@ -73,7 +73,7 @@ const drained: Episode = {
 };
 
 const powerOff: Episode = {
-  title: "the leader's node loses power until the cluster marks it as unreachable, then recovers",
+  title: "the leader's node loses power, is marked as unreachable, and then recovers",
   interrupts: true,
   async run({ testEnv }, load) {
     const node = await findNode(await findOrdererLeader(testEnv));
@@ -91,14 +91,14 @@ export const nodeLost: Scenario = episodeScenario(
     name: "kubernetes-node-lost",
     title: "a node is drained; a node loses power",
     holds:
-      "applications continue, disruption budgets block a second drain, all pods recover automatically, and nothing is lost",
+      "applications keep committing, disruption budgets block a second drain, all pods recover automatically, and nothing is lost",
     testEnv: "kubernetes",
   },
   [drained, powerOff],
 );
 
 const emptied: Episode = {
-  title: "an orderer's volume is emptied: its pod does not start until it is replaced",
+  title: "an orderer's volume is emptied, and its pod does not start until ./consortium replace runs",
   interrupts: true,
   async run({ testEnv }) {
     const member = "orderer1.example.com";
@@ -113,7 +113,7 @@ const emptied: Episode = {
 };
 
 const claimDeleted: Episode = {
-  title: "a peer's claim is deleted: pulumi up refuses until it is replaced",
+  title: "a peer's PVC is deleted, and pulumi up fails until ./consortium replace runs",
   interrupts: true,
   async run({ testEnv, findings }) {
     const member = "foo27.org5.example.com";
@@ -129,12 +129,12 @@ const claimDeleted: Episode = {
   },
 };
 
-/** Both kinds of data loss. */
+/** Covers both kinds of data loss: an emptied volume and a deleted PVC. */
 export const volumesLost: Scenario = episodeScenario(
   {
     name: "kubernetes-volumes-lost",
-    title: "a volume is emptied; a claim is deleted",
-    holds: "no member starts empty before ./consortium replace, and nothing is lost",
+    title: "a volume is emptied; a PVC is deleted",
+    holds: "no member starts with an empty volume until ./consortium replace runs, and nothing is lost",
     testEnv: "kubernetes",
   },
   [emptied, claimDeleted],

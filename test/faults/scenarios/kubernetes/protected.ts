@@ -12,7 +12,7 @@ import { waitForHealthyStatus, waitForStatus } from "./status.js";
 const peer = "foo27.org5.example.com";
 
 const chaincodeStopped: Episode = {
-  title: "one peer's chaincode is stopped: the organisation's other peer is not restarted",
+  title: "while one peer's chaincode is stopped, restarting the organisation's other peer is refused",
   interrupts: true,
   async run(stage) {
     const { stack } = stage.testEnv;
@@ -26,7 +26,7 @@ const chaincodeStopped: Episode = {
 
 const claimTerminating: Episode = {
   title:
-    "a running peer's claim is deleted: no command terminates its pod, and the alarm's remedy retains the volume",
+    "a running peer's PVC is deleted: no command terminates the peer's pod, and the alarm's remedy retains the volume",
   interrupts: true,
   async run(stage) {
     const { testEnv, findings } = stage;
@@ -50,7 +50,7 @@ const claimTerminating: Episode = {
 
     const report = await waitForStatus(testEnv, "the alarm", ({ alarms }) => "claim-terminating" in alarms);
     const says = report.findings.find(({ alarm }) => alarm === "claim-terminating")?.says ?? "";
-    const [, remedy = "false"] = /To keep the data: (.*) && pulumi up --refresh$/.exec(says) ?? [];
+    const [, remedy = "false"] = /To keep the data, run: (.*) && pulumi up --refresh$/.exec(says) ?? [];
     const { code, stderr } = await tryRun([
       "sh",
       "-c",
@@ -63,13 +63,13 @@ const claimTerminating: Episode = {
   },
 };
 
-/** Pods that must not be terminated. */
+/** Checks that commands refuse to terminate a pod if that would cause an outage or data loss. */
 export const podsProtected: Scenario = episodeScenario(
   {
     name: "kubernetes-pods-protected",
-    title: "a chaincode is stopped; a claim is deleted while its pod runs",
+    title: "a chaincode is stopped; a PVC is deleted while its pod runs",
     holds:
-      "no command stops the last peer with a chaincode or completes the deletion; the volume is retained",
+      "no command stops the last peer that serves a chaincode or lets the PVC deletion complete; the volume is retained",
     testEnv: "kubernetes",
   },
   [chaincodeStopped, claimTerminating],
@@ -79,7 +79,7 @@ export const podsProtected: Scenario = episodeScenario(
 export const podQuorumLost: Scenario = episodeScenario(
   {
     name: "kubernetes-quorum-lost",
-    title: "a majority of the Raft orderers loses its claims, or is restored from backups, under load",
+    title: "a majority of the Raft orderers lose their PVCs, or are restored from backups, under load",
     holds: "no command forks the chain; recover-quorum resumes after a kill and loses nothing",
     testEnv: "kubernetes",
   },

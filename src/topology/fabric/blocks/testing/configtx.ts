@@ -77,7 +77,7 @@ function ordererType({ consensus, batch }: Genesis["ordering"]) {
 
 /**
  * Returns the equivalent hand-written configtx.yaml. The `Genesis` profile generates the genesis block, and the
- * `Channel` profile a channel on Kafka.
+ * `Channel` profile generates a channel for Kafka ordering.
  */
 export function configtxOf(genesis: Genesis): unknown {
   const { ordering, organizations } = genesis;

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { common } from "@hyperledger/fabric-protos";
 import { configOf } from "../block.js";
 
-/** Longer values are written as a checksum. */
+/** Maximum length in bytes of a value that is written as hex. Longer values are written as a checksum. */
 const longest = 120;
 
 /**

@@ -11,7 +11,7 @@ const tool = (name: string) => join(folder, name);
 /** Decodes a message to JSON with `configtxlator proto_decode`. */
 export function decode(type: string, bytes: Uint8Array): unknown {
   return withTempDirectory((work) => {
-    // Files, because the tool opens /dev/stdin and /dev/stdout by name, and a socket cannot be opened that way.
+    // Use files instead of standard streams: the tool opens /dev/stdin and /dev/stdout by name, which fails for sockets.
     const [input, output] = [join(work, "message"), join(work, "json")];
     writeFileSync(input, bytes);
     execFileSync(tool("configtxlator"), [
@@ -49,7 +49,7 @@ export function configtxgen(
   programs = folder,
 ): Buffer {
   return withTempDirectory((work) => {
-    // JSON is YAML.
+    // JSON is valid YAML.
     writeFileSync(join(work, "configtx.yaml"), JSON.stringify(configtx));
     for (const [folderName, files] of Object.entries(folders)) {
       for (const [name, content] of Object.entries(files)) {

@@ -44,7 +44,7 @@ export const raftChannel: Genesis = {
       consenters: ["10.0.1.31", "10.0.1.32", "10.0.1.41"].map((host) => ({
         host,
         port: 7050,
-        // Any certificate works, because nothing connects.
+        // Any certificate works, because the tests open no connections.
         certificate: organization("OrdererMSP").tlsCaCertificate,
       })),
       options: {
@@ -99,7 +99,7 @@ export const bftChannel: Genesis = {
   },
 };
 
-/** Fixed, so that the bytes never change. */
+/** A fixed timestamp and nonce, so that generated blocks are reproducible. */
 export const origin = {
   timestamp: new Date("2026-01-02T03:04:05Z"),
   nonce: Buffer.from("000102030405060708090a0b0c0d0e0f1011121314151617", "hex"),

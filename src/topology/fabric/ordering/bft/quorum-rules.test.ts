@@ -31,9 +31,9 @@ test("the leader restarts last", () => {
 });
 
 test.each([
-  { title: "one of four", last: orderer(), ok: true },
-  { title: "a second one of four", last: down, ok: false },
-])("$title may stop: $ok", ({ last, ok }) => {
+  { title: "while the other three are up", last: orderer(), ok: true },
+  { title: "while another one is down", last: down, ok: false },
+])("one of four orderers is to stop $title (allowed: $ok)", ({ last, ok }) => {
   expect(mayRestart(quorum, health(orderer(), orderer(), orderer(), last), ["orderer0"]).ok).toBe(ok);
 });
 
@@ -60,7 +60,7 @@ test.each([
 test.each([
   { title: "is far behind", last: orderer({ height: 2 }), may: ["orderer3"] },
   { title: "reports a false height and view", last: orderer({ height: 999, view: 7 }), may: names },
-])("while orderer3 $title, $may may stop", ({ last, may }) => {
+])("while orderer3 $title, the orderers that may stop are $may", ({ last, may }) => {
   const observed = health(orderer({ leads: true }), orderer(), orderer(), last);
   expect(names.filter((name) => mayRestart(quorum, observed, [name]).ok)).toEqual(may);
 });

@@ -19,13 +19,13 @@ export interface BftView extends ChannelView {
 /** The result of one probe of a BFT orderer. */
 export type BftResponse = ConsenterResponse<BftView>;
 
-/** Blocks by which the heights of working consenters may differ, since they are not read at the same instant. */
+/** Maximum height difference between healthy consenters. Their heights are not read at the same instant. */
 const toleratedLag = 5;
 
 /** Returns every channel with the consenters that are at its current view and height. */
 function progress(quorum: Quorum, health: Health<BftResponse>) {
   const faulty = Math.floor((quorum.members.length - 1) / 3);
-  // Faulty orderers cannot fake a value that more than F orderers have reached.
+  // Use the highest value that more than `faulty` orderers have reached, because the faulty ones cannot fake it.
   const confirmed = (values: number[]) => values.sort((a, b) => b - a)[faulty] ?? 0;
   return channelViews(quorum, health).map(({ channel, views }) => {
     const heightOf = (name: string) => health.members[name]?.heights[channel] ?? 0;
@@ -44,7 +44,7 @@ export const bftRules = consenterRules<BftView>(
     kind: "BFT",
     backWhen: "it has caught up and follows the current leader in each channel",
     refill:
-      "a consenter that lost its record of signed blocks may sign a conflicting one. Remove it from the stack, run pulumi up, and add an orderer with another name.",
+      "a consenter that lost its record of signed blocks may sign a conflicting block. Remove the orderer from the stack, run pulumi up, and add an orderer with another name.",
     afterLoss: "never starts empty",
     ...participationRules(progress, "is behind the other consenters"),
     lossWithout(unreachable, walk) {

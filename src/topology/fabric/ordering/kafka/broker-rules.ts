@@ -39,7 +39,7 @@ type KafkaHealth = Health<KafkaResponse>;
 
 /**
  * A broker may stop if all out-of-sync replicas are on brokers that are down and enough replicas stay in sync. It has
- * recovered when it is registered with all running brokers and all their replicas are in sync.
+ * recovered when it is registered with all running brokers and all replicas on those brokers are in sync.
  */
 export const brokerRules: QuorumRules<KafkaResponse> = {
   kind: "kafka",
@@ -100,7 +100,7 @@ function partitionLoss(
 ): Loss {
   const minInSync = quorum.minInSync ?? 1;
   const names = new Map(quorum.members.map(({ id, name }) => [id, name]));
-  const goes = (id: number) => unreachable.includes(names.get(id) ?? "");
+  const isStopping = (id: number) => unreachable.includes(names.get(id) ?? "");
   const isLive = (id: number) => up.has(names.get(id) ?? "");
   const replaced = [...up].filter((name) => !idle.has(name) && isBroken(quorum, name, health));
   const warnings: string[] = [];
@@ -109,17 +109,19 @@ function partitionLoss(
     const inSync = replicas.filter(
       (id) => (isr.includes(id) && isLive(id)) || replaced.includes(names.get(id) ?? ""),
     );
-    const copying = replicas.filter((id) => !inSync.includes(id) && isLive(id) && !goes(id));
+    const copying = replicas.filter((id) => !inSync.includes(id) && isLive(id) && !isStopping(id));
     if (copying.length > 0)
       return refusal(
         `${topic}-${partition} is still being replicated to ${copying.map((id) => names.get(id)).join(", ")}`,
       );
-    if (!inSync.some(goes)) continue;
-    const rest = inSync.filter((id) => !goes(id)).length;
+    if (!inSync.some(isStopping)) continue;
+    const rest = inSync.filter((id) => !isStopping(id)).length;
     if (rest >= minInSync) continue;
     if (replicas.length > minInSync)
-      return refusal(`${topic}-${partition} would have ${rest} in-sync replicas, ${minInSync} must stay`);
-    warnings.push(`${topic}-${partition} has no spare replica: it rejects messages while a broker is down`);
+      return refusal(`${topic}-${partition} would have ${rest} in-sync replicas, but needs ${minInSync}`);
+    warnings.push(
+      `${topic}-${partition} has no spare replica, so it rejects messages while a broker is down`,
+    );
   }
   return { warnings };
 }

@@ -12,7 +12,7 @@ export const kafkaQuorum = "kafka";
 
 /** One Kafka broker as planned. */
 export interface KafkaMember extends PlannedService {
-  /** `broker.id`, frozen with the data volume (meta.properties holds it). */
+  /** The `broker.id`. It cannot change, because meta.properties on the data volume stores it. */
   readonly memberId: number;
   readonly clientPort: number;
 }
@@ -28,13 +28,13 @@ const gcOptions = [
   "-XX:+ExplicitGCInvokesConcurrent",
 ];
 
-/** Standard output only: Kafka's default configuration also writes files that nothing deletes. */
+/** Logs only to standard output. Kafka's default configuration also writes log files that are never deleted. */
 const logging = propertiesFile("log4j.properties", {
   "log4j.rootLogger": "INFO, stdout",
   "log4j.appender.stdout": "org.apache.log4j.ConsoleAppender",
   "log4j.appender.stdout.layout": "org.apache.log4j.PatternLayout",
   "log4j.appender.stdout.layout.ConversionPattern": "[%d] %p %m (%c)%n",
-  // At INFO it logs every request of an orderer, whose protocol version is deprecated.
+  // At INFO, this logger logs every orderer request, because orderers use a deprecated protocol version.
   "log4j.logger.kafka.request.logger": "WARN",
 });
 

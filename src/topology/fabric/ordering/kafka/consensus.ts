@@ -26,7 +26,7 @@ export function planKafkaConsensus(context: KafkaContext): Consensus {
       const part = tls ? ordererPart(name, directory, logLevel) : noPart;
       return {
         env: {
-          // The orderer panics when retries run out, so a total of only 100 s is fatal if Kafka starts slowly.
+          // The orderer panics when its retries run out, so it must keep retrying for long enough if Kafka starts slowly.
           ORDERER_KAFKA_RETRY_SHORTINTERVAL: "1s",
           ORDERER_KAFKA_RETRY_SHORTTOTAL: "30s",
           ORDERER_KAFKA_RETRY_LONGINTERVAL: "10s",

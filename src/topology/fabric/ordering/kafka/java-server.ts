@@ -55,8 +55,8 @@ export function propertiesFile(name: string, properties: Readonly<Record<string,
 }
 
 /**
- * On a server, keys are uploaded as root and a volume belongs to whichever user wrote it last, so the script starts as
- * root, changes their owner and drops its privileges. A pod never starts as root: its `fsGroup` gives the access.
+ * On a server, keys are uploaded as root and a volume belongs to the user who last wrote to it. The script therefore
+ * starts as root, changes their owner and drops its privileges. A pod never starts as root; `fsGroup` grants it access.
  */
 function entrypointScript({ libraries, classPath = [], setup = [], files, volumes }: JavaServer): string[] {
   const owned = [...volumes, ...files.filter(({ mode }) => mode === "0600")].map(({ path }) => quote(path));

@@ -29,7 +29,7 @@ test.each([
   { tier: "production", tls: undefined, speaks: true },
   { tier: "trial", tls: true, speaks: true },
   { tier: "production", tls: false, speaks: false },
-] as const)("tier $tier with tls $tls: TLS $speaks", ({ tier, tls, speaks }) => {
+] as const)("in tier $tier, the setting tls=$tls resolves to $speaks", ({ tier, tls, speaks }) => {
   expect(usesMessagingTls(tier, { tls })).toBe(speaks);
 });
 
@@ -73,7 +73,7 @@ describe("with TLS", () => {
     ]);
   });
 
-  test("a broker has no plain listener, requires client certificates, and has its own for ZooKeeper", () => {
+  test("a broker has no plaintext listener, requires client certificates, and has a separate certificate for ZooKeeper", () => {
     const { properties = {}, files } = serviceOf(plan, "kafka3");
     expect(
       Object.fromEntries(
@@ -125,13 +125,13 @@ describe("with TLS", () => {
       spec: "info:orderer.common.server.=debug:orderer.common.server,orderer.common.server.=warn",
     },
   ])(
-    "an orderer at $logLevel does not print its configuration, which holds the key",
+    "an orderer at log level $logLevel does not log its configuration, which contains the private key",
     ({ logLevel, spec }) => {
       expect(serviceOf(planWith(true, logLevel), "orderer1.example.com").env.FABRIC_LOGGING_SPEC).toBe(spec);
     },
   );
 
-  test("ports are the same as without TLS, and name the CA that they trust", () => {
+  test("the ports are the same as without TLS, and each client port specifies the CA that it trusts", () => {
     const requested = plan.services.flatMap(({ name, ports }) =>
       ports.flatMap(({ port, authority }) =>
         authority === undefined ? [] : [`${name} ${port} ${authority}`],

@@ -24,7 +24,7 @@ export interface MessagingPart {
   /** Entries of a broker's or ZooKeeper server's configuration file. */
   readonly properties?: Readonly<Record<string, string>>;
   readonly files: readonly PlannedFile[];
-  /** The CA whose certificates its client port requires. */
+  /** The CA that must have issued the certificates of clients on the service's client port. */
   readonly clientPort: Pick<PlannedPort, "authority">;
 }
 

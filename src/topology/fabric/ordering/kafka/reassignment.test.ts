@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { nextReassignment } from "./reassignment.js";
 
-/** Brokers 1, 2, …, each in the zone of its letter. */
+/** Returns brokers 1, 2, … with one letter per broker as its zone. */
 const brokersIn = (zones: string) => [...zones].map((zone, index) => ({ id: index + 1, zone }));
 const partitionsOn = (all: readonly (readonly number[])[]) =>
   all.map((replicas, index) => ({ topic: `t${index}`, partition: 0, replicas }));
@@ -14,10 +14,25 @@ test.each([
     on: "123 214",
     move: "t0 153",
   },
-  { title: "a partition stays in all its zones", zones: "abcca", on: "123 214", move: "t1 254" },
-  { title: "the newer of two empty brokers is filled first", zones: "abcde", on: "123 123", move: "t0 153" },
+  {
+    title: "a reassigned partition still spans all its zones",
+    zones: "abcca",
+    on: "123 214",
+    move: "t1 254",
+  },
+  {
+    title: "of two empty brokers, the one with the higher id is filled first",
+    zones: "abcde",
+    on: "123 123",
+    move: "t0 153",
+  },
   { title: "a difference of one replica causes no move", zones: "abcde", on: "123 145", move: undefined },
-  { title: "no move reduces a partition's zones", zones: "abcbcb", on: "123 145", move: undefined },
+  {
+    title: "no move reduces the number of zones that a partition spans",
+    zones: "abcbcb",
+    on: "123 145",
+    move: undefined,
+  },
 ])("$title", ({ zones, on, move }) => {
   const next = nextReassignment(
     brokersIn(zones),
@@ -26,7 +41,7 @@ test.each([
   expect(next && `${next.topic} ${next.replicas.join("")}`).toBe(move);
 });
 
-test("moves converge to balanced brokers with three replicas per partition", () => {
+test("repeated moves balance the brokers and keep three replicas per partition", () => {
   const copies = fc.shuffledSubarray([1, 2, 3, 4], { minLength: 3, maxLength: 3 });
   const brokers = brokersIn("abcdef");
   fc.assert(

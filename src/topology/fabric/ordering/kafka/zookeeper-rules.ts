@@ -52,5 +52,10 @@ function leadership(quorum: Quorum, { members }: Health<ZooKeeperResponse>): Unm
   const synced = members[leader.name]?.syncedFollowers ?? followers;
   return synced >= followers
     ? []
-    : [{ member: leader.name, condition: `leads ${synced} synced followers of ${followers}` }];
+    : [
+        {
+          member: leader.name,
+          condition: `is the leader, but only ${synced} of ${followers} followers are synced`,
+        },
+      ];
 }

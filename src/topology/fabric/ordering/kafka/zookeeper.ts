@@ -12,7 +12,7 @@ export const zookeeperQuorum = "zookeeper";
 
 /** One ZooKeeper server as planned, with its connection details. */
 export interface ZooKeeperMember extends PlannedService {
-  /** `myid`: 1-255, unique in the ensemble, frozen with the data volume. */
+  /** The `myid`: 1-255 and unique in the ensemble. It cannot change, because the data volume stores it. */
   readonly memberId: number;
   readonly clientPort: number;
 }
@@ -32,8 +32,8 @@ const commonProperties = {
 };
 
 /**
- * Plans the ensemble in id order. It listens on the private address only: 3.8 takes the address of a plain port from
- * the `;address:port` form, and that of a TLS port from a separate setting.
+ * Plans the ensemble in id order. Each server listens only on its private address. ZooKeeper 3.8 reads that address
+ * from the `;address:port` suffix of the server entry for plaintext, and from a separate setting for TLS.
  */
 export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
   const { placement } = context;
@@ -41,7 +41,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
     .sort(([, a], [, b]) => a.id - b.id)
     .map(([name, { server, id, port }]) => {
       const own = rolePorts.zookeeper;
-      const beside = (other: number) =>
+      const allocateSecondary = (other: number) =>
         context.ports.allocate(server, secondaryPort(port, own.client, other));
       return {
         name,
@@ -49,8 +49,8 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
         id,
         address: placement.listenAddress(server),
         client: port ?? context.ports.allocate(server, own.client),
-        quorum: beside(own.quorum),
-        election: beside(own.election),
+        quorum: allocateSecondary(own.quorum),
+        election: allocateSecondary(own.election),
       };
     });
 
@@ -88,7 +88,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
           ...commonProperties,
           ...servers,
           ...part.properties,
-          // By default the quorum ports bind to the address that its name resolves to, which a new pod may not have.
+          // By default, the quorum ports bind to the address of the server's name, which may not be a new pod's address.
           ...(member.address === placement.addressOf(member.server) ? {} : { quorumListenOnAllIPs: "true" }),
         },
         volumes: [

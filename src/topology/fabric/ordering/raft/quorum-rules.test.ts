@@ -41,67 +41,77 @@ test("the leader restarts last", () => {
   expect(order.map(({ member }) => member)).toEqual(["orderer1", "orderer2", "orderer0"]);
 });
 
-describe("an orderer may stop", () => {
+describe("the quorum check evaluates stopping", () => {
   test.each([
-    { title: "one of three", members: [leader(), orderer(9), orderer(9)], ok: true },
+    { title: "one of three orderers", members: [leader(), orderer(9), orderer(9)], ok: true },
     {
-      title: "one of three while another has just started and the leader still counts it",
+      title: "one of three orderers while another has just started and the leader still counts it as active",
       members: [leader(), orderer(9), orderer(9, { hasSeenLeader: false })],
       ok: false,
     },
-    { title: "one of two that are left", members: [leader(2), orderer(9), down], ok: false },
-    { title: "one of three without a channel yet", members: [without, without, without], ok: true },
-    { title: "one of three beside a non-consenter", members: [leader(2), orderer(9), without], ok: false },
+    { title: "one of the two remaining orderers", members: [leader(2), orderer(9), down], ok: false },
     {
-      title: "one of three while a fourth is not a consenter yet",
+      title: "one of three orderers that have no channel yet",
+      members: [without, without, without],
+      ok: true,
+    },
+    {
+      title: "one of three orderers while another is not a consenter",
+      members: [leader(2), orderer(9), without],
+      ok: false,
+    },
+    {
+      title: "one of three orderers while a fourth is not a consenter yet",
       members: [leader(), orderer(9), orderer(9), without],
       ok: true,
     },
-  ])("$title: $ok", ({ members, ok }) => {
+  ])("$title (allowed: $ok)", ({ members, ok }) => {
     expect(mayRestart(quorum, health(...members), ["orderer0"]).ok).toBe(ok);
   });
 });
 
-describe("an orderer is in sync", () => {
+describe("an orderer", () => {
   test.each([
     {
-      title: "when it has caught up and is connected to the leader",
+      title: "is in sync when it has caught up and is connected to the leader",
       back: orderer(9),
       leads: leader(),
       unmet: [],
     },
     {
-      title: "not while blocks are missing",
+      title: "is not in sync while blocks are missing",
       back: orderer(7),
       leads: leader(),
       unmet: ["channel mychannel: height 7 of 9"],
     },
     {
-      title: "not while it is disconnected from the leader",
+      title: "is not in sync while it is disconnected from the leader",
       back: orderer(9),
       leads: leader(2),
       unmet: ["channel mychannel: the leader is connected to 2 of 3 running orderers"],
     },
     {
-      title: "not before it has heard from the leader, which may still count it as active",
+      title:
+        "is not in sync until it has heard from the leader, even if the leader still counts it as active",
       back: orderer(9, { hasSeenLeader: false }),
       leads: leader(),
       unmet: ["channel mychannel: it has not heard from the leader since it started"],
     },
     {
-      title: "not without a leader",
+      title: "is not in sync while the channel has no leader",
       back: orderer(9),
       leads: orderer(9),
       unmet: ["channel mychannel has no leader"],
     },
     {
-      title: "when it serves, if it is not a consenter: its organisation may have left the channel",
+      title:
+        "that is not a consenter is in sync once it is ready, because its organisation may have left the channel",
       back: { ...orderer(3), consents: {} },
       leads: leader(2),
       unmet: [],
     },
     {
-      title: "when it serves, if it has not joined a channel yet",
+      title: "that has not joined a channel yet is in sync once it is ready",
       back: without,
       leads: leader(2),
       unmet: [],
@@ -128,7 +138,7 @@ test.each([
   },
   { title: "there is a fourth consenter but no leader", view: { size: 4, active: 0 }, whole: false },
   { title: "they report a former leader's stale count", view: { size: 3, active: 3 }, whole: false },
-])("three followers, and $title: healthy $whole", ({ view, whole }) => {
+])("all three orderers are followers and $title (healthy: $whole)", ({ view, whole }) => {
   const follower = orderer(9, view);
   expect(unmetQuorumConditions(quorum, health(follower, follower, follower)).length === 0).toBe(whole);
 });
@@ -159,7 +169,7 @@ describe("a rollout", () => {
     { third: unseen, fourth: absent, changing: ["orderer2", "orderer3"], ok: false },
     { third: down, fourth: without, changing: [], ok: true },
   ])(
-    "adds a fourth that is $fourth.container.status while the third is $third.container.status: $ok",
+    "is planned for a fourth orderer that is $fourth.container.status while the third is $third.container.status (allowed: $ok)",
     ({ third, fourth, changing, ok }) => {
       const four = { members: [...quorum.members, { name: "orderer3" }] };
       expect(
@@ -170,9 +180,9 @@ describe("a rollout", () => {
 });
 
 describe.each([
-  { title: "never had contact", broken: orderer(3, { hasSeenLeader: false }) },
-  { title: "has lost contact", broken: orderer(3) },
-])("an orderer that runs and $title", ({ broken }) => {
+  { title: "has never had contact with the leader", broken: orderer(3, { hasSeenLeader: false }) },
+  { title: "has lost contact with the leader", broken: orderer(3) },
+])("a running orderer that $title", ({ broken }) => {
   const observed = health(leader(2), orderer(9, { active: 2 }), broken);
 
   test("may be replaced, and restarts first", () => {
@@ -183,7 +193,7 @@ describe.each([
     ).toBe(true);
   });
 
-  test("counts as unavailable only once, and is named when another orderer may not stop", () => {
+  test("counts as unavailable only once, and is named in the refusal to stop another orderer", () => {
     expect(mayRestart(quorum, observed, ["orderer1"])).toEqual({
       ok: false,
       refused: "orderer1 cannot be stopped now: 1 of 3 would be left, a majority is 2",

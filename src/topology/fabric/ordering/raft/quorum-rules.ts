@@ -69,12 +69,14 @@ function withoutMajority(
     const outside = Math.max(0, size - quorum.members.length);
     // The leader counts a consenter for some seconds after it has stopped.
     const voting = leader ? Math.min(leader.active, active.length + outside) : active.length;
-    const going = unreachable.filter((name) => back.includes(name) || active.includes(name));
-    const left = Math.min(size, voting + back.length) - going.length;
-    // A channel with one or two consenters has no spare. The outage is allowed unless a third is about to join.
-    const expectsSpare = size > 2 || (quorum.members.length > 2 && going.some((name) => views.has(name)));
-    if (going.length > 0 && expectsSpare && left < majority)
-      return refusal(`${left} of ${size} consenters of ${channel} would be left, a majority is ${majority}`);
+    const stopping = unreachable.filter((name) => back.includes(name) || active.includes(name));
+    const left = Math.min(size, voting + back.length) - stopping.length;
+    // A channel with one or two consenters tolerates no failure. Allow the outage unless a third is about to join.
+    const expectsSpare = size > 2 || (quorum.members.length > 2 && stopping.some((name) => views.has(name)));
+    if (stopping.length > 0 && expectsSpare && left < majority)
+      return refusal(
+        `${left} of ${size} consenters of ${channel} would be left, but a majority is ${majority}`,
+      );
   }
   return undefined;
 }

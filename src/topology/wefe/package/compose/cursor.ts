@@ -9,7 +9,7 @@ export class Cursor {
   readonly value: Located;
   /** Key path: `services.mysql.healthcheck.interval`. */
   readonly key: string;
-  /** Line of its key, or of the item. */
+  /** The location of the value's key, or of the list item. */
   readonly at: SourceLocation;
   readonly findings: Finding[];
 
@@ -64,8 +64,8 @@ export class Cursor {
   }
 
   /**
-   * Returns the mapped keys of a section, and reports unsupported and unknown keys. Extensions (`x-…`) are skipped only
-   * here, where Compose defines the keys.
+   * Returns the mapped keys of a section, and reports unsupported and unknown keys. Extension keys (`x-…`) are skipped
+   * here, but not in maps with user-defined names, where a name may start with `x-`.
    */
   mappedKeys<S extends Section>(section: S): Partial<Record<MappedKey<S>, Cursor>> {
     const mapped: Record<string, Cursor> = {};
@@ -75,7 +75,7 @@ export class Cursor {
         const near = suggestion(key, Object.keys(composeKeys[section]));
         cursor.report("compose-key", {
           message: `unknown key ${key}`,
-          remedy: near ?? "remove or correct it; see docs/reference/wefe-compose-keys.md",
+          remedy: near ?? "remove or correct the key; see docs/reference/wefe-compose-keys.md",
         });
       } else if ("refused" in known)
         cursor.report("compose-key", {

@@ -17,7 +17,7 @@ test.each([
   { text: "A=", values: { A: "" } },
   { text: "HOST_IP\nOTHER", values: { HOST_IP: "10.0.0.1" } },
   { text: "\ufeffA=1\r\nB=2\r\n", values: { A: "1", B: "2" } },
-])("$text", ({ text, values }) => {
+])("$text is parsed as $values", ({ text, values }) => {
   expect(parseEnvFile(text, outside)).toEqual({ values, problems: [] });
 });
 
@@ -25,7 +25,7 @@ test("raw values are taken literally", () => {
   expect(parseEnvFile("A='$X' # y", outside, "raw").values).toEqual({ A: "'$X' # y" });
 });
 
-test("invalid lines are reported by number", () => {
+test("invalid lines are reported with their line numbers", () => {
   expect(parseEnvFile("A=1\nno word here\nB=$NONE\nC='open", outside).problems).toEqual([
     { kind: "syntax", line: 2, message: "expected KEY=value" },
     {

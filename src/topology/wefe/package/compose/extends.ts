@@ -64,7 +64,7 @@ const listed = ["dns", "dns_search", "env_file", "tmpfs", "label_file"];
 function mergeServices(earlier: LocatedMap, later: LocatedMap): LocatedMap {
   const merge = (a: Located, b: Located, key: string): Located => {
     if (replaced.includes(key)) return b;
-    // A variable without a value is inherited from outside, whatever its earlier value.
+    // A variable without a value is inherited from the `.env` files, even if the base service sets it.
     if (b.kind === "scalar" && b.value === null) return key.startsWith("environment.") ? b : a;
     const separators = keyed[key];
     if (separators !== undefined) return mergeMaps(asMap(a, separators), asMap(b, separators), key, merge);

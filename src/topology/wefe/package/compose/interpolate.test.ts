@@ -22,7 +22,7 @@ test.each([
   { text: "costs 5$", gives: "costs 5$" },
   { text: "$5 and $-", gives: "$5 and $-" },
   { text: "${PORT}:80", gives: "8080:80" },
-])("$text is $gives", ({ text, gives }) => {
+])("$text expands to $gives", ({ text, gives }) => {
   expect(interpolate(text, lookup)).toEqual({ text: gives, problems: [] });
 });
 
@@ -34,7 +34,7 @@ test.each([
   { text: "${SET/a/b}", problems: [{ kind: "invalid", written: "${SET/a/b}" }] },
   { text: "${1}", problems: [{ kind: "invalid", written: "${1}" }] },
   { text: "${SET", problems: [{ kind: "invalid", written: "${SET" }] },
-])("$text is reported", ({ text, problems }) => {
+])("interpolating $text reports a problem", ({ text, problems }) => {
   expect(interpolate(text, lookup).problems).toEqual(problems);
 });
 

@@ -114,7 +114,7 @@ const mapped: Readonly<
 };
 
 describe("each supported service key is mapped", () => {
-  test.each(Object.entries(mapped))("%s", (_, { keys, is }) => {
+  test.each(Object.entries(mapped))("%s is mapped", (_, { keys, is }) => {
     const { place, ...service } = readKeys(keys);
     const { place: __, ...expected } = { ...bare, ...is };
     expect(service).toEqual(expected);
@@ -173,7 +173,7 @@ const everyKey = Object.entries(composeKeys).flatMap(([section, keys]) =>
 
 describe("an unsupported key is reported with its line and a remedy", () => {
   test.each(everyKey.filter(({ known }) => "refused" in known))(
-    "$section: $key",
+    "$key in $section is reported",
     ({ section, key, known }) => {
       const text = fileWithKey[section](`${key}: x`);
       const line = text.split("\n").findIndex((one) => one.trim() === `${key}: x`) + 1;
@@ -189,14 +189,17 @@ describe("an unsupported key is reported with its line and a remedy", () => {
 });
 
 describe("a key without effect is ignored", () => {
-  test.each(everyKey.filter(({ known }) => "idle" in known))("$section: $key", ({ section, key }) => {
-    expect(readText(fileWithKey[section](`${key}: "1"`), files).findings).toEqual([]);
-  });
+  test.each(everyKey.filter(({ known }) => "idle" in known))(
+    "$key in $section is ignored",
+    ({ section, key }) => {
+      expect(readText(fileWithKey[section](`${key}: "1"`), files).findings).toEqual([]);
+    },
+  );
 });
 
 describe("an unknown key is rejected with a suggestion", () => {
   test.each(Object.keys(composeKeys).map((section) => ({ section: section as Section })))(
-    "$section",
+    "an unknown key in $section is rejected",
     ({ section }) => {
       const [known = ""] = Object.keys(composeKeys[section]);
       const typo = `${known}y`;

@@ -14,7 +14,7 @@ export type ComposeKey =
 
 const swarm = { idle: "only Docker Swarm reads it" } as const;
 const ignoredLabels = {
-  idle: "the stack sets its own labels; services cannot read labels, because the Docker socket is not allowed",
+  idle: "the stack sets its own labels, and services cannot read labels because they may not mount the Docker socket",
 } as const;
 const windows = { refused: "it applies only to Windows", remedy: "remove it" } as const;
 const noGpu = {
@@ -30,7 +30,7 @@ const notSupported = {
   remedy: "remove it if the service runs without it; otherwise file a feature request",
 } as const;
 const scheduler = {
-  refused: "only `cpus` controls resource scheduling",
+  refused: "CPU and I/O scheduling can be controlled only with `cpus`",
   remedy: "use cpus or deploy.resources.limits.cpus",
 } as const;
 const serverWideSetting = { refused: "it is a server-wide network setting", remedy: "remove it" } as const;
@@ -46,7 +46,7 @@ export const composeKeys = {
     include: { to: "the services of other files of the package" },
     configs: {
       refused: "Docker without Swarm has no configs",
-      remedy: "mount the file with `volumes`; it is uploaded with the package",
+      remedy: "mount the file with `volumes`; mounted files are uploaded with the package",
     },
     secrets: {
       refused: "Docker without Swarm has no secrets",
@@ -66,10 +66,10 @@ export const composeKeys = {
     command: { to: "the command; a string is split into words as Compose does" },
     configs: {
       refused: "Docker without Swarm has no configs",
-      remedy: "mount the file with `volumes`; it is uploaded with the package",
+      remedy: "mount the file with `volumes`; mounted files are uploaded with the package",
     },
     container_name: {
-      to: "an alternative name for finding the service. The stack generates the actual container name",
+      to: "an alias of the service. The stack generates the actual container name",
     },
     cpu_count: windows,
     cpu_percent: windows,
@@ -180,7 +180,7 @@ export const composeKeys = {
   },
   "services.NAME.extends": {
     service: { to: "the base service" },
-    file: { to: "its compose file in the package (default: the same file)" },
+    file: { to: "the base service's compose file in the package (default: the same file)" },
   },
   "services.NAME.env_file[]": {
     path: { to: "the file" },
@@ -190,15 +190,15 @@ export const composeKeys = {
   "services.NAME.depends_on.NAME": {
     condition: { to: "whether to wait until the dependency is started or healthy" },
     required: { to: "whether the dependency must exist" },
-    restart: { idle: "a replaced service keeps its names, and its clients reconnect" },
+    restart: { idle: "a replaced service keeps its DNS names, so its clients reconnect without a restart" },
   },
   "services.NAME.healthcheck": {
     test: { to: "the command" },
-    interval: { to: "time between checks (30 s)" },
-    timeout: { to: "timeout of a check (30 s)" },
-    retries: { to: "consecutive failures before the container is unhealthy (3)" },
-    start_period: { to: "initial period during which failures are ignored (0 s)" },
-    start_interval: { idle: "it requires Docker Engine 25, so `interval` also applies during startup" },
+    interval: { to: "time between checks (default: 30 s)" },
+    timeout: { to: "timeout of a check (default: 30 s)" },
+    retries: { to: "consecutive failures before the container is unhealthy (default: 3)" },
+    start_period: { to: "initial period during which failures are ignored (default: 0 s)" },
+    start_interval: { idle: "this key requires Docker Engine 25; `interval` is used during startup instead" },
     disable: { to: "disables the check, including the image's" },
   },
   "services.NAME.ports[]": {
@@ -223,10 +223,12 @@ export const composeKeys = {
   },
   "services.NAME.volumes[].bind": {
     propagation: {
-      refused: "later mounts are not propagated to containers",
-      remedy: "remove it: rprivate is Docker's default",
+      refused: "mounts that the host adds later are not propagated to containers",
+      remedy: "remove it to use Docker's default, rprivate",
     },
-    create_host_path: { idle: "bind sources are uploaded first, and all other paths become volumes" },
+    create_host_path: {
+      idle: "package paths are uploaded before the container starts, and all other paths become volumes",
+    },
     recursive: notSupported,
     selinux: { refused: "SELinux labels are not set", remedy: "remove it" },
   },

@@ -139,7 +139,11 @@ class YamlLocator {
       return { kind: "scalar", value: text, text, at };
     }
     if (typeof value === "number" && /^[-+]?0\d/.test(source))
-      this.#refuse(at, "a number with a leading 0 differs between YAML 1.1 and 1.2", "put it in quotes");
+      this.#refuse(
+        at,
+        "a number with a leading 0 has different values in YAML 1.1 and 1.2",
+        "put the number in quotes",
+      );
     if (typeof value === "number" || typeof value === "boolean")
       return { kind: "scalar", value, text: /^-?\d+$/.test(source) ? source : String(value), at };
     return { kind: "scalar", value: null, text: "", at };
@@ -182,7 +186,7 @@ class YamlLocator {
   }
 }
 
-/** Returns the item if it is an option in a list-form command, whose value is the next item. */
+/** Returns the item if it is an option (`--name`) of a list-form command. The next item is then the option's value. */
 function optionIn(item: unknown): string | undefined {
   return isScalar(item) && typeof item.value === "string" && /^--[\w-]+$/.test(item.value)
     ? item.value

@@ -23,7 +23,7 @@ describe("content of the package", () => {
       is: content("board/app.jar", "read"),
     },
     { mount: "{ type: bind, source: app.jar, target: /x }", is: content("board/app.jar") },
-  ])("$mount", ({ mount, is }) => {
+  ])("$mount is classified as package content", ({ mount, is }) => {
     const [found] = readKeys(`volumes:\n  - ${mount}`).mounts;
     if (is === undefined) expect(found?.kind).toBe("data");
     else expect(found).toEqual(is);
@@ -79,7 +79,7 @@ describe("data", () => {
       source: "data",
       volume: "board-data",
     },
-  ])("$mount: $why", ({ mount, source, volume }) => {
+  ])("$mount becomes a data volume ($why)", ({ mount, source, volume }) => {
     expect(readKeys(`volumes:\n  - ${mount}`).mounts).toEqual([
       { kind: "data", source, volume, path: "/x", access: "write" },
     ]);
@@ -94,20 +94,23 @@ describe("data", () => {
     expect(volumeOf("volumes: { data: { external: true } }")).toMatchObject([{ volume: "data" }]);
   });
 
-  test.each(["/data", "/data/"])("data inside another service's data %s is reported", (outer) => {
-    const text = `services:\n  a: { image: a, volumes: ['${outer}:/d'] }\n  b: { image: a, volumes: ['/data/up:/d'] }\n`;
-    expect(readText(text).findings).toMatchObject([
-      {
-        path: "wefe.package: board/docker-compose.yml:3 services.b.volumes",
-        severity: "warning",
-        message: `/data/up is inside ${outer}, the data of a`,
-      },
-    ]);
-  });
+  test.each(["/data", "/data/"])(
+    "a data path inside another service's data directory %s is reported",
+    (outer) => {
+      const text = `services:\n  a: { image: a, volumes: ['${outer}:/d'] }\n  b: { image: a, volumes: ['/data/up:/d'] }\n`;
+      expect(readText(text).findings).toMatchObject([
+        {
+          path: "wefe.package: board/docker-compose.yml:3 services.b.volumes",
+          severity: "warning",
+          message: `/data/up is inside ${outer}, the data of a`,
+        },
+      ]);
+    },
+  );
 });
 
 test.each(["/etc/localtime", "/etc/timezone", "/usr/share/zoneinfo/Asia/Shanghai"])(
-  "%s is bound as it is, read-only",
+  "the host's %s is bind-mounted read-only",
   (source) => {
     expect(readKeys(`volumes: ['${source}:/etc/localtime']`).mounts).toEqual([
       { kind: "system", source, path: "/etc/localtime", access: "read" },
@@ -131,7 +134,7 @@ test.each([
   { source: "/var/lib/docker/volumes", message: /every container/ },
   { source: "~/data", message: /home directory/ },
   { source: "/opt/wefe", message: /the whole package/ },
-])("rejects $source and includes it in the message", ({ source, message }) => {
+])("the source $source is rejected and included in the finding", ({ source, message }) => {
   const [finding] = findingsOf(`volumes: ['${source}:/x']`);
   expect(finding).toMatchObject({
     path: "wefe.package: board/docker-compose.yml:4 services.board.volumes[0]",
@@ -149,7 +152,7 @@ test.each([
   { mount: "{ type: npipe, source: a, target: /x }", message: "is not supported" },
   { mount: "{ type: volume }", message: "has no target" },
   { mount: "{ type: bind, target: /x }", message: "has no source" },
-])("$mount is rejected: $message", ({ mount, message }) => {
+])("$mount is rejected with the message $message", ({ mount, message }) => {
   expect(findingsOf(`volumes:\n  - ${mount}`)).toMatchObject([{ message }]);
 });
 

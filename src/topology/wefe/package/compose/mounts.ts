@@ -64,8 +64,11 @@ function shortForm(item: Cursor, context: MountContext): Mount | undefined {
   const [first = "", second, modes = "", ...more] = text.split(":");
   if (more.length > 0 || first === "" || second === "")
     return item.refuse("is not a valid mount", "write it as SOURCE:TARGET or SOURCE:TARGET:ro");
-  const strange = modes.split(",").filter((mode) => !["", "ro", "rw", "rprivate", "private"].includes(mode));
-  if (strange.length > 0) return item.refuse(`has the option ${strange.join(",")}`, "remove it", "ro, rw");
+  const unsupported = modes
+    .split(",")
+    .filter((mode) => !["", "ro", "rw", "rprivate", "private"].includes(mode));
+  if (unsupported.length > 0)
+    return item.refuse(`has the option ${unsupported.join(",")}`, "remove it", "ro, rw");
   const access = modes.split(",").includes("ro") ? "read" : "write";
   if (second === undefined) return classify(item, "", first, access, context);
   return classify(item, first, second, access, context);
@@ -107,7 +110,7 @@ function classify(
   const path = withoutSlash(posix.normalize(target));
   if (!path.startsWith("/"))
     return item.refuse("has a target that is not an absolute path", "start it with /");
-  if (path === "/") return item.refuse("hides the whole image", "mount it below /");
+  if (path === "/") return item.refuse("hides the whole image", "choose a target below /");
   const data = (identity: string): VendorMount => ({
     kind: "data",
     source,
@@ -160,13 +163,13 @@ function classifyPath(
     return { kind: "system", source: absolute, path, access: "read" };
   const refused = refusedPaths.find((one) => within(one.path, absolute) !== undefined);
   const why = absolute === "/" ? "the whole server" : refused?.why;
-  // A path inside the package is identified relatively, so that its volume does not depend on the vendor root.
+  // A path inside the package is identified by its relative path, so the volume name is independent of `vendorRoot`.
   if (why === undefined) return data(inPackage ?? absolute);
   return item.report("compose-mount", {
     message: `${absolute} exposes ${why}`,
     found: source,
     allowed: `content of the package, data, ${systemFiles.join(", ")}`,
-    remedy: "remove it",
+    remedy: "remove the mount",
   });
 }
 

@@ -20,7 +20,7 @@ export function readAttachment(
   if (second !== undefined)
     return networks.refuse(
       "puts the service on several networks",
-      "keep one: each server has a single network for the package",
+      "keep only one network, because each server has a single network for the package",
     );
   const [network, cursor] = first;
   const settings = cursor?.empty === false ? cursor.mappedKeys("services.NAME.networks.NAME") : {};

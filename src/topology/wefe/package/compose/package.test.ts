@@ -94,11 +94,11 @@ describe("YAML", () => {
     { text: "services:\n  a: { image: !reset null }", message: "unsupported tag (!)", line: 2 },
     {
       text: "services:\n  a: { image: a, user: 0755 }",
-      message: "a number with a leading 0 differs between YAML 1.1 and 1.2",
+      message: "a number with a leading 0 has different values in YAML 1.1 and 1.2",
       line: 2,
     },
     { text: "services:\n  a: { <<: 1, image: a }", message: "`<<` merges maps only", line: 2 },
-  ])("$message", ({ text, message, line }) => {
+  ])("invalid YAML is reported with the message $message", ({ text, message, line }) => {
     expect(readText(text).findings).toMatchObject([
       { path: `wefe.package: board/docker-compose.yml:${line}`, rule: "compose-yaml", message },
     ]);
@@ -127,7 +127,7 @@ describe("variables", () => {
     { keys: "user: ${NOBODY}", message: /^the variable NOBODY has no value/, line: 4 },
     { keys: "hostname: a\nuser: ${NOBODY:?who}", message: /^the variable NOBODY must have a value/, line: 5 },
     { keys: "user: ${1}", message: /^invalid variable after a dollar sign/, line: 4 },
-  ])("$keys", ({ keys, message, line }) => {
+  ])("the variable in $keys is reported with its line", ({ keys, message, line }) => {
     const [finding] = findingsOf(keys);
     expect(finding?.path).toBe(`wefe.package: board/docker-compose.yml:${line}`);
     expect(finding?.message).toMatch(message);
@@ -186,7 +186,7 @@ describe("variables", () => {
     });
   });
 
-  test("an env_file resolves variables from outside, then the environment, then earlier files", () => {
+  test("variables in an env_file resolve from .env first, then from `environment`, then from earlier files", () => {
     const keys = "env_file: [a.env, b.env]\nenvironment: { HOST: own, PORT: '3306', NOBODY: }";
     const { services, findings } = readText(
       serviceText(keys),
@@ -280,7 +280,7 @@ describe("extends", () => {
     expect(mountsOf("board")).toMatchObject([{ source: "board/config", path: "/c" }]);
   });
 
-  test("a bare variable name is inherited from outside, not from the base service", () => {
+  test("a variable without a value is inherited from .env, not from the base service", () => {
     const files = {
       "common/docker-compose.yml": "services: { base: { image: a, environment: [A=1, B=1] } }",
     };
@@ -303,7 +303,7 @@ describe("extends", () => {
     { extend: "none", message: "references a service that is not in board/docker-compose.yml" },
     { extend: "board", message: "is circular" },
     { extend: "{ file: ../common/docker-compose.yml }", message: "specifies no service" },
-  ])("$extend: $message", ({ extend, message }) => {
+  ])("`extends: $extend` is rejected with the message $message", ({ extend, message }) => {
     expect(findingsOf(`extends: ${extend}`)).toContainEqual(expect.objectContaining({ message }));
   });
 });
@@ -319,7 +319,7 @@ describe("include", () => {
     "mysql/docker-compose.yml",
     "[./mysql/docker-compose.yml]",
     "[{ path: [mysql/docker-compose.yml] }]",
-  ])("%s", (include) => {
+  ])("the file is included with the syntax %s", (include) => {
     expect(top(include)).toMatchObject({ findings: [], services: [{ name: "mysql", folder: "mysql" }] });
   });
 
@@ -332,7 +332,7 @@ describe("include", () => {
   });
 
   test.each(["none.yml", "../out.yml", "https://example.com/compose.yml", "oci://a/b"])(
-    "%s is refused",
+    "including %s is rejected",
     (include) => {
       expect(top(`[${include}]`).findings).toMatchObject([
         {
@@ -375,14 +375,14 @@ describe("unsupported values are rejected", () => {
     { keys: "environment: { A: [1] }", message: /^is not a string/ },
     { keys: "ports: 80", message: /^is not a list/ },
     { keys: "deploy: 1", message: /^is not a map/ },
-  ])("$keys", ({ keys, message }) => {
+  ])("$keys is rejected", ({ keys, message }) => {
     const findings = findingsOf(keys);
     expect(findings).toHaveLength(1);
     expect(findings[0]?.message).toMatch(message);
     expect(findings[0]?.path).toMatch(/^wefe\.package: board\/docker-compose\.yml:[45] services\.board\./);
   });
 
-  test("a service without an image", () => {
+  test("a service without an image is rejected", () => {
     expect(readText("services: { board: { user: a } }").findings).toMatchObject([
       { message: "the service has no image" },
     ]);
@@ -404,7 +404,7 @@ describe("unsupported values are rejected", () => {
 });
 
 describe("a health check can be disabled", () => {
-  test.each(["{ disable: true }", "{ test: [NONE] }"])("%s", (check) => {
+  test.each(["{ disable: true }", "{ test: [NONE] }"])("%s disables the check", (check) => {
     expect(readKeys(`healthcheck: ${check}`).healthcheck).toBe("disabled");
   });
 });
@@ -415,7 +415,7 @@ describe("limits", () => {
     { keys: "mem_limit: 0\ncpus: '0'", limits: {} },
     { keys: "mem_limit: 1000000", limits: { memoryMiB: 1 } },
     { keys: "ulimits: { nofile: -1 }", limits: {} },
-  ])("$keys", ({ keys, limits }) => {
+  ])("$keys sets the limits $limits", ({ keys, limits }) => {
     expect(readKeys(keys).limits).toEqual(limits);
   });
 });
@@ -433,7 +433,7 @@ describe("networks", () => {
       network: "{ ipam: { config: [{ subnet: 172.30.0.0/16 }, { subnet: fd00::/64 }] } }",
       message: "is a second range",
     },
-  ])("$network: $message", ({ network, message }) => {
+  ])("the network $network is rejected with the message $message", ({ network, message }) => {
     expect(readText(`networks:\n  wefe: ${network}`).findings).toMatchObject([{ message }]);
   });
 });
@@ -471,7 +471,7 @@ test("duplicate services and undefined dependencies are rejected", () => {
   ]);
 });
 
-test("of several compose files, Compose's preferred one is read and the others are reported", () => {
+test("if a directory has several compose files, the one that Compose prefers is read and the others are reported", () => {
   const others = {
     "board/docker-compose.yaml": "services: { b: { image: b } }",
     "common/compose.yml": "services: {}",
@@ -483,7 +483,7 @@ test("of several compose files, Compose's preferred one is read and the others a
       path: "wefe.package: board/docker-compose.yaml",
       rule: "compose-file-twice",
       severity: "warning",
-      message: "is ignored: as in Compose, docker-compose.yml takes precedence",
+      message: "is ignored because docker-compose.yml takes precedence, as in Compose",
     },
   ]);
 });

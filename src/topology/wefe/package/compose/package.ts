@@ -18,7 +18,7 @@ import { describeVariableProblem } from "./variable.js";
 export interface ComposeReadOptions {
   /** The vendor's installation directory: `/opt/wefe` (WeFe deployment manual, 2.1). */
   readonly vendorRoot: string;
-  /** Directories to read besides the root, so that unused services need not be valid. Default: all. */
+  /** Directories to read besides the root. Others are skipped, so unused services need not be valid. Default: all. */
   readonly folders?: readonly string[];
   /** Variables that override those of `.env` files, like the shell environment in Compose. */
   readonly variables?: Readonly<Record<string, string>>;
@@ -74,7 +74,7 @@ class PackageReader {
     for (const other of others)
       this.#findings.push(
         fileFinding("compose-file-twice", posix.join(folder, other), {
-          message: `is ignored: as in Compose, ${name} takes precedence`,
+          message: `is ignored because ${name} takes precedence, as in Compose`,
           remedy: "remove the unused file",
         }),
       );
@@ -166,8 +166,8 @@ class PackageReader {
   }
 
   /**
-   * Returns a directory's variable lookup: explicit variables, then its `.env`, then the root `.env`. Compose reads one
-   * of the two files, depending on its working directory.
+   * Returns a directory's variable lookup: explicit variables, then the directory's `.env`, then the root `.env`. Both
+   * files are used, because Compose could read either one, depending on its working directory.
    */
   #lookupIn(folder: string): Lookup {
     const known = this.#lookups.get(folder);
@@ -184,7 +184,7 @@ class PackageReader {
   }
 }
 
-/** Returns the volume identity function. Files share a volume only if it has the same `name` or is external. */
+/** Returns a function that gives a volume's identity. Files share a volume only by its `name` or if it is external. */
 function readVolumes(volumes: Cursor | undefined, folder: string): (name: string) => string {
   const names = new Map<string, string>();
   for (const [name, cursor] of volumes?.entries() ?? []) {
@@ -232,7 +232,7 @@ function dependencyFindings(services: readonly VendorService[]): Finding[] {
         keyFinding("compose-dependency", place, `services.${name}.depends_on`, {
           message: `depends on ${service}, which no compose file defines`,
           allowed: [...known].filter((one) => one !== name).join(", "),
-          remedy: "correct the name, or remove it",
+          remedy: "correct the name, or remove the dependency",
         }),
       ),
   );
@@ -252,7 +252,7 @@ function nestedData(services: readonly VendorService[]): Finding[] {
     return [
       keyFinding("compose-data-nested", service.place, `services.${service.name}.volumes`, {
         message: `${source} is inside ${outer.source}, the data of ${outer.service.name}`,
-        remedy: "if the services share files, mount the same directory in both",
+        remedy: "if the services share files, mount the same directory in both services",
       }),
     ];
   });

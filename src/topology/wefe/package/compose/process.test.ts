@@ -11,7 +11,7 @@ describe("shell words", () => {
     { text: `echo it\\'s a\\\\b "$(date)"`, words: ["echo", "it's", "a\\b", "$(date)"] },
     { text: `a ''`, words: ["a", ""] },
     { text: "", words: [] },
-  ])("$text", ({ text, words }) => {
+  ])("$text is split into $words", ({ text, words }) => {
     expect(shellWords(text)).toEqual({ ok: true, words });
   });
 

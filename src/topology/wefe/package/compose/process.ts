@@ -53,8 +53,9 @@ type ShellWords =
   | { readonly ok: false; readonly problem: string };
 
 /**
- * Splits a command string into words, with shell quoting and backslashes only. Rejects input that Compose 1 (Python's
- * shlex) and Compose 2 (mattn/go-shellwords) split differently, or that neither splits as a shell would.
+ * Splits a command string into words. Only shell quoting and backslashes are interpreted. Input is rejected if Compose
+ * 1 (Python's shlex) and Compose 2 (mattn/go-shellwords) split it differently, or if neither splits it as a shell
+ * would.
  */
 export function shellWords(text: string): ShellWords {
   const words: string[] = [];

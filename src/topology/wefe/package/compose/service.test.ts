@@ -24,7 +24,7 @@ describe("ports", () => {
       port: '{ target: 80, published: "8080", host_ip: 10.0.0.1, name: web, protocol: tcp }',
       ports: [{ address: "10.0.0.1", ...one(8080, 80), name: "web" }],
     },
-  ])("$port", ({ port, ports }) => {
+  ])("$port is parsed into published ports", ({ port, ports }) => {
     expect(readKeys(`ports:\n  - ${port}`).ports).toEqual(ports);
   });
 
@@ -39,13 +39,13 @@ describe("ports", () => {
     { port: '"80:http"', message: "is not a valid port" },
     { port: '"70000:80"', message: "is not a valid port" },
     { port: "{ published: 80 }", message: "has no target" },
-  ])("$port is rejected: $message", ({ port, message }) => {
+  ])("$port is rejected with the message $message", ({ port, message }) => {
     expect(findingsOf(`ports:\n  - ${port}`)).toMatchObject([
       { path: "wefe.package: board/docker-compose.yml:5 services.board.ports[0]", message },
     ]);
   });
 
-  test("one host port for two container ports is rejected", () => {
+  test("mapping one host port to two container ports is rejected", () => {
     expect(findingsOf('ports: ["80:80", "80:81"]')).toMatchObject([{ message: "publishes 80 twice" }]);
   });
 

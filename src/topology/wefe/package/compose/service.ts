@@ -19,7 +19,7 @@ export interface ServiceContext extends MountContext {
 /** Docker's default time between SIGTERM and SIGKILL. */
 const dockerStopSeconds = 10;
 
-/** Reads a service whose `extends` is resolved. Findings go to the cursor. Returns undefined without an image. */
+/** Reads a service after `extends` was resolved. Findings go to the cursor. Returns undefined if it has no image. */
 export function readService(
   name: string,
   cursor: Cursor,
@@ -28,7 +28,7 @@ export function readService(
   const keys = cursor.mappedKeys("service");
   const { mounts, tmpfs } = keys.volumes ? readMounts(keys.volumes, context) : { mounts: [], tmpfs: {} };
   const deploy = keys.deploy ? readDeploy(keys.deploy) : {};
-  const older = limitsOf(keys.mem_limit, keys.cpus);
+  const legacyLimits = limitsOf(keys.mem_limit, keys.cpus);
   const { ulimits, openFiles } = readUlimits(keys.ulimits);
   if (keys.scale) requireSingleReplica(keys.scale);
   if (keys.restart) validateRestart(keys.restart);
@@ -48,7 +48,7 @@ export function readService(
     hosts: readHosts(keys.extra_hosts),
     ports,
     mounts,
-    limits: { ...older, ...deploy, ...(openFiles === undefined ? {} : { openFiles }) },
+    limits: { ...legacyLimits, ...deploy, ...(openFiles === undefined ? {} : { openFiles }) },
     dependsOn: readDependencies(keys.depends_on),
     containerName: keys.container_name?.text(),
     stopSeconds: Math.ceil(keys.stop_grace_period?.seconds() ?? dockerStopSeconds),
@@ -64,7 +64,7 @@ function noImage(cursor: Cursor): undefined {
   if (cursor.value.kind === "map" && cursor.value.entries.has("build")) return undefined;
   return cursor.report("compose-value", {
     message: "the service has no image",
-    remedy: "set `image`: images are loaded from archives",
+    remedy: "set `image` to the name of an image in the package's archives",
   });
 }
 
@@ -89,7 +89,7 @@ function readDependencies(cursor: Cursor | undefined): VendorDependency[] {
     const words = { service_started: "started", service_healthy: "healthy" } as const;
     const word = condition?.oneOf(
       ["service_started", "service_healthy"],
-      "one-off services are not supported: run the task from the dependent service itself",
+      "run the task from the dependent service itself, because one-off services are not supported",
     );
     return [
       {
@@ -111,7 +111,7 @@ function readPlatform(cursor: Cursor): "amd64" | "arm64" | undefined {
   } as const;
   const word = cursor.oneOf(
     ["linux/amd64", "linux/x86_64", "linux/arm64", "linux/arm64/v8", "linux/aarch64"],
-    "use one of these",
+    "use one of the allowed values",
   );
   return word === undefined ? undefined : architectures[word];
 }
@@ -131,7 +131,7 @@ function readDeploy(cursor: Cursor): Resources {
   reservations?.mappedKeys("services.NAME.deploy.resources.reservations");
   const { cpus, memory } = limits?.mappedKeys("services.NAME.deploy.resources.limits") ?? {};
   const { condition } = restart_policy?.mappedKeys("services.NAME.deploy.restart_policy") ?? {};
-  if (condition?.oneOf(["none", "on-failure", "any"], "use one of these") === "none")
+  if (condition?.oneOf(["none", "on-failure", "any"], "use one of the allowed values") === "none")
     rejectNoRestart(condition);
   return limitsOf(memory, cpus);
 }
@@ -151,7 +151,7 @@ function requireSingleReplica(cursor: Cursor): void {
   if (count !== undefined && count !== 1)
     cursor.refuse(
       "requests a replica count other than 1",
-      "set it to 1: the stack file determines where services run",
+      "set it to 1, and use the stack file to choose where services run",
       "1",
     );
 }
@@ -161,14 +161,16 @@ function validateRestart(cursor: Cursor): void {
   const text = cursor.text();
   if (text === undefined) return;
   if (/^on-failure:\d+$/.test(text)) cursor.refuse("limits the number of restarts", "use on-failure");
-  else if (cursor.oneOf(["no", "on-failure", "always", "unless-stopped"], "use one of these") === "no")
+  else if (
+    cursor.oneOf(["no", "on-failure", "always", "unless-stopped"], "use one of the allowed values") === "no"
+  )
     rejectNoRestart(cursor);
 }
 
 function rejectNoRestart(cursor: Cursor): void {
   cursor.refuse(
-    "disables restarts, but the stack always restarts containers: a one-off job would run in a loop",
-    "use always for a service; otherwise remove it and run it manually",
+    "disables restarts, but the stack always restarts containers, so a one-off job would run in a loop",
+    "use `always` for a long-running service; remove a one-off job from the file and run the job manually",
   );
 }
 
@@ -186,7 +188,7 @@ function readPorts(cursor: Cursor): VendorPort[] {
   return [...ports.values()];
 }
 
-/** `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, an IPv6 address with or without brackets. */
+/** Parses `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`. An IPv6 address may be written with or without brackets. */
 function shortForm(item: Cursor): VendorPort[] {
   const [ports = "", protocol] = (item.text() ?? "").split("/");
   const [host, target] = lastColon(ports);
@@ -225,11 +227,15 @@ function pairPorts(
   address: string | undefined,
 ): VendorPort[] {
   if (protocol !== undefined && protocol.toLowerCase() !== "tcp")
-    return item.refuse(`publishes ${protocol}`, "remove it: only TCP is supported", "tcp") ?? [];
+    return (
+      item.refuse(`publishes ${protocol}`, "remove the port, because only TCP is supported", "tcp") ?? []
+    );
   if (published.length === 0)
     return item.refuse("lets Docker choose a random host port", "write PUBLISHED:TARGET") ?? [];
   if (published.length !== targets.length)
-    return item.refuse("has ranges of different length", "publish as many ports as the container has") ?? [];
+    return (
+      item.refuse("has ranges of different length", "use host and container ranges of the same length") ?? []
+    );
   if ([...published, ...targets].some((port) => port < 1 || port > 65_535))
     return item.refuse("is not a valid port", "write a number from 1 to 65535") ?? [];
   const everywhere = address === undefined || ["", "0.0.0.0", "::"].includes(address);

@@ -31,7 +31,7 @@ export function describeVariableProblem(
   const remedy = `set ${variable}=… in ${envFile}, or add a default: \${${variable}:-…}`;
   if (problem.kind === "unset")
     return {
-      message: `the variable ${variable} has no value: Compose would substitute an empty string`,
+      message: `the variable ${variable} has no value, so Compose would substitute an empty string`,
       remedy,
     };
   return {

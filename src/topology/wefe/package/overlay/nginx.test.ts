@@ -19,7 +19,7 @@ const text = `server {
 }
 `;
 
-test("sets the host and port of the given locations and preserves all other text", () => {
+test("the overlay sets the host and port of the given locations and preserves all other text", () => {
   const result = overlayNginx(file, text, [
     { location: "manager-website", host: "10.0.0.9", port: "kept" },
     { location: "manager-service", host: "10.0.0.9", port: 8085 },
@@ -52,7 +52,7 @@ describe("location syntax", () => {
     "location /manager-service/ { limit_except GET { deny all; } proxy_pass https://a:1; }",
     "location /manager-service/\n{\n  proxy_pass\n    http://a:1;\n}",
     "location /manager-service/ { if ($x) { proxy_pass http://a:1; } }",
-  ])("%s", (written) => {
+  ])("proxy_pass is found in %s", (written) => {
     const upstream = { location: "manager-service", host: "10.0.0.9", port: 8085 };
     expect(overlayNginx(file, written, [upstream]).text).toBe(written.replace("a:1", "10.0.0.9:8085"));
   });
@@ -73,12 +73,15 @@ test.each([
   { servers: "server host.service:85 max_fails=3; keepalive 8;", port: "kept", to: "http://10.0.0.9:85/a/" },
   { servers: "server host.service;", port: "kept", to: "http://10.0.0.9:80/a/" },
   { servers: "server a:1; server b:2;", port: 8085, to: "http://10.0.0.9:8085/a/" },
-] as const)("an upstream with $servers and port $port", ({ servers, port, to }) => {
-  const written = `upstream web { ${servers} }\nserver { location /a/ { proxy_pass http://web/a/; } }`;
-  const result = overlayNginx(file, written, [{ location: "a", host: "10.0.0.9", port }]);
-  expect(result.findings).toEqual([]);
-  expect(result.text).toBe(written.replace("http://web/a/", to));
-});
+] as const)(
+  "with upstream servers $servers and port $port, proxy_pass becomes $to",
+  ({ servers, port, to }) => {
+    const written = `upstream web { ${servers} }\nserver { location /a/ { proxy_pass http://web/a/; } }`;
+    const result = overlayNginx(file, written, [{ location: "a", host: "10.0.0.9", port }]);
+    expect(result.findings).toEqual([]);
+    expect(result.text).toBe(written.replace("http://web/a/", to));
+  },
+);
 
 test.each(["server a:85; server b:85;", "server unix:/run/web.sock;", "", "server [::1]:85;"])(
   "the port of an upstream with %s cannot be kept",

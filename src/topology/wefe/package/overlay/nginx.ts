@@ -34,8 +34,8 @@ interface Routes {
 }
 
 /**
- * Sets host and port of `proxy_pass` in the given locations, preserving all other text. For a `proxy_pass` to an
- * `upstream` block, the kept port is that of the block's only server.
+ * Sets the host and port of `proxy_pass` in the given locations, preserving all other text. If `proxy_pass` refers to
+ * an `upstream` block and the port is `kept`, the port of the block's only server is used.
  */
 export function overlayNginx(file: string, text: string, upstreams: readonly Upstream[]): Overlaid {
   const { passes, groups } = routesOf(tokens(text));
@@ -43,9 +43,9 @@ export function overlayNginx(file: string, text: string, upstreams: readonly Ups
   const findings: Finding[] = [];
   const edits: { from: number; to: number; text: string }[] = [];
   for (const { location, host, port } of upstreams) {
-    const meant = passes.filter(({ path }) => foldersOf(path).includes(location));
-    if (meant.length === 0) findings.push(noLocation(file, location));
-    for (const { path, url } of meant) {
+    const matching = passes.filter(({ path }) => foldersOf(path).includes(location));
+    if (matching.length === 0) findings.push(noLocation(file, location));
+    for (const { path, url } of matching) {
       const parts =
         /^(?<quote>["']?)(?<scheme>https?:\/\/)(?<host>[^:/"'$]+)(?::(?<port>\d+))?(?<rest>[\s\S]*)$/.exec(
           url.text,
@@ -142,6 +142,6 @@ function noAddress(file: string, path: string, url: Token): Finding {
     message: "has no replaceable host",
     found: url.text,
     allowed: "http://HOST:PORT",
-    remedy: "use a literal address: variables and upstreams with several servers are not supported",
+    remedy: "use a literal address, because variables and upstreams with several servers are not supported",
   });
 }

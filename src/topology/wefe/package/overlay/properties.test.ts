@@ -28,12 +28,12 @@ describe("properties are parsed as in Java", () => {
     { text: "a=\\", values: { a: "" } },
     { text: "a=C:\\users\nb=2", values: { a: "C:users", b: "2" } },
     { text: "\uFEFFa=1", values: { "\uFEFFa": "1" } },
-    // Found by comparing with Java 17 on random files.
+    // These cases were found by comparing the parser with Java 17 on random files.
     { text: "ba\\\n c=1", values: { bac: "1" } },
     { text: "\\\n# comment", values: {} },
     { text: "a=1\\\n\nb=2", values: { a: "1", b: "2" } },
     { text: "\\\\\\\n x", values: { "\\x": "" } },
-  ])("$text", ({ text, values }) => {
+  ])("$text is parsed as $values", ({ text, values }) => {
     expect(Object.fromEntries(readProperties(text))).toEqual(values);
   });
 });
@@ -47,7 +47,7 @@ describe("a key is set in place", () => {
     { text: "a=\nb=2", to: "a=9\nb=2" },
     { text: "a=1,\\\n  2\nb=2", to: "a=9\nb=2" },
     { text: "#a=0\n  a = 1\n", to: "#a=0\n  a = 9\n" },
-  ])("$text", ({ text, to }) => {
+  ])("$text becomes $to", ({ text, to }) => {
     const result = set(text, { a: "9" });
     expect(result.text).toBe(to);
     expect(result.findings).toEqual([]);

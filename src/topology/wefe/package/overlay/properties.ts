@@ -10,9 +10,9 @@ export function readProperties(text: string): Map<string, string> {
 }
 
 /**
- * Sets properties by key, preserving comments, order and all other lines. A missing key is appended, with a warning,
- * because a release may have renamed it. For a duplicate key the last occurrence, which Java uses, is set, with a
- * warning.
+ * Sets properties by key, preserving comments, order and all other lines. A missing key is appended and reported as a
+ * warning, because a release may have renamed the key. If a key occurs more than once, the last occurrence is set,
+ * because Java uses that one. Duplicate keys are also reported as warnings.
  */
 export function overlayProperties(
   file: string,
@@ -97,8 +97,8 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 /**
- * Escapes a value for Java, which reads these files as ISO 8859-1. The library's function also escapes `:` and `=`,
- * which would change the files of deployed services, and so replace their containers.
+ * Escapes a value for Java, which reads these files as ISO 8859-1. The library's escape function is not used, because
+ * it also escapes `:` and `=`. That would change the files of deployed services and replace their containers.
  */
 function escapedValue(value: string): string {
   return value.replace(
@@ -119,6 +119,6 @@ function duplicateKey(file: string, key: string, same: readonly PropertyNode[]):
   return keyFinding("overlay-twice", { file, line: lines.at(-1) ?? 1 }, key, {
     message: `the key ${key} occurs ${same.length} times; the last occurrence takes effect and is set`,
     found: `lines ${lines.join(", ")}`,
-    remedy: "ask the vendor which one is intended",
+    remedy: "ask the vendor which of the values is intended",
   });
 }

@@ -13,7 +13,7 @@ machines:
 jobs: []
 `;
 
-test("sets a value in every list item and preserves all other text", () => {
+test("the overlay sets a value in every list item and preserves all other text", () => {
   expect(overlayYaml(file, text, [{ path: ["machines", "[]", "ip"], value: "10.0.0.7" }])).toEqual({
     text: text.replaceAll("127.0.0.1", "10.0.0.7"),
     changes: [
@@ -29,7 +29,7 @@ test.each([
   { path: ["machines", 1, "ip"], value: "it's", to: "ip: 'it''s'" },
   { path: ["machines", 0, "ssh_port"], value: 2222, to: "ssh_port: 2222\n" },
   { path: ["machines", 0, "ip"], value: "yes: no", to: 'ip: "yes: no" # the host' },
-])("$value at $path", ({ path, value, to }) => {
+])("setting $value at $path produces $to", ({ path, value, to }) => {
   const result = overlayYaml(file, text, [{ path, value }]);
   expect(result.text).toContain(to);
   expect(result.changes).toHaveLength(1);
@@ -60,7 +60,7 @@ describe("a missing value is reported", () => {
     { path: ["machines", 5, "ip"], key: "machines[5].ip" },
     { path: ["jobs", "[]", "ip"], key: "jobs[].ip" },
     { path: ["machines"], key: "machines" },
-  ])("$key", ({ path, key }) => {
+  ])("$key is reported as missing", ({ path, key }) => {
     expect(overlayYaml(file, text, [{ path, value: "x" }])).toMatchObject({
       text,
       changes: [],
@@ -68,7 +68,7 @@ describe("a missing value is reported", () => {
     });
   });
 
-  test("a file that is not valid YAML", () => {
+  test("a file that is not valid YAML is reported", () => {
     expect(overlayYaml(file, "a: [", [{ path: ["a"], value: 1 }])).toMatchObject({
       text: "a: [",
       findings: [{ message: "not valid YAML" }],

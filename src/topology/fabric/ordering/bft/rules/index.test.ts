@@ -34,14 +34,14 @@ test.each([
 
 test.each([
   { zones: ["a", "b", "c", "d"], findings: [] },
-  // Three of four must sign each block, so no zone may have two.
+  // Three of four orderers must sign each block, so no zone may contain two orderers.
   { zones: ["a", "b", "c", "a"], findings: ["fabric.ordering.orderers orderer-zones"] },
 ])("reports $findings for orderers in the zones $zones", ({ zones, findings }) => {
   const servers = Object.values(four).map((server, index) => [`servers.${server}.zone`, zones[index]]);
   expect(found({ tier: "production", ...Object.fromEntries(servers) })).toEqual(findings);
 });
 
-test("orderers on BFT belong to an organisation, as on Raft", () => {
+test("BFT orderers must belong to an organisation, like Raft orderers", () => {
   expect(found({ "fabric.ordering.organization": undefined })).toEqual([
     "fabric.ordering.organization ordering-organization",
   ]);

@@ -28,7 +28,7 @@ const bftTimes: Rule<BftOrderingSettings> = {
           message: `a channel cannot start if ${sooner} is 0 or longer than ${later}`,
           found: `${options[sooner]} ms, with ${later} ${options[later]} ms`,
           allowed: `1 ms to ${options[later]} ms`,
-          remedy: "remove both to use the defaults",
+          remedy: `remove ${sooner} and ${later} to use the defaults`,
         }),
       );
   },

@@ -31,7 +31,7 @@ describe("duplicate id", () => {
       change: { "fabric.ordering.kafka.kafka3.id": 1, "fabric.ordering.kafka.kafka4.id": 1 },
       paths: ["kafka.kafka3.id", "kafka.kafka4.id"],
     },
-  ])("ids are unique in their cluster: %j", ({ change, paths }) => {
+  ])("the unique id rule evaluates %j", ({ change, paths }) => {
     expect(pathsOf(duplicateId, fabricWith(change).ordering)).toEqual(paths);
   });
 });
@@ -43,13 +43,16 @@ describe("kafka heap", () => {
     { tier: "trial", absolute: "32MiB", warned: true },
     { tier: "economy", absolute: "49MiB", warned: false },
     { tier: "production", absolute: "49MiB", warned: false },
-  ])("blocks of $absolute in $tier cause a warning: $warned", ({ tier, absolute, warned }) => {
-    const stack = settingsWith({
-      tier,
-      "fabric.ordering.batch": { absoluteMaxBytes: absolute },
-    }) as FabricStack;
-    expect(pathsOf(kafkaHeap, stack)).toEqual(warned ? ["fabric.ordering.batch.absoluteMaxBytes"] : []);
-  });
+  ])(
+    "the heap size rule evaluates blocks of $absolute in tier $tier (warning: $warned)",
+    ({ tier, absolute, warned }) => {
+      const stack = settingsWith({
+        tier,
+        "fabric.ordering.batch": { absoluteMaxBytes: absolute },
+      }) as FabricStack;
+      expect(pathsOf(kafkaHeap, stack)).toEqual(warned ? ["fabric.ordering.batch.absoluteMaxBytes"] : []);
+    },
+  );
 });
 
 describe("kafka plaintext", () => {
@@ -59,7 +62,7 @@ describe("kafka plaintext", () => {
     { tier: "trial", tls: undefined, warned: true },
     { tier: "production", tls: false, warned: true },
     { tier: "trial", tls: true, warned: false },
-  ])("tier $tier, tls $tls warns of plain traffic: $warned", ({ warned, ...written }) => {
+  ])("the plaintext rule evaluates tls=$tls in tier $tier (warning: $warned)", ({ warned, ...written }) => {
     const changes = {
       tier: written.tier,
       "fabric.ordering.tls": written.tls,
@@ -108,10 +111,13 @@ describe("public address", () => {
     { server: "k1", address: "2a00::1", warned: true },
     { server: "o1", address: "8.8.8.8", warned: false },
     { server: "p1", address: "8.8.8.8", warned: false },
-  ])("$server at $address causes a warning: $warned", ({ server, address, warned }) => {
-    const stack = settingsWith({ [`servers.${server}.address`]: address }) as FabricStack;
-    expect(pathsOf(publicAddress, stack)).toEqual(warned ? [`servers.${server}.address`] : []);
-  });
+  ])(
+    "the public address rule evaluates $server at $address (warning: $warned)",
+    ({ server, address, warned }) => {
+      const stack = settingsWith({ [`servers.${server}.address`]: address }) as FabricStack;
+      expect(pathsOf(publicAddress, stack)).toEqual(warned ? [`servers.${server}.address`] : []);
+    },
+  );
 });
 
 describe("zookeeper quorum", () => {

@@ -14,8 +14,8 @@ import { singleZone, zoneMajority, zonePartial } from "./zones.js";
 const path = ["fabric", "ordering", "zookeeper"];
 
 /**
- * A ZooKeeper ensemble has 3, 5 or 7 servers: an even number survives no more failures than one less (Fabric docs,
- * kafka.rst).
+ * A ZooKeeper ensemble must have 3, 5 or 7 servers. An even size tolerates no more failures than the odd size below it
+ * (Fabric docs, kafka.rst).
  */
 export const zookeeperQuorum: Rule<KafkaStack> = {
   id: "zookeeper-quorum",
@@ -49,7 +49,7 @@ export const zookeeperSingle: Rule<KafkaStack> = {
         message: "ordering stops when this server is down",
         found: "1 ZooKeeper server",
         allowed: "3, to survive the loss of a server",
-        remedy: "define 3 servers, or add zookeeper-single to consortium:accept",
+        remedy: "define 3 ZooKeeper servers, or add zookeeper-single to consortium:accept",
       }),
     ];
   },
@@ -89,17 +89,17 @@ export const publicAddress: Rule<KafkaStack> = {
       return [
         at(["servers", name, "address"], {
           message: "internal services listen on a public address",
-          found: `${address}, of ${services.join(", ")}`,
+          found: `${address}, used by ${services.join(", ")}`,
           allowed: "a private address, e.g. in 10.0.0.0/8",
           remedy:
-            "set the server's private address and keep the public one as ssh.host; or restrict its firewall to the flows of the plan, then accept public-address",
+            "set address to the server's private address and ssh.host to the public one; or restrict the server's firewall to the flows in the plan and add public-address to consortium:accept",
         }),
       ];
     });
   },
 };
 
-/** A broker may fail without losing acknowledged blocks or stopping channel creation (Fabric docs, kafka.rst). */
+/** Kafka must neither lose blocks nor stop creating channels when a broker fails (Fabric docs, kafka.rst). */
 export const kafkaReplication: Rule<KafkaOrderingSettings> = {
   id: "kafka-replication",
   severity: "error",
@@ -136,7 +136,7 @@ export const kafkaPlaintext: Rule<KafkaStack> = {
             : "plain listeners, bound to the servers' own addresses",
         allowed: "mutual TLS, or a private network that only these servers are on",
         remedy:
-          "set tls: true before the network is created; or restrict ports 2181, 2888, 3888 and 9092 in the firewalls to the stack output `flows`, and accept kafka-plaintext",
+          "set tls: true before the network is created; or firewall ports 2181, 2888, 3888 and 9092 to allow only the connections in the stack output `flows`, and add kafka-plaintext to consortium:accept",
       }),
     ];
   },
@@ -167,7 +167,7 @@ export const kafkaHeap: Rule<KafkaStack> = {
         message: "a few concurrent blocks of this size would exhaust a broker's heap",
         found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
         allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
-        remedy: "lower it, use a higher tier, or add kafka-heap to consortium:accept",
+        remedy: "lower absoluteMaxBytes, use a higher tier, or add kafka-heap to consortium:accept",
       }),
     ];
   },

@@ -16,7 +16,7 @@ test.each([
   { property: "ssl.endpoint.identification.algorithm", refused: true },
   { property: "zookeeper.ssl.truststore.location", refused: true },
   { property: "ssl.enabled.protocols", refused: false },
-])("the broker property $property is refused: $refused", ({ property, refused }) => {
+])("the broker property $property is validated (refused: $refused)", ({ property, refused }) => {
   const { ordering } = fabricWith({ "fabric.ordering.kafkaProperties": { [property]: 8 } });
   expect(pathsOf(kafkaProperties, ordering)).toEqual(refused ? [`kafkaProperties["${property}"]`] : []);
 });
@@ -28,7 +28,7 @@ test.each([
   { property: "delegation.token.master.key", value: "hunter2" },
   { property: "sasl.oauthbearer.token.endpoint.url", value: "https://x" },
   { property: "metrics.url", value: "https://reader:hunter2@10.0.0.9/" },
-])("$property is refused as a secret, and not shown", ({ property, value }) => {
+])("$property is refused as a secret, and its value is not shown", ({ property, value }) => {
   const { ordering } = fabricWith({ "fabric.ordering.kafkaProperties": { [property]: value } });
   const findings = runRules([kafkaProperties], ordering, []);
   expect(findings).toMatchObject([{ path: `kafkaProperties["${property}"]`, found: "(not shown)" }]);

@@ -23,9 +23,9 @@ const managed: Readonly<Record<string, string>> = {
   "log.retention.hours": "unlimited block retention",
   "log.retention.bytes": "unlimited block retention",
   "log.cleanup.policy": "unlimited block retention",
-  "message.max.bytes": "ordering.batch.absoluteMaxBytes and 1 MiB",
-  "replica.fetch.max.bytes": "ordering.batch.absoluteMaxBytes and 1 MiB",
-  "socket.request.max.bytes": "Kafka's 100 MiB, the upper bound of all message sizes",
+  "message.max.bytes": "ordering.batch.absoluteMaxBytes plus 1 MiB",
+  "replica.fetch.max.bytes": "ordering.batch.absoluteMaxBytes plus 1 MiB",
+  "socket.request.max.bytes": "Kafka's default of 100 MiB, which limits all message sizes",
   "zookeeper.clientcnxnsocket": "ordering.tls",
   "security.inter.broker.protocol": "ordering.tls",
   "authorizer.class.name": "ordering.tls",
@@ -33,21 +33,21 @@ const managed: Readonly<Record<string, string>> = {
   "allow.everyone.if.no.acl.found": "ordering.tls",
 };
 
-/** TLS keys, trust stores and verification, which the plan sets. The user may set versions and cipher suites. */
+/** Matches the managed TLS properties: keys, trust stores and verification. Versions and ciphers may be set. */
 const managedTls = /^(zookeeper\.|listener\.name\.[^.]+\.)?ssl\.(client|key|trust|endpoint|engine)/;
 
 /** Kafka's PASSWORD-type properties, including per-listener ones, and similarly named plugin properties. */
 const secretProperty =
   /password|secret|token|credential|jaas\.config|(keystore|master|private)\.key|certificate\.chain|truststore\.certificates/;
 
-/** Checks whether a property is or contains a secret. These properties appear in the committed plan. */
+/** Checks whether a property is or contains a secret. Broker properties appear in the plan, which may be committed. */
 function isSecret(property: string, value: string): boolean {
   return secretProperty.test(property) || redactCredentials(value) !== value;
 }
 
 function originOf(property: string): string | undefined {
-  // Not broker properties: Kafka's start script, which is not used, reads them as KAFKA_…_OPTS.
-  if (/(^|\.)opts$/.test(property)) return "the tier: JVM options cannot be set";
+  // These are not broker properties. Only Kafka's start script reads them, as KAFKA_…_OPTS, and it is not used.
+  if (/(^|\.)opts$/.test(property)) return "the tier (JVM options cannot be set)";
   return managed[property] ?? (managedTls.test(property) ? "ordering.tls" : undefined);
 }
 
@@ -65,19 +65,19 @@ export const kafkaProperties: Rule<KafkaOrderingSettings> = {
       if (origin === undefined)
         return [
           at(["kafkaProperties", property], {
-            message: "a broker property that holds a secret",
+            message: "this broker property holds a secret",
             found: "(not shown)",
             allowed:
-              "non-sensitive properties: they appear in the plan and in the broker's configuration file",
-            remedy: "remove it, and change the secret if this file was committed",
+              "non-sensitive properties, because they appear in the plan and in the broker's configuration file",
+            remedy: "remove the property, and change the secret if this file was committed",
           }),
         ];
       return [
         at(["kafkaProperties", property], {
-          message: "a managed broker property",
+          message: "this broker property is managed by the stack",
           found: secret ? "(not shown)" : String(value),
           allowed: `properties that the stack does not manage; this one is determined by ${origin}`,
-          remedy: "remove it",
+          remedy: "remove the property",
         }),
       ];
     });

@@ -12,13 +12,16 @@ test.each([
   { tier: "production", zones: [undefined], warned: true },
   { tier: "economy", zones: ["a"], warned: true },
   { tier: "trial", zones: ["a"], warned: false },
-])("ordering in zones $zones in $tier causes a warning: $warned", ({ tier, zones, warned }) => {
-  const written = names.map((name, index) => [`servers.${name}.zone`, zones[index % zones.length]]);
-  const stack = settingsWith({ tier, ...Object.fromEntries(written) }) as FabricStack;
-  expect(pathsOf(singleZone, stack)).toEqual(warned ? ["servers"] : []);
-});
+])(
+  "the single-zone rule evaluates zones $zones in tier $tier (warning: $warned)",
+  ({ tier, zones, warned }) => {
+    const written = names.map((name, index) => [`servers.${name}.zone`, zones[index % zones.length]]);
+    const stack = settingsWith({ tier, ...Object.fromEntries(written) }) as FabricStack;
+    expect(pathsOf(singleZone, stack)).toEqual(warned ? ["servers"] : []);
+  },
+);
 
-test("brokers in 3 zones do not make up for ZooKeeper in one", () => {
+test("ZooKeeper in a single zone is reported even if the brokers span 3 zones", () => {
   const stack = settingsWith({
     "servers.zk1.zone": "a",
     "servers.zk2.zone": "a",
@@ -45,10 +48,13 @@ test.each([
   { tier: "production", zones: ["a", "a", "a", "b", "c"], warned: true },
   { tier: "trial", zones: ["a", "a", "a", "b", "c"], warned: false },
   { tier: "production", zones: ["a", "a", "a", "b", "b"], warned: false },
-])("five ZooKeeper servers in zones $zones in $tier cause a majority warning: $warned", (one) => {
-  const stack = settingsWith({ tier: one.tier, ...fiveIn(one.zones) }) as FabricStack;
-  expect(pathsOf(zoneMajority, stack)).toEqual(one.warned ? ["fabric.ordering.zookeeper"] : []);
-});
+])(
+  "the zone-majority rule evaluates five ZooKeeper servers in zones $zones in tier $tier (warning: $warned)",
+  (one) => {
+    const stack = settingsWith({ tier: one.tier, ...fiveIn(one.zones) }) as FabricStack;
+    expect(pathsOf(zoneMajority, stack)).toEqual(one.warned ? ["fabric.ordering.zookeeper"] : []);
+  },
+);
 
 test.each([
   { zones: ["a", "b", "c", "a"], paths: [] },

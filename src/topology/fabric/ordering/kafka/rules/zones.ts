@@ -35,14 +35,15 @@ export const singleZone: Rule<KafkaStack> = {
       at(["servers"], {
         message: "the loss of one zone may stop ordering",
         found: shown.join("; "),
-        allowed: "3 zones or more for each",
-        remedy: "spread them and set each server's zone, or add single-zone to consortium:accept",
+        allowed: "3 zones or more each for ZooKeeper and Kafka",
+        remedy:
+          "spread the services over 3 zones and set each server's zone, or add single-zone to consortium:accept",
       }),
     ];
   },
 };
 
-/** No zone holds half of an ensemble: losing that zone would lose the majority. */
+/** No zone may hold half or more of an ensemble, because ZooKeeper would lose its majority with that zone. */
 export const zoneMajority: Rule<KafkaStack> = {
   id: "zone-majority",
   needsServers: true,
@@ -61,7 +62,7 @@ export const zoneMajority: Rule<KafkaStack> = {
           message: `ordering stops when zone ${zone} is lost`,
           found: `${count} of ${zones.length} ZooKeeper servers in zone ${zone}`,
           allowed: `at most ${Math.ceil(zones.length / 2) - 1} in one zone`,
-          remedy: "move one of them to another zone, or add zone-majority to consortium:accept",
+          remedy: "move a ZooKeeper server to another zone, or add zone-majority to consortium:accept",
         }),
       );
   },

@@ -26,12 +26,12 @@ test.each([
   expect(rulesIn({ tier, "fabric.ordering.orderers": orderers })).toEqual(rules);
 });
 
-test("orderers on servers without a zone may fail together", () => {
+test("orderers on servers without a zone are assumed to share a failure domain", () => {
   const zones = Object.fromEntries(["o1", "o2", "o3"].map((name) => [`servers.${name}.zone`, undefined]));
   expect(rulesIn(zones)).toEqual(["orderer-zones"]);
 });
 
-test("an orderer belongs to the ordering organisation or to one with peers", () => {
+test("an orderer must belong to the ordering organisation or to an organisation with peers", () => {
   expect(found({ "fabric.ordering.organization": undefined })).toMatchObject([
     { rule: "ordering-organization", path: "fabric.ordering.organization" },
   ]);

@@ -49,7 +49,7 @@ export const ordererZones: Rule<FabricStack> = {
           found: `${length} of ${orderers.length} orderers in ${zone === "" ? "no known zone" : `zone ${zone}`}`,
           allowed: `at most ${orderers.length - needed} in one zone`,
           remedy:
-            "spread them over more zones and set each server's zone, or add orderer-zones to consortium:accept",
+            "spread the orderers over more zones and set each server's zone, or add orderer-zones to consortium:accept",
         }),
       );
   },

@@ -12,11 +12,11 @@ export const orderingOrganization: Rule<RaftOrderingSettings | BftOrderingSettin
     if (!organization && names.length > 0)
       return [
         at(["organization"], {
-          message: "orderers without an organisation",
-          found: `nothing, with ${names.join(", ")}`,
-          allowed: "the organisation that runs them",
+          message: "the orderers have no organisation",
+          found: `no organisation for ${names.join(", ")}`,
+          allowed: "the organisation that runs the orderers",
           remedy:
-            "set organization: { domain: example.com }, or list them as orderers of an organisation with peers",
+            "set organization: { domain: example.com }, or list the orderers under an organisation with peers",
         }),
       ];
     if (organization && names.length === 0)
@@ -25,7 +25,8 @@ export const orderingOrganization: Rule<RaftOrderingSettings | BftOrderingSettin
           message: `${organization.name} runs no orderer`,
           found: "no orderers",
           allowed: "one orderer or more",
-          remedy: "list its orderers, or remove organization if other organisations run them all",
+          remedy:
+            "list the organisation's orderers, or remove ordering.organization if other organisations run all orderers",
         }),
       ];
     return [];

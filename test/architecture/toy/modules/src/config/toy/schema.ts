@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { name } from "../server-schema.js";
 
-/** A toy network: members that count together. */
+/** The schema of a toy network, whose members each keep a counter. */
 export const toy = z.strictObject({
   members: z
-    .record(name, z.strictObject({ server: name.meta({ description: "Server it runs on." }) }))
+    .record(name, z.strictObject({ server: name.meta({ description: "Server that the member runs on." }) }))
     .meta({ description: "Members by name." }),
 });
 
