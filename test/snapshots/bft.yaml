@@ -1,49 +1,49 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: 59fee44d916503aa
-  bar.org5.example.com-quorum-check: 0d25e3c1e9ceed34
-  fabric-genesis: 29c2986584db44b3
-  fabric-teardown: 40ef6115cc4a7eb2
-  foo27.org5.example.com-in-sync: aebfe15feba746c2
-  foo27.org5.example.com-quorum-check: ad23eb2a33c98b89
-  images-push: fe6aec4377f8b5aa
-  images-registry-ready: d728986d847c035f
-  mycc-23664-mychannel-bar.org5.example.com-ready: 63b1c945a7dea74d
-  mycc-23664-mychannel-foo27.org5.example.com-ready: efc85ade2930015f
-  mycc-23664-mychannel-peer0.org1.example.com-ready: e67ae80719b72528
-  mychannel-anchors-Org1: 6fa171e809d6bf2b
-  mychannel-anchors-Org5: cdd36a5b7847f9e1
-  mychannel-config: 7683f5d5914ae484
-  mychannel-genesis: b9e3813e79d7e6b4
-  mychannel-genesis-hash: 51c6d50be90c560d
-  mychannel-join-Org1: 212a780e70c1f9f7
-  mychannel-join-Org5: af2f36521a0cc7a8
-  mychannel-managed: 77a3ec6183e755e1
-  mychannel-mycc-approve-Org1: 696065e7033f3a80
-  mychannel-mycc-approve-Org5: 46b9724f55cd0624
-  mychannel-mycc-commit: 5e609ff6c6664140
-  mychannel-mycc-install-Org1: ab73dbf86eb6ebcc
-  mychannel-mycc-install-Org5: b584cf24964c7bff
-  mychannel-smoke: 5d4c45bd85cc8352
-  orderer0.example.com-in-sync: 2c6909697f94a571
-  orderer0.example.com-quorum-check: 61d7c4957f615e4a
-  orderer1.example.com-in-sync: f2acdc2f1846b614
-  orderer1.example.com-quorum-check: fec616c79b2a6f4e
-  orderer2.example.com-in-sync: 0aae2e13b50c6fcc
-  orderer2.example.com-quorum-check: 13a4c9f03fe74a0d
-  orderer3.example.com-in-sync: f9f4772075775b75
-  orderer3.example.com-quorum-check: d99c02606d874b89
-  orderers-formed: 77a5c396cd81047f
-  orderers-ready: de70f5d388c9bdac
-  peer0.org1.example.com-in-sync: 1f1fb53b5f59caf9
-  peer0.org1.example.com-quorum-check: 8a13605f03430152
-  peers-Org1-formed: f1fab85bd98a7a1d
-  peers-Org1-ready: 1986ea3088c7a0c9
-  peers-Org5-formed: fac4561ba6daf3ca
-  peers-Org5-ready: e6e14b52a66f9807
-  preflight: ad7b60f3604ea3ba
-  revision: e0382752bcf1c4fc
-  revision-publish: c0fbf31c1149ace1
-  s4-load-images: 2c041a28e1e2e301
+  bar.org5.example.com-in-sync: dd50cefed18ee5fa
+  bar.org5.example.com-quorum-check: 0c5b59ca7889dcf3
+  fabric-genesis: 0af7cb3ac3b607d6
+  fabric-teardown: f278ceadda45c125
+  foo27.org5.example.com-in-sync: 5300e2f148f1d39f
+  foo27.org5.example.com-quorum-check: c61e229bd3b7a0ee
+  images-push: 43ab528e4b7c3f39
+  images-registry-ready: 1e15444a9c0f02f1
+  mycc-23664-mychannel-bar.org5.example.com-ready: 0adbb662f74bac1d
+  mycc-23664-mychannel-foo27.org5.example.com-ready: abc9ad2a6dc99bae
+  mycc-23664-mychannel-peer0.org1.example.com-ready: ae5de8acff915e15
+  mychannel-anchors-Org1: 79a2aab695f36a67
+  mychannel-anchors-Org5: c6ee265fd3835d5d
+  mychannel-config: 598aefb5c4a1b24d
+  mychannel-genesis: b3a753ab29e25882
+  mychannel-genesis-hash: 294dd6552458a368
+  mychannel-join-Org1: 472ef158e0f24de8
+  mychannel-join-Org5: c8cddb11ecaa1fde
+  mychannel-managed: d848a45bdc4f8842
+  mychannel-mycc-approve-Org1: 7e01743f14688b4f
+  mychannel-mycc-approve-Org5: 189cbaa73a4789db
+  mychannel-mycc-commit: beab799b05fdc67a
+  mychannel-mycc-install-Org1: 75848ded1dbd0f53
+  mychannel-mycc-install-Org5: be24b08f267825ad
+  mychannel-smoke: f9423d7cd0c71e0a
+  orderer0.example.com-in-sync: 47bfd033be019d65
+  orderer0.example.com-quorum-check: 8ed8959582f3a76c
+  orderer1.example.com-in-sync: cd2b4b7050c5e2f7
+  orderer1.example.com-quorum-check: 4b41086a7f749dd1
+  orderer2.example.com-in-sync: e4962b8f4f8c8ff1
+  orderer2.example.com-quorum-check: a51d46d56bea83cb
+  orderer3.example.com-in-sync: e6f5640d365aceb1
+  orderer3.example.com-quorum-check: 3258939630e2a668
+  orderers-formed: 3ce2072268c0ea8c
+  orderers-ready: b4e6b02a6073f330
+  peer0.org1.example.com-in-sync: 256412866a1d0a2f
+  peer0.org1.example.com-quorum-check: 24df649e8afaaba4
+  peers-Org1-formed: 20047ba3b24eb005
+  peers-Org1-ready: fe67b397d5fdeed5
+  peers-Org5-formed: 0573479fbbf849c7
+  peers-Org5-ready: ba4928664d3dd418
+  preflight: a3cd98434bbda60b
+  revision: debde48527b782a9
+  revision-publish: dd868c812ad1448f
+  s4-load-images: 9a8dc009daf5aef5
 command:remote:Command:
   s1-prepare: 6fd9b6bb58c3b46b
   s2-prepare: f32bca31ee120c29
@@ -89,10 +89,10 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: c969c32fe4bfcc7e
 pulumi:providers:docker:
-  s1-docker: e9cc4406e479e852
-  s2-docker: 5ca1d897a889666e
-  s3-docker: 5fe713bc2ce8fa96
-  s4-docker: eed78f3ff0c77c10
+  s1-docker: a08b0ff208aa5d02
+  s2-docker: fa3d4ec747e53913
+  s3-docker: f3b787cd90199b7c
+  s4-docker: ad5fef256d7056c7
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

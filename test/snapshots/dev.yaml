@@ -1,47 +1,47 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: 7327fabba32c315d
-  bar.org5.example.com-quorum-check: a59252b28bf2a01e
-  fabric-genesis: bdc4dd37c0951cbf
-  fabric-teardown: ad1023e94faa1afb
-  foo27.org5.example.com-in-sync: e5c20734fd32c104
-  foo27.org5.example.com-quorum-check: 647921bc1e26de83
-  images-push: 230905532f734a29
-  images-registry-ready: 7d6817bda0f386b8
-  mycc-23664-mychannel-bar.org5.example.com-ready: 8097a33bf067d5ce
-  mycc-23664-mychannel-foo27.org5.example.com-ready: 2463ad502120c2ea
-  mycc-23664-mychannel-peer0.org1.example.com-ready: b2514a9b772695a5
-  mychannel-anchors-Org1: a4ead5ab4f98ab3f
-  mychannel-anchors-Org5: 132a8054e964d36d
-  mychannel-config: bf5b9519c5c6c20b
-  mychannel-genesis: 7296501d8f11e0e3
-  mychannel-genesis-hash: 7a30768dee4d0228
-  mychannel-join-Org1: 33de7031a477f7e7
-  mychannel-join-Org5: 93117fa98d50e576
-  mychannel-managed: 8c74debaaa1fa4e7
-  mychannel-mycc-approve-Org1: 0254cf3b513a7154
-  mychannel-mycc-approve-Org5: 8ae63561a13aadf6
-  mychannel-mycc-commit: 4bf6fc3fb74332b6
-  mychannel-mycc-install-Org1: c482e2dd6ebe1df1
-  mychannel-mycc-install-Org5: 26717d677c0f13b9
-  mychannel-smoke: a684baeb71db02fa
-  orderer0.example.com-in-sync: e5be62b503920348
-  orderer0.example.com-quorum-check: b5e6724bbed67e2c
-  orderer1.example.com-in-sync: 0daa2f3d29a81228
-  orderer1.example.com-quorum-check: 3e75c9a77aa227f2
-  orderer2.example.com-in-sync: d3a1a1e46c33aaea
-  orderer2.example.com-quorum-check: 61fb9a463b535b96
-  orderers-formed: e5d9b455e446a1f8
-  orderers-ready: 24d45a83f5aa99af
-  peer0.org1.example.com-in-sync: 224c51e4b52f5ee5
-  peer0.org1.example.com-quorum-check: f40d4a10aa9c6357
-  peers-Org1-formed: 37fa5af7bf212f60
-  peers-Org1-ready: 61dda4c23eb91c01
-  peers-Org5-formed: 7068e8fa927b3041
-  peers-Org5-ready: 1a455d32c4142fe9
-  preflight: 97861c3fc1cbcb05
-  revision: 1ecac6e4c50f1209
-  revision-publish: 90b8655aa9c18d36
-  s1-load-images: 939563f143269bcc
+  bar.org5.example.com-in-sync: fbb0042d9a0d7cb9
+  bar.org5.example.com-quorum-check: 590a57bc8685b025
+  fabric-genesis: e572fc60e0f8eaa8
+  fabric-teardown: 2a022d899a6cc479
+  foo27.org5.example.com-in-sync: 885d430108460537
+  foo27.org5.example.com-quorum-check: 0837872dddcbded0
+  images-push: da6a4438142f88c4
+  images-registry-ready: 1c9402a4ed4ba55c
+  mycc-23664-mychannel-bar.org5.example.com-ready: 1d31fcf6507a6714
+  mycc-23664-mychannel-foo27.org5.example.com-ready: c05ee0f89d9ac600
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 253085bb4d8e0bf7
+  mychannel-anchors-Org1: c848cafb7f03aea3
+  mychannel-anchors-Org5: ec036095f6df4580
+  mychannel-config: a0b724d58360408b
+  mychannel-genesis: d61818a659449fe7
+  mychannel-genesis-hash: 78c25da2bdbbafb2
+  mychannel-join-Org1: 7ba1670767ed798e
+  mychannel-join-Org5: 23ad4fd74568369f
+  mychannel-managed: 76dbf0794e489fdc
+  mychannel-mycc-approve-Org1: da4430c01e1cdd79
+  mychannel-mycc-approve-Org5: 9ffbf2cd64d7febc
+  mychannel-mycc-commit: 520003cbaadf94dd
+  mychannel-mycc-install-Org1: 72df0a7e900ac2b3
+  mychannel-mycc-install-Org5: 5f86314d9a865e2e
+  mychannel-smoke: 749fa6cbea72d103
+  orderer0.example.com-in-sync: c0a9fe6b1e3fd8f4
+  orderer0.example.com-quorum-check: 78db8c1ec3b90981
+  orderer1.example.com-in-sync: 575ae9bdc0b355c7
+  orderer1.example.com-quorum-check: f2fdb396f808d5a6
+  orderer2.example.com-in-sync: eb1b6e459a59459f
+  orderer2.example.com-quorum-check: e003015a602a66dd
+  orderers-formed: f59c112e9299e43b
+  orderers-ready: 9730369aca71f050
+  peer0.org1.example.com-in-sync: 5c64d5874d75e0aa
+  peer0.org1.example.com-quorum-check: c2e6cf6a3d3decfb
+  peers-Org1-formed: 932b2885ad6f420a
+  peers-Org1-ready: c098492fe6160d5f
+  peers-Org5-formed: 6133aab6d820b1af
+  peers-Org5-ready: 440cb8d10ab05519
+  preflight: 39563f0bb92c2859
+  revision: a55594440f0b393f
+  revision-publish: 4ecc47127fe884c9
+  s1-load-images: 5d2205728ec07232
 command:remote:Command:
   s1-prepare: 5e49bde9499c1ed9
   s2-prepare: 1ee07c2f132e037a
@@ -84,10 +84,10 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
-  s1-docker: 204318f5a4c04981
-  s2-docker: c44c4c371eaecc49
-  s3-docker: 1faaabc4b3d0e329
-  s4-docker: 6fd506f4db6683fc
+  s1-docker: a1ea91d5e8716232
+  s2-docker: 45ddd69cb8a0b410
+  s3-docker: 13371a5a5db96534
+  s4-docker: 7ec780cdab1a127b
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

@@ -1,23 +1,23 @@
 command:local:Command:
-  f1-load-images: f117d2299401d183
-  fisco-console-ready: 1cadb78a66ba2881
-  fisco-formed: ff27948052ab8148
-  fisco-founding: 1244ba5dfeb9e072
-  fisco-ready: 5ca4547b53238216
-  images-push: cfefdebd3ab59317
-  images-registry-ready: 6e43fbb95106d4ae
-  network-teardown: e3d224de770d28a7
-  node0-in-sync: 9298b6693dc979f8
-  node0-quorum-check: 6bb71c2cc334121d
-  node1-in-sync: f9a295f98fc1115f
-  node1-quorum-check: 0b4e30cb15a53010
-  node2-in-sync: caeb44596054013b
-  node2-quorum-check: 9e6abb7e4e057706
-  node3-in-sync: d5a9fb4c3d7b483d
-  node3-quorum-check: 99d3a09188ab2dbc
-  preflight: a36b68271cb8f518
-  revision: 35530750dc6f4e7a
-  revision-publish: 7187528f0bf10cca
+  f1-load-images: 709ffaa1a0aa27a8
+  fisco-console-ready: e69c99cf49d898e3
+  fisco-formed: 69efa2ebcbc432d0
+  fisco-founding: 04c3883155da384e
+  fisco-ready: b702293e4f9a5034
+  images-push: 4de526eb47f3dbce
+  images-registry-ready: fdc784f48a9f2650
+  network-teardown: 8c3f584b58bf1b30
+  node0-in-sync: cf7e05210bc0b5f9
+  node0-quorum-check: a2a5cfa5c2f84b74
+  node1-in-sync: 4cd8ac412b4e2c89
+  node1-quorum-check: 50555b795761900f
+  node2-in-sync: 14db25b1c8a41514
+  node2-quorum-check: b9f1ae6d8860bdc9
+  node3-in-sync: d07892cce11325ee
+  node3-quorum-check: 9f9ed6941a6b6bb2
+  preflight: e525496b0bfe7ee9
+  revision: 26fd09ec209c8e46
+  revision-publish: b7432c6b0d1c7c79
 command:remote:Command:
   f1-prepare: ca3d049436b85380
   f2-prepare: dd9bed098c1114f1
@@ -49,10 +49,10 @@ docker:index/volume:Volume:
   fisco4-node3-log: a7806fb6d5fee0b8
   fisco4-registry-data: 41b98ab69b065030
 pulumi:providers:docker:
-  f1-docker: 9814c7d692fd79ff
-  f2-docker: b6013a6324aa17ec
-  f3-docker: 1f162edf86519739
-  f4-docker: 72499b60fc22da76
+  f1-docker: 872446a9a7a314e0
+  f2-docker: b32963b0cb489d9b
+  f3-docker: 71d7593b9c64ba60
+  f4-docker: 663d21348e51df8a
 random:index/randomBytes:RandomBytes:
   fisco-keys-agency-bank: 93d750715791a4a6
   fisco-keys-agency-union: 93d750715791a4a6

@@ -1,47 +1,47 @@
 command:local:Command:
-  bar.org5.example.com-in-sync: e28c02940ccf224c
-  bar.org5.example.com-quorum-check: 440e3d09d0b83f2c
-  fabric-genesis: 2fb20dcd8ae4819d
-  fabric-teardown: 6c029daa36e4c9c5
-  foo27.org5.example.com-in-sync: 1204d159b8605eff
-  foo27.org5.example.com-quorum-check: c273dc1fdede9cbd
-  images-push: 6924cb465af323a2
-  images-registry-ready: ab352877f3c93a8b
-  mycc-23664-mychannel-bar.org5.example.com-ready: 59aea0180d7377f9
-  mycc-23664-mychannel-foo27.org5.example.com-ready: 8ede2476b6e2b4ff
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 65cd236b9469c302
-  mychannel-anchors-Org1: c5c20fb7a0cd3e14
-  mychannel-anchors-Org5: 997540466806b3ec
-  mychannel-config: c473b3674215bf36
-  mychannel-genesis: 2c030a6e86ea19ee
-  mychannel-genesis-hash: 599f245444ae41b0
-  mychannel-join-Org1: 9a4f57d0b597e198
-  mychannel-join-Org5: f509ec078b1bbf15
-  mychannel-managed: fbef829ac14b24b5
-  mychannel-mycc-approve-Org1: 07eec840c4bb5b0f
-  mychannel-mycc-approve-Org5: 8e5a3921c45d2287
-  mychannel-mycc-commit: 4f01093bc845b974
-  mychannel-mycc-install-Org1: 2b7688919c5a357d
-  mychannel-mycc-install-Org5: 280c226e487493b7
-  mychannel-smoke: 18f096b610429b3f
-  orderer0.example.com-in-sync: 825d4af17964331c
-  orderer0.example.com-quorum-check: d383ea2445d31522
-  orderer0.org1.example.com-in-sync: 30e4e83d9781a6b8
-  orderer0.org1.example.com-quorum-check: 653f3ae83a4a1f53
-  orderer1.example.com-in-sync: fbd4aae4a32f5529
-  orderer1.example.com-quorum-check: 6c5e94a49852456f
-  orderers-formed: 97018324cf2e8a4a
-  orderers-ready: ed81a0c39322fde0
-  peer0.org1.example.com-in-sync: 7723a42b3fec3fa9
-  peer0.org1.example.com-quorum-check: a35c08744ad6376e
-  peers-Org1-formed: 13be83b71afa0d9b
-  peers-Org1-ready: d302ebcd6f63582e
-  peers-Org5-formed: e6b95e0cd3285a09
-  peers-Org5-ready: f85567d84f3d84eb
-  preflight: c2d4386724a7a260
-  revision: 6435fedfac9a7a85
-  revision-publish: 4f8bc60408e3c3b6
-  s4-load-images: 2c041a28e1e2e301
+  bar.org5.example.com-in-sync: 9dcbe065a44cdbb5
+  bar.org5.example.com-quorum-check: 9318a15411eeda32
+  fabric-genesis: b8f59f29acf3cbad
+  fabric-teardown: ff2da45cdc0f8c41
+  foo27.org5.example.com-in-sync: 1edb0827dce4ff01
+  foo27.org5.example.com-quorum-check: 466f79349bb46c31
+  images-push: 6291167cdb3159f7
+  images-registry-ready: 17b582a0b45ee1d1
+  mycc-23664-mychannel-bar.org5.example.com-ready: 70b28289f6d062cd
+  mycc-23664-mychannel-foo27.org5.example.com-ready: 3a994c0e58bf2756
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 901e908d3b770369
+  mychannel-anchors-Org1: bb8d974588d7f2a1
+  mychannel-anchors-Org5: 325cf1e3142c47c3
+  mychannel-config: 28c7a976c21ab80a
+  mychannel-genesis: c5a05bec2049761d
+  mychannel-genesis-hash: 44c08cb613be6dac
+  mychannel-join-Org1: f9f73a58e44d08b4
+  mychannel-join-Org5: 08675d00bcbab97d
+  mychannel-managed: e4d5bf6694eed019
+  mychannel-mycc-approve-Org1: 4c4c8b9ad8f9b348
+  mychannel-mycc-approve-Org5: ebdcb8e890a41fc5
+  mychannel-mycc-commit: 3eae91ff0c237fd9
+  mychannel-mycc-install-Org1: f245d5ae79ddbd90
+  mychannel-mycc-install-Org5: f16326450cbbfac8
+  mychannel-smoke: 4b8691ae7437ef54
+  orderer0.example.com-in-sync: 157d94c5012827d5
+  orderer0.example.com-quorum-check: 5fa2de039990d396
+  orderer0.org1.example.com-in-sync: 8b2370be2ca26de0
+  orderer0.org1.example.com-quorum-check: 7ffe7878f102347b
+  orderer1.example.com-in-sync: d58ff0a666fd4901
+  orderer1.example.com-quorum-check: ea442487a2789a72
+  orderers-formed: c32ed1fc11ad4130
+  orderers-ready: 8e810f3930c6de53
+  peer0.org1.example.com-in-sync: 2ebb01dee7b30a9b
+  peer0.org1.example.com-quorum-check: 35f0f6729171981a
+  peers-Org1-formed: e0a1b08d2c23a4b3
+  peers-Org1-ready: 9d3a41e3a52c0785
+  peers-Org5-formed: e41f5da343dd7d35
+  peers-Org5-ready: d31f42ab93a8e06b
+  preflight: 43ee236294574c55
+  revision: f3eb358c91ac5f56
+  revision-publish: 71f973d9e9693828
+  s4-load-images: 9a8dc009daf5aef5
 command:remote:Command:
   s1-prepare: 5079bb13bd117472
   s2-prepare: 61a4c0429a882601
@@ -84,10 +84,10 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: f21c54928562aa30
 pulumi:providers:docker:
-  s1-docker: e9cc4406e479e852
-  s2-docker: 5ca1d897a889666e
-  s3-docker: 5fe713bc2ce8fa96
-  s4-docker: eed78f3ff0c77c10
+  s1-docker: a08b0ff208aa5d02
+  s2-docker: fa3d4ec747e53913
+  s3-docker: f3b787cd90199b7c
+  s4-docker: ad5fef256d7056c7
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

@@ -1,41 +1,41 @@
 command:local:Command:
-  alpha-clickhouse-ready: 7d3210e396337cf9
-  alpha-iam-portal-web-ready: fe05ffd96b595ec6
-  alpha-iam-web-ready: 5381849d144d5e41
-  alpha-mysql-ready: 49172729abb1e5b8
-  alpha-nacos-ready: b0a0e5c2bc088ccd
-  alpha-redis-ready: 18939ed5f270aa23
-  alpha-wefe-board-service-ready: 7da4aad10dfe1f4a
-  alpha-wefe-board-website-ready: 1c07b981748a2b6c
-  alpha-wefe-flow-ready: d46d977f4de1af5c
-  alpha-wefe-gateway-ready: 47bf4f21215bc29d
-  alpha-wefe-serving-service-ready: 81782f636b7e1cce
-  alpha-wefe-serving-website-ready: a5d4d268f6744953
-  alpha-welab-gateway-ready: 7d182f2781b99876
-  alpha-welab-iam-ready: fa63fce79e00d9a7
-  fisco-console-ready: 8505f6d2ba938c24
-  fisco-formed: 6e19432468bd2cea
-  fisco-founding: 6098253cef45adbd
-  fisco-ready: 5c249223c411ae13
-  images-push: f1fea3c4e2420bac
-  images-registry-ready: 9258d539526e4b8c
-  m1-wefe-files: 8b06b7a72ea5d90c
-  network-teardown: 84b09458f868c866
-  node0-in-sync: 859836e371d7ae26
-  node0-quorum-check: c69ab6b26149a5d5
-  node1-in-sync: 205b5b9f2de90b22
-  node1-quorum-check: b7a134c9548a0d32
-  preflight: 326e008193ec3fed
-  revision: cff274632fbe7cb4
-  revision-publish: bc8900bc114c65ae
-  u1-load-images: 25ef5c5db8c0ab3c
-  u1-wefe-files: cb35166ae16a8729
-  union-mongo-ready: 6c4ca6d222ed4723
-  union-wefe-blockchain-data-sync-ready: 9be927b3b07e52b1
-  union-wefe-manager-service-ready: d19a3ffceb56dcbb
-  union-wefe-manager-website-ready: 08f20c7ff31cc306
-  union-wefe-union-service-ready: 32a833e8be88e1fd
-  wefe-contracts: 793de5348fbb0786
+  alpha-clickhouse-ready: 6455c99b4ae62642
+  alpha-iam-portal-web-ready: 89ac13e4604b7b58
+  alpha-iam-web-ready: 8a6bf4eb3d5f1eda
+  alpha-mysql-ready: d7e2e6e4f43fa54e
+  alpha-nacos-ready: 860205c15a431d64
+  alpha-redis-ready: 02604cc26b97f3b2
+  alpha-wefe-board-service-ready: 1bcfc2f9e4f564cd
+  alpha-wefe-board-website-ready: a32e8aef4b9ccf00
+  alpha-wefe-flow-ready: db4400cc120a662c
+  alpha-wefe-gateway-ready: 3786a1841a02838d
+  alpha-wefe-serving-service-ready: dce72ddadc9f200a
+  alpha-wefe-serving-website-ready: 650596dea1ccc5eb
+  alpha-welab-gateway-ready: d2758fd5e898dc34
+  alpha-welab-iam-ready: 6dcf671e7ed5d723
+  fisco-console-ready: aef7c088394f7277
+  fisco-formed: d6e99706473139ba
+  fisco-founding: 4dc4345358230c40
+  fisco-ready: e5b883a48cdcc77a
+  images-push: b1347f7981bcea3f
+  images-registry-ready: aa2b7a7c229b68a3
+  m1-wefe-files: 438c4df0a509f18c
+  network-teardown: ce80181656de6aaa
+  node0-in-sync: 3ff820e9cfa38b33
+  node0-quorum-check: 86393c130589aad4
+  node1-in-sync: 05cf934b621b0f3e
+  node1-quorum-check: 947672ebcf6042af
+  preflight: 8ae3994a0221a1f2
+  revision: 3051383842b0587f
+  revision-publish: a3900e093e46703c
+  u1-load-images: a2ef508fccb45ed7
+  u1-wefe-files: 146a2d423ee9049e
+  union-mongo-ready: e0d360d45382548a
+  union-wefe-blockchain-data-sync-ready: 4089a6e08ae9adbb
+  union-wefe-manager-service-ready: c0dc5d4bda967c92
+  union-wefe-manager-website-ready: 15f6d71065e5a896
+  union-wefe-union-service-ready: 254c47e03d753652
+  wefe-contracts: 5977263b7ef58722
 command:remote:Command:
   m1-prepare: 6d3cbd3c3330de9c
   u1-prepare: 8323afc862550320
@@ -109,8 +109,8 @@ docker:index/volume:Volume:
   wefe-demo-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: fb0b919491d46729
   wefe-demo-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: 03ac98e71df7db0f
 pulumi:providers:docker:
-  m1-docker: 182fe7a80b4e5777
-  u1-docker: a91744bfc65967c8
+  m1-docker: eeaa47616416b8d0
+  u1-docker: e8d00d5513fdd61f
 random:index/randomBytes:RandomBytes:
   fisco-keys-agency-union: 93d750715791a4a6
   fisco-keys-chain: 93d750715791a4a6
