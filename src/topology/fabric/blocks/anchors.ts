@@ -1,6 +1,7 @@
-import { common, peer } from "@hyperledger/fabric-protos";
+import { type common, peer } from "@hyperledger/fabric-protos";
 import { configOf } from "./block.js";
-import { admins, configValue } from "./group.js";
+import { admins, bytesOf, configValue } from "./group.js";
+import { create } from "./message.js";
 import { mspIdOf } from "./msp.js";
 import { type Anchor, anchorsOf } from "./read.js";
 import { configUpdate } from "./update.js";
@@ -16,30 +17,17 @@ export function anchorUpdate(
   mspId: string,
   anchors: readonly Anchor[],
 ): common.ConfigUpdate | undefined {
-  const { channel, config } = configOf(configBlock);
-  const present = config.getChannelGroup() ?? new common.ConfigGroup();
+  const { channel, root: present } = configOf(configBlock);
   const desired = present.cloneMessage();
   const organizations = desired.getGroupsMap().get("Application")?.getGroupsMap().values() ?? [];
-  const organization = [...organizations].find(
-    (group) => mspIdOf(group.getValuesMap().get("MSP")?.getValue_asU8() ?? new Uint8Array()) === mspId,
-  );
+  const organization = [...organizations].find((group) => mspIdOf(bytesOf(group, "MSP")) === mspId);
   if (!organization) throw new Error(`${mspId} is not an organisation of channel ${channel}`);
   if (sameAnchors(anchorsOf(organization), anchors)) return undefined;
 
   const modPolicy = organization.getValuesMap().get(key)?.getModPolicy() ?? admins;
-  organization.getValuesMap().set(key, configValue(anchorPeers(anchors), modPolicy));
+  const anchorPeersList = anchors.map(({ host, port }) => create(peer.AnchorPeer, { host, port }));
+  organization.getValuesMap().set(key, configValue(create(peer.AnchorPeers, { anchorPeersList }), modPolicy));
   return configUpdate(channel, present, desired);
-}
-
-function anchorPeers(anchors: readonly Anchor[]): peer.AnchorPeers {
-  const list = new peer.AnchorPeers();
-  for (const { host, port } of anchors) {
-    const anchor = new peer.AnchorPeer();
-    anchor.setHost(host);
-    anchor.setPort(port);
-    list.addAnchorPeers(anchor);
-  }
-  return list;
 }
 
 function sameAnchors(a: readonly Anchor[], b: readonly Anchor[]): boolean {

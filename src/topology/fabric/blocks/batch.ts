@@ -1,6 +1,6 @@
 import { orderer } from "@hyperledger/fabric-protos";
 import { goDuration } from "../../go-duration.js";
-import type { Message } from "./group.js";
+import { create, type Message } from "./message.js";
 
 /** Block cutting parameters. */
 export interface Batch {
@@ -12,11 +12,9 @@ export interface Batch {
 
 /** Returns the batch values of a channel's orderer group. */
 export function batchValues(batch: Batch): Record<string, Message> {
-  const size = new orderer.BatchSize();
-  size.setMaxMessageCount(batch.maxMessageCount);
-  size.setAbsoluteMaxBytes(batch.absoluteMaxBytes);
-  size.setPreferredMaxBytes(batch.preferredMaxBytes);
-  const timeout = new orderer.BatchTimeout();
-  timeout.setTimeout(goDuration(batch.timeoutMs));
-  return { BatchSize: size, BatchTimeout: timeout };
+  const { timeoutMs, maxMessageCount, absoluteMaxBytes, preferredMaxBytes } = batch;
+  return {
+    BatchSize: create(orderer.BatchSize, { maxMessageCount, absoluteMaxBytes, preferredMaxBytes }),
+    BatchTimeout: create(orderer.BatchTimeout, { timeout: goDuration(timeoutMs) }),
+  };
 }

@@ -1,9 +1,11 @@
 import { common, msp, orderer } from "@hyperledger/fabric-protos";
+import type { BftOrderingSettings } from "../../../config/fabric/ordering.js";
 import { goDuration } from "../../go-duration.js";
 import { bftQuorum } from "../ordering/quorum-size.js";
 import type { Batch } from "./batch.js";
 import type { Consenter } from "./consenter.js";
 import type { GroupContent } from "./group.js";
+import { create, encode } from "./message.js";
 import { pemBytes } from "./msp.js";
 import { signaturePolicy } from "./policies.js";
 
@@ -17,18 +19,7 @@ export interface BftConsenter extends Consenter {
 }
 
 /** BFT options. Times are in milliseconds, sizes in messages. */
-export interface BftOptions {
-  readonly requestForwardTimeout: number;
-  readonly requestComplainTimeout: number;
-  readonly requestAutoRemoveTimeout: number;
-  readonly requestPoolSize: number;
-  readonly viewChangeResendInterval: number;
-  readonly viewChangeTimeout: number;
-  readonly leaderHeartbeatTimeout: number;
-  readonly leaderHeartbeatCount: number;
-  readonly collectTimeout: number;
-  readonly incomingMessageBufferSize: number;
-}
+export type BftOptions = BftOrderingSettings["options"];
 
 /** The consensus configuration of a BFT channel. */
 export interface BftContent {
@@ -42,73 +33,56 @@ export interface BftContent {
  * orderers reject an update that changes only one of them, and peers reject blocks under the wrong policy.
  */
 export function bftGroupContent({ consenters, options }: BftContent, batch: Batch): GroupContent {
-  const type = new orderer.ConsensusType();
-  type.setType("BFT");
-  type.setMetadata(metadata(options, batch).serializeBinary());
-  const mapping = mappingOf(consenters);
+  const type = create(orderer.ConsensusType, { type: "BFT", metadata: metadata(options, batch) });
+  const mapping = consenters.map(({ id, host, port, mspId, identity, certificate }) =>
+    create(common.Consenter, {
+      id,
+      host,
+      port,
+      mspId,
+      identity: pemBytes(identity, `identity of consenter ${id}`),
+      clientTlsCert: Buffer.from(certificate),
+      serverTlsCert: Buffer.from(certificate),
+    }),
+  );
   return {
-    values: { Orderers: mapping, ConsensusType: type },
-    policies: { BlockValidation: signedByQuorum(mapping.getConsenterMappingList()) },
+    values: { Orderers: create(common.Orderers, { consenterMappingList: mapping }), ConsensusType: type },
+    policies: { BlockValidation: signedByQuorum(mapping) },
   };
-}
-
-function mappingOf(consenters: readonly BftConsenter[]): common.Orderers {
-  const created = new common.Orderers();
-  for (const { id, host, port, mspId, identity, certificate } of consenters) {
-    const consenter = new common.Consenter();
-    consenter.setId(id);
-    consenter.setHost(host);
-    consenter.setPort(port);
-    consenter.setMspId(mspId);
-    consenter.setIdentity(pemBytes(identity, `identity of consenter ${id}`));
-    consenter.setClientTlsCert(Buffer.from(certificate));
-    consenter.setServerTlsCert(Buffer.from(certificate));
-    created.addConsenterMapping(consenter);
-  }
-  return created;
 }
 
 /** Returns the block validation policy: a quorum of these identities must sign (Fabric, common/policies/bft.go). */
 export function signedByQuorum(consenters: readonly common.Consenter[]): common.Policy {
-  const gate = new common.SignaturePolicy.NOutOf();
-  gate.setN(bftQuorum(consenters.length));
-  const envelope = new common.SignaturePolicyEnvelope();
-  for (const [index, consenter] of consenters.entries()) {
-    const signer = new common.SignaturePolicy();
-    signer.setSignedBy(index);
-    gate.addRules(signer);
-    const serialized = new msp.SerializedIdentity();
-    serialized.setMspid(consenter.getMspId());
-    serialized.setIdBytes(consenter.getIdentity_asU8());
-    const principal = new msp.MSPPrincipal();
-    principal.setPrincipalClassification(msp.MSPPrincipal.Classification.IDENTITY);
-    principal.setPrincipal(serialized.serializeBinary());
-    envelope.addIdentities(principal);
-  }
-  const rule = new common.SignaturePolicy();
-  rule.setNOutOf(gate);
-  envelope.setRule(rule);
-  return signaturePolicy(envelope);
+  const identitiesList = consenters.map((one) =>
+    create(msp.MSPPrincipal, {
+      principalClassification: msp.MSPPrincipal.Classification.IDENTITY,
+      principal: encode(msp.SerializedIdentity, { mspid: one.getMspId(), idBytes: one.getIdentity_asU8() }),
+    }),
+  );
+  const rulesList = consenters.map((_, signedBy) => create(common.SignaturePolicy, { signedBy }));
+  const nOutOf = create(common.SignaturePolicy.NOutOf, { n: bftQuorum(consenters.length), rulesList });
+  const rule = create(common.SignaturePolicy, { nOutOf });
+  return signaturePolicy(create(common.SignaturePolicyEnvelope, { identitiesList, rule }));
 }
 
 /**
  * Builds the SmartBFT options. BFT orderers ignore the channel's batch settings and cut blocks by these options, so the
  * batch settings are copied here. Leader rotation stays off because Fabric rejects it.
  */
-function metadata(options: BftOptions, batch: Batch): orderer.smartbft.Options {
-  const created = new orderer.smartbft.Options();
-  created.setRequestBatchMaxCount(batch.maxMessageCount);
-  created.setRequestBatchMaxBytes(batch.absoluteMaxBytes);
-  created.setRequestBatchMaxInterval(goDuration(batch.timeoutMs));
-  created.setIncomingMessageBufferSize(options.incomingMessageBufferSize);
-  created.setRequestPoolSize(options.requestPoolSize);
-  created.setRequestForwardTimeout(goDuration(options.requestForwardTimeout));
-  created.setRequestComplainTimeout(goDuration(options.requestComplainTimeout));
-  created.setRequestAutoRemoveTimeout(goDuration(options.requestAutoRemoveTimeout));
-  created.setViewChangeResendInterval(goDuration(options.viewChangeResendInterval));
-  created.setViewChangeTimeout(goDuration(options.viewChangeTimeout));
-  created.setLeaderHeartbeatTimeout(goDuration(options.leaderHeartbeatTimeout));
-  created.setLeaderHeartbeatCount(options.leaderHeartbeatCount);
-  created.setCollectTimeout(goDuration(options.collectTimeout));
-  return created;
+function metadata(options: BftOptions, batch: Batch): Uint8Array {
+  return encode(orderer.smartbft.Options, {
+    requestBatchMaxCount: batch.maxMessageCount,
+    requestBatchMaxBytes: batch.absoluteMaxBytes,
+    requestBatchMaxInterval: goDuration(batch.timeoutMs),
+    incomingMessageBufferSize: options.incomingMessageBufferSize,
+    requestPoolSize: options.requestPoolSize,
+    requestForwardTimeout: goDuration(options.requestForwardTimeout),
+    requestComplainTimeout: goDuration(options.requestComplainTimeout),
+    requestAutoRemoveTimeout: goDuration(options.requestAutoRemoveTimeout),
+    viewChangeResendInterval: goDuration(options.viewChangeResendInterval),
+    viewChangeTimeout: goDuration(options.viewChangeTimeout),
+    leaderHeartbeatTimeout: goDuration(options.leaderHeartbeatTimeout),
+    leaderHeartbeatCount: options.leaderHeartbeatCount,
+    collectTimeout: goDuration(options.collectTimeout),
+  });
 }

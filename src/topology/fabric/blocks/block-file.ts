@@ -1,5 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 import { sha256 } from "../../sha256.js";
+import { create, encode } from "./message.js";
 
 /** A block as a node stores it. */
 export interface StoredBlock {
@@ -59,19 +60,12 @@ function readRecords(file: Buffer, start: number): { blocks: StoredBlock[]; end:
     const [transactions, entries] = [cursor.fields(), cursor.fields()];
     if (cursor.offset !== next || sha256(Buffer.concat(transactions)) !== dataHash.toString("hex"))
       return { blocks, end };
-    const bytes = () => {
-      const [block, header] = [new common.Block(), new common.BlockHeader()];
-      const [data, metadata] = [new common.BlockData(), new common.BlockMetadata()];
-      header.setNumber(number);
-      header.setDataHash(dataHash);
-      header.setPreviousHash(previousHash);
-      data.setDataList(transactions);
-      metadata.setMetadataList(entries);
-      block.setHeader(header);
-      block.setData(data);
-      block.setMetadata(metadata);
-      return block.serializeBinary();
-    };
+    const bytes = () =>
+      encode(common.Block, {
+        header: create(common.BlockHeader, { number, dataHash, previousHash }),
+        data: create(common.BlockData, { dataList: transactions }),
+        metadata: create(common.BlockMetadata, { metadataList: entries }),
+      });
     blocks.push({ number, transactions, bytes });
   }
 }

@@ -1,16 +1,17 @@
 import { verify, X509Certificate } from "node:crypto";
 import { common, msp } from "@hyperledger/fabric-protos";
 import { configOf, headerBytes } from "./block.js";
+import { bytesOf } from "./group.js";
 
 /**
  * Checks that a block's header was signed by an orderer of the given channel configuration. A peer cannot forge this
  * signature. Certificate expiry is ignored. Source: Fabric, protoutil/blockutils.go.
  */
 export function isSignedByOrderer(bytes: Uint8Array, configBlock: Uint8Array): boolean {
-  const ordering = configOf(configBlock).config.getChannelGroup()?.getGroupsMap().get("Orderer");
+  const ordering = configOf(configBlock).root.getGroupsMap().get("Orderer");
   const cas = [...(ordering?.getGroupsMap().values() ?? [])].flatMap((group) => {
     const config = msp.FabricMSPConfig.deserializeBinary(
-      msp.MSPConfig.deserializeBinary(valueIn(group, "MSP")).getConfig_asU8(),
+      msp.MSPConfig.deserializeBinary(bytesOf(group, "MSP")).getConfig_asU8(),
     );
     return [...config.getRootCertsList_asU8(), ...config.getIntermediateCertsList_asU8()].map(
       (pem) => new X509Certificate(pem),
@@ -51,11 +52,7 @@ function signerOf(signature: common.MetadataSignature, ordering: common.ConfigGr
   const signerHeader = signature.getIdentifierHeader_asU8();
   const id = common.IdentifierHeader.deserializeBinary(signerHeader).getIdentifier();
   const consenters = common.Orderers.deserializeBinary(
-    valueIn(ordering, "Orderers"),
+    bytesOf(ordering, "Orderers"),
   ).getConsenterMappingList();
   return { signerHeader, certificate: consenters.find((one) => one.getId() === id)?.getIdentity_asU8() };
-}
-
-function valueIn(group: common.ConfigGroup | undefined, key: string): Uint8Array {
-  return group?.getValuesMap().get(key)?.getValue_asU8() ?? new Uint8Array();
 }

@@ -1,14 +1,13 @@
 import { common, orderer, peer } from "@hyperledger/fabric-protos";
 import { type Batch, batchValues } from "./batch.js";
 import { type ConsensusContent, consensusPart } from "./consensus.js";
-import { group, type Message } from "./group.js";
+import { group } from "./group.js";
+import { create, type Message } from "./message.js";
 import { mspConfig, type PublicOrganization } from "./msp.js";
 import {
   acceptAll,
   collectivePolicies,
   implicitMeta,
-  modifiableByOrdererAdmins,
-  ordererAdmins,
   ordererOrganizationPolicies,
   peerOrganizationPolicies,
   policyOf,
@@ -41,6 +40,9 @@ export interface PolicyOverrides {
 /** The only consortium of the system channel. */
 export const consortiumName = "SampleConsortium";
 
+/** Path of the orderer admins policy. */
+const ordererAdmins = "/Channel/Orderer/Admins";
+
 /** Capabilities by version (Fabric's version matrix). Every node must run at least that version. */
 const capabilitiesOf: Record<FabricVersion, { channel: string; orderer: string; application: string }> = {
   "2.4": { channel: "V2_0", orderer: "V2_0", application: "V2_0" },
@@ -57,7 +59,7 @@ export function systemChannelGroup(
   return channelGroup(version, {
     Orderer: ordererGroup(version, ordering),
     Consortiums: group({
-      policies: { Admins: modifiableByOrdererAdmins(acceptAll()) },
+      policies: { Admins: { policy: acceptAll(), modPolicy: ordererAdmins } },
       groups: { [consortiumName]: consortiumGroup(organizations) },
       modPolicy: ordererAdmins,
     }),
@@ -81,15 +83,11 @@ function channelGroup(
   version: FabricVersion,
   groups: Readonly<Record<string, common.ConfigGroup>>,
 ): common.ConfigGroup {
-  const hashing = new common.HashingAlgorithm();
-  hashing.setName("SHA256");
-  const structure = new common.BlockDataHashingStructure();
-  // Fabric accepts only this width: a block's data is hashed in one piece.
-  structure.setWidth(2 ** 32 - 1);
   return group({
     values: {
-      HashingAlgorithm: hashing,
-      BlockDataHashingStructure: structure,
+      HashingAlgorithm: create(common.HashingAlgorithm, { name: "SHA256" }),
+      // Fabric accepts only this width: a block's data is hashed in one piece.
+      BlockDataHashingStructure: create(common.BlockDataHashingStructure, { width: 2 ** 32 - 1 }),
       Capabilities: capabilities(capabilitiesOf[version].channel),
     },
     policies: collectivePolicies(),
@@ -152,8 +150,7 @@ function ordererOrganizationGroup(
   organization: OrderingOrganization,
   signedBy: readonly ("member" | "orderer" | "admin")[],
 ): common.ConfigGroup {
-  const addresses = new common.OrdererAddresses();
-  addresses.setAddressesList([...organization.endpoints]);
+  const addresses = create(common.OrdererAddresses, { addressesList: [...organization.endpoints] });
   return group({
     values: { MSP: mspConfig(organization), Endpoints: addresses },
     policies: ordererOrganizationPolicies(organization.mspId, signedBy),
@@ -187,11 +184,8 @@ function peerOrganizationGroups(
 
 function accessControl(acls: Readonly<Record<string, string>>): Message {
   const created = new peer.ACLs();
-  for (const [resource, policy] of Object.entries(acls)) {
-    const guarded = new peer.APIResource();
-    guarded.setPolicyRef(policy);
-    created.getAclsMap().set(resource, guarded);
-  }
+  for (const [resource, policy] of Object.entries(acls))
+    created.getAclsMap().set(resource, create(peer.APIResource, { policyRef: policy }));
   return created;
 }
 

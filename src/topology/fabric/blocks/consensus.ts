@@ -1,20 +1,16 @@
 import { orderer } from "@hyperledger/fabric-protos";
+import type { RaftOrderingSettings } from "../../../config/fabric/ordering.js";
 import { goDuration } from "../../go-duration.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
 import type { Batch } from "./batch.js";
 import { type BftContent, bftGroupContent } from "./bft.js";
 import type { Consenter } from "./consenter.js";
 import type { GroupContent } from "./group.js";
+import { create, encode } from "./message.js";
 import { implicitMeta } from "./policies.js";
 
 /** Raft options. Sizes are in bytes, times in milliseconds. */
-export interface RaftOptions {
-  readonly tickInterval: number;
-  readonly electionTick: number;
-  readonly heartbeatTick: number;
-  readonly maxInflightBlocks: number;
-  readonly snapshotIntervalSize: number;
-}
+export type RaftOptions = RaftOrderingSettings["options"];
 
 /** The consensus configuration of a channel. */
 export type ConsensusContent =
@@ -33,40 +29,23 @@ export type ConsensusContent =
 /** Returns the consensus values and the block validation policy of a channel's orderer group. */
 export function consensusPart(content: ConsensusContent, batch: Batch): GroupContent {
   if (isByzantine(content)) return bftGroupContent(content, batch);
-  const type = new orderer.ConsensusType();
-  type.setType(content.type);
+  const type = create(orderer.ConsensusType, { type: content.type });
   const policies = { BlockValidation: implicitMeta("ANY", "Writers") };
   if (hasRaftLog(content)) {
-    type.setMetadata(raftMetadata(content).serializeBinary());
+    type.setMetadata(raftMetadata(content.consenters, content.options));
     return { values: { ConsensusType: type }, policies };
   }
-  const brokers = new orderer.KafkaBrokers();
-  brokers.setBrokersList([...content.brokers]);
+  const brokers = create(orderer.KafkaBrokers, { brokersList: [...content.brokers] });
   return { values: { KafkaBrokers: brokers, ConsensusType: type }, policies };
 }
 
 /** Builds the Raft metadata of a channel: consenters and options. */
-function raftMetadata({
-  consenters,
-  options,
-}: Omit<Extract<ConsensusContent, { type: "etcdraft" }>, "type">): orderer.etcdraft.ConfigMetadata {
-  const timing = new orderer.etcdraft.Options();
-  timing.setTickInterval(goDuration(options.tickInterval));
-  timing.setElectionTick(options.electionTick);
-  timing.setHeartbeatTick(options.heartbeatTick);
-  timing.setMaxInflightBlocks(options.maxInflightBlocks);
-  timing.setSnapshotIntervalSize(options.snapshotIntervalSize);
-  const metadata = new orderer.etcdraft.ConfigMetadata();
-  metadata.setOptions(timing);
-  metadata.setConsentersList(
-    consenters.map(({ host, port, certificate }) => {
-      const consenter = new orderer.etcdraft.Consenter();
-      consenter.setHost(host);
-      consenter.setPort(port);
-      consenter.setClientTlsCert(Buffer.from(certificate));
-      consenter.setServerTlsCert(Buffer.from(certificate));
-      return consenter;
+function raftMetadata(consenters: readonly Consenter[], options: RaftOptions): Uint8Array {
+  return encode(orderer.etcdraft.ConfigMetadata, {
+    options: create(orderer.etcdraft.Options, { ...options, tickInterval: goDuration(options.tickInterval) }),
+    consentersList: consenters.map(({ host, port, certificate }) => {
+      const tls = Buffer.from(certificate);
+      return create(orderer.etcdraft.Consenter, { host, port, clientTlsCert: tls, serverTlsCert: tls });
     }),
-  );
-  return metadata;
+  });
 }

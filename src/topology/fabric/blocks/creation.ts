@@ -1,6 +1,7 @@
 import { common } from "@hyperledger/fabric-protos";
 import { applicationGroup, consortiumName, type FabricVersion } from "./channel-groups.js";
 import { configValue } from "./group.js";
+import { create } from "./message.js";
 
 /** A channel to create on an ordering service that has a system channel. */
 export interface ChannelCreation {
@@ -15,11 +16,11 @@ export interface ChannelCreation {
  * Everything else comes from the system channel.
  */
 export function channelCreation(creation: ChannelCreation): common.ConfigUpdate {
-  const update = new common.ConfigUpdate();
-  update.setChannelId(creation.channel);
-  update.setReadSet(readSet(creation));
-  update.setWriteSet(writeSet(creation));
-  return update;
+  return create(common.ConfigUpdate, {
+    channelId: creation.channel,
+    readSet: readSet(creation),
+    writeSet: writeSet(creation),
+  });
 }
 
 /** Builds the read set: the application group at version 0, with its members as in the consortium. */
@@ -37,8 +38,7 @@ function writeSet({ version, mspIds }: ChannelCreation): common.ConfigGroup {
   const members = Object.fromEntries(mspIds.map((mspId) => [mspId, new common.ConfigGroup()]));
   const application = applicationGroup(version, members);
   application.setVersion(1);
-  const consortium = new common.Consortium();
-  consortium.setName(consortiumName);
+  const consortium = create(common.Consortium, { name: consortiumName });
   const channel = new common.ConfigGroup();
   channel.getGroupsMap().set("Application", application);
   channel.getValuesMap().set("Consortium", configValue(consortium, ""));

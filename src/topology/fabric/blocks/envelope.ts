@@ -1,7 +1,7 @@
 import { common } from "@hyperledger/fabric-protos";
 import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
 import { sha256 } from "../../sha256.js";
-import type { Message } from "./group.js";
+import { create, encode, type Message } from "./message.js";
 
 /** The creation metadata of a message. The caller provides it, so that encoding is deterministic. */
 export interface Origin {
@@ -19,11 +19,8 @@ export function configEnvelope(
   origin: Origin & { readonly nonce?: Uint8Array },
   data: Message,
 ): common.Envelope {
-  const signature = new common.SignatureHeader();
-  if (origin.nonce) signature.setNonce(origin.nonce);
-  const envelope = new common.Envelope();
-  envelope.setPayload(payloadOf(type, channel, origin, signature, data).serializeBinary());
-  return envelope;
+  const signature = create(common.SignatureHeader, { nonce: origin.nonce });
+  return create(common.Envelope, { payload: payloadOf(type, channel, origin, signature, data) });
 }
 
 /** Adds headers to a channel message. @param signature the header with the creator, which a signed message needs */
@@ -33,21 +30,20 @@ export function payloadOf(
   origin: Origin & { readonly nonce?: Uint8Array },
   signature: common.SignatureHeader,
   data: Message,
-): common.Payload {
-  const timestamp = new wellKnown.Timestamp();
-  timestamp.setSeconds(Math.floor(origin.timestamp.getTime() / 1000));
-  const header = new common.ChannelHeader();
-  header.setType(common.HeaderType[type]);
-  header.setVersion(versions[type]);
-  header.setTimestamp(timestamp);
-  header.setChannelId(channel);
-  // A transaction's id is the hash of nonce and creator. A genesis block has no creator.
-  if (origin.nonce) header.setTxId(sha256(origin.nonce));
-  const headers = new common.Header();
-  headers.setChannelHeader(header.serializeBinary());
-  headers.setSignatureHeader(signature.serializeBinary());
-  const payload = new common.Payload();
-  payload.setHeader(headers);
-  payload.setData(data.serializeBinary());
-  return payload;
+): Uint8Array {
+  const channelHeader = encode(common.ChannelHeader, {
+    type: common.HeaderType[type],
+    version: versions[type],
+    timestamp: timestampOf(origin),
+    channelId: channel,
+    // A transaction's id is the hash of nonce and creator. A genesis block has no creator.
+    txId: origin.nonce && sha256(origin.nonce),
+  });
+  const header = create(common.Header, { channelHeader, signatureHeader: signature.serializeBinary() });
+  return encode(common.Payload, { header, data: data.serializeBinary() });
+}
+
+/** Returns the creation time as a protobuf timestamp. */
+export function timestampOf({ timestamp }: Origin): wellKnown.Timestamp {
+  return create(wellKnown.Timestamp, { seconds: Math.floor(timestamp.getTime() / 1000) });
 }

@@ -9,6 +9,7 @@ import {
   systemChannelGroup,
 } from "./channel-groups.js";
 import { configEnvelope, type Origin } from "./envelope.js";
+import { create, encode } from "./message.js";
 import type { PublicOrganization } from "./msp.js";
 
 /** The genesis settings of a channel. All of them are public. */
@@ -37,22 +38,15 @@ const metadataEntries = 5;
  * then stored, because it is immutable.
  */
 export function genesisBlock(genesis: Genesis, origin: GenesisOrigin): Uint8Array {
-  const config = new common.Config();
-  config.setChannelGroup(channelRoot(genesis));
-  const content = new common.ConfigEnvelope();
-  content.setConfig(config);
+  const config = create(common.Config, { channelGroup: channelRoot(genesis) });
+  const content = create(common.ConfigEnvelope, { config });
   const envelope = configEnvelope("CONFIG", genesis.channel, origin, content).serializeBinary();
-
-  const header = new common.BlockHeader();
-  header.setNumber(0);
-  header.setDataHash(createHash("sha256").update(envelope).digest());
-  const data = new common.BlockData();
-  data.addData(envelope);
-  const block = new common.Block();
-  block.setHeader(header);
-  block.setData(data);
-  block.setMetadata(genesisMetadata());
-  return block.serializeBinary();
+  const dataHash = createHash("sha256").update(envelope).digest();
+  return encode(common.Block, {
+    header: create(common.BlockHeader, { number: 0, dataHash }),
+    data: create(common.BlockData, { dataList: [envelope] }),
+    metadata: genesisMetadata(),
+  });
 }
 
 /**
@@ -71,18 +65,11 @@ export function channelRoot(
 /** Marks the block as the last configuration block, in both metadata entries that Fabric reads. */
 function genesisMetadata(): common.BlockMetadata {
   const lastConfig = new common.LastConfig();
-  const orderers = new common.OrdererBlockMetadata();
-  orderers.setLastConfig(lastConfig);
+  const orderers = encode(common.OrdererBlockMetadata, { lastConfig });
   const entries: Uint8Array[] = Array.from({ length: metadataEntries }, () => new Uint8Array());
-  entries[common.BlockMetadataIndex.SIGNATURES] = metadata(orderers.serializeBinary());
-  entries[common.BlockMetadataIndex.LAST_CONFIG] = metadata(lastConfig.serializeBinary());
-  const created = new common.BlockMetadata();
-  created.setMetadataList(entries);
-  return created;
-}
-
-function metadata(value: Uint8Array): Uint8Array {
-  const created = new common.Metadata();
-  created.setValue(value);
-  return created.serializeBinary();
+  entries[common.BlockMetadataIndex.SIGNATURES] = encode(common.Metadata, { value: orderers });
+  entries[common.BlockMetadataIndex.LAST_CONFIG] = encode(common.Metadata, {
+    value: lastConfig.serializeBinary(),
+  });
+  return create(common.BlockMetadata, { metadataList: entries });
 }

@@ -1,9 +1,5 @@
 import { common } from "@hyperledger/fabric-protos";
-
-/** A serialisable protobuf message. Maps are written in key order, so the output is deterministic. */
-export interface Message {
-  serializeBinary(): Uint8Array;
-}
+import { create, type Message } from "./message.js";
 
 /** One node of a channel's configuration, before it becomes a `ConfigGroup`. Its modification policy is `Admins`. */
 export interface GroupContent {
@@ -31,18 +27,14 @@ export const admins = "Admins";
 
 /** Builds a `ConfigGroup` with all elements at version 0. */
 export function group(content: GroupContent): common.ConfigGroup {
-  const created = new common.ConfigGroup();
-  created.setModPolicy(content.modPolicy ?? admins);
+  const created = create(common.ConfigGroup, { modPolicy: content.modPolicy ?? admins });
   for (const [key, given] of Object.entries(content.values ?? {})) {
     const { message, modPolicy } = "message" in given ? given : { message: given, modPolicy: admins };
     created.getValuesMap().set(key, configValue(message, modPolicy));
   }
   for (const [key, given] of Object.entries(content.policies ?? {})) {
     const { policy, modPolicy } = "policy" in given ? given : { policy: given, modPolicy: admins };
-    const entry = new common.ConfigPolicy();
-    entry.setPolicy(policy);
-    entry.setModPolicy(modPolicy);
-    created.getPoliciesMap().set(key, entry);
+    created.getPoliciesMap().set(key, create(common.ConfigPolicy, { policy, modPolicy }));
   }
   for (const [key, child] of Object.entries(content.groups ?? {})) created.getGroupsMap().set(key, child);
   return created;
@@ -50,8 +42,22 @@ export function group(content: GroupContent): common.ConfigGroup {
 
 /** Builds a `ConfigValue` at version 0. */
 export function configValue(message: Message, modPolicy: string): common.ConfigValue {
-  const value = new common.ConfigValue();
-  value.setValue(message.serializeBinary());
-  value.setModPolicy(modPolicy);
-  return value;
+  return create(common.ConfigValue, { value: message.serializeBinary(), modPolicy });
+}
+
+/** Returns a value's bytes. A missing value is empty, which protobuf decodes as the message's defaults. */
+export function bytesOf(group: common.ConfigGroup | undefined, key: string): Uint8Array {
+  return group?.getValuesMap().get(key)?.getValue_asU8() ?? new Uint8Array();
+}
+
+/** Returns the names of a group's capabilities, sorted. */
+export function capabilitiesIn(group: common.ConfigGroup | undefined): string[] {
+  return [
+    ...common.Capabilities.deserializeBinary(bytesOf(group, "Capabilities")).getCapabilitiesMap().keys(),
+  ].sort();
+}
+
+/** Returns a group's child groups, sorted by name. */
+export function children(group: common.ConfigGroup | undefined): [string, common.ConfigGroup][] {
+  return group ? [...group.getGroupsMap().entries()].sort(([a], [b]) => (a < b ? -1 : 1)) : [];
 }

@@ -1,6 +1,7 @@
 import { common, orderer } from "@hyperledger/fabric-protos";
 import { signedByQuorum } from "./bft.js";
 import { configOf } from "./block.js";
+import { bytesOf } from "./group.js";
 import { type Identity, keyFingerprint } from "./identity.js";
 import { mergeFields, type Scope } from "./merge.js";
 
@@ -77,10 +78,17 @@ export function membershipIn(root: common.ConfigGroup): Membership | undefined {
   return memberships[consensusTypeIn(root).getType()];
 }
 
+/** Removes the consenter at `host:port`. */
+export function removeFromConsenterSet(root: common.ConfigGroup, address: string): void {
+  const membership = membershipIn(root);
+  const left = membership?.of(root).filter((one) => one !== address) ?? [];
+  membership?.set(root, root, left);
+}
+
 /** Returns the addresses of a configuration block's consenters, except those with different keys in `desired`. */
 export function consentersOf(configBlock: Uint8Array, desired: common.ConfigGroup): string[] {
-  const root = configOf(configBlock).config.getChannelGroup();
-  const membership = root && membershipIn(root);
+  const { root } = configOf(configBlock);
+  const membership = membershipIn(root);
   if (!membership) return [];
   const others = rekeyed(root, desired);
   return membership.of(root).filter((address) => !others.includes(address));
@@ -160,6 +168,5 @@ function mappingIn(root: common.ConfigGroup): common.Orderers {
 }
 
 function valueIn(root: common.ConfigGroup, name: string): Uint8Array {
-  const value = root.getGroupsMap().get("Orderer")?.getValuesMap().get(name);
-  return value?.getValue_asU8() ?? new Uint8Array();
+  return bytesOf(root.getGroupsMap().get("Orderer"), name);
 }

@@ -1,3 +1,5 @@
+import { setField } from "./message.js";
+
 /** A predicate that returns whether an update may change the named setting. `settingsOf` defines the names. */
 export type Scope = (setting: string) => boolean;
 
@@ -20,9 +22,7 @@ export function mergeList<T>(
 
 /** Copies the in-scope fields of `desired` into `present` and returns `present`. All fields must be scalars. */
 export function mergeFields<M extends { toObject(): object }>(present: M, desired: M, inScope: Scope): M {
-  for (const [field, value] of Object.entries(desired.toObject())) {
-    const setter = Reflect.get(present, `set${field.charAt(0).toUpperCase()}${field.slice(1)}`);
-    if (inScope(field)) (setter as (value: unknown) => void).call(present, value);
-  }
+  for (const [field, value] of Object.entries(desired.toObject()))
+    if (inScope(field)) setField(present, field, value);
   return present;
 }

@@ -1,6 +1,7 @@
 import { type common, msp } from "@hyperledger/fabric-protos";
 import { commonName, keyFingerprint, nodeUnits, revokedSerials } from "./identity.js";
 import { mergeList, type Scope } from "./merge.js";
+import { create } from "./message.js";
 
 /** The public material of an organisation, as stored in a channel configuration. */
 export interface PublicOrganization {
@@ -22,27 +23,30 @@ const fabricProvider = 0;
  * or orderer, under any of the organisation's CAs. No admin certificates are listed.
  * @throws Error when a certificate is not one PEM block.
  */
-export function mspConfig(organization: PublicOrganization): msp.MSPConfig {
-  const units = new msp.FabricNodeOUs();
-  units.setEnable(true);
-  units.setClientOuIdentifier(unit("client"));
-  units.setPeerOuIdentifier(unit("peer"));
-  units.setAdminOuIdentifier(unit("admin"));
-  units.setOrdererOuIdentifier(unit("orderer"));
-
-  const crypto = new msp.FabricCryptoConfig();
-  crypto.setSignatureHashFamily("SHA2");
-  crypto.setIdentityIdentifierHashFunction("SHA256");
-
-  const config = new msp.FabricMSPConfig();
-  config.setName(organization.mspId);
-  config.addRootCerts(pemBytes(organization.caCertificate, `CA certificate of ${organization.mspId}`));
-  config.addTlsRootCerts(
-    pemBytes(organization.tlsCaCertificate, `TLS CA certificate of ${organization.mspId}`),
-  );
-  config.setRevocationListList((organization.crls ?? []).map((crl) => Buffer.from(crl)));
-  config.setCryptoConfig(crypto);
-  config.setFabricNodeOus(units);
+export function mspConfig({
+  mspId,
+  caCertificate,
+  tlsCaCertificate,
+  crls = [],
+}: PublicOrganization): msp.MSPConfig {
+  const unit = (name: string) => create(msp.FabricOUIdentifier, { organizationalUnitIdentifier: name });
+  const config = create(msp.FabricMSPConfig, {
+    name: mspId,
+    rootCertsList: [pemBytes(caCertificate, `CA certificate of ${mspId}`)],
+    tlsRootCertsList: [pemBytes(tlsCaCertificate, `TLS CA certificate of ${mspId}`)],
+    revocationListList: crls.map((crl) => Buffer.from(crl)),
+    cryptoConfig: create(msp.FabricCryptoConfig, {
+      signatureHashFamily: "SHA2",
+      identityIdentifierHashFunction: "SHA256",
+    }),
+    fabricNodeOus: create(msp.FabricNodeOUs, {
+      enable: true,
+      clientOuIdentifier: unit("client"),
+      peerOuIdentifier: unit("peer"),
+      adminOuIdentifier: unit("admin"),
+      ordererOuIdentifier: unit("orderer"),
+    }),
+  });
   return wrap(config);
 }
 
@@ -143,10 +147,7 @@ function certificateSetting(config: msp.FabricMSPConfig, list: string, certifica
 }
 
 function wrap(config: msp.FabricMSPConfig): msp.MSPConfig {
-  const wrapped = new msp.MSPConfig();
-  wrapped.setType(fabricProvider);
-  wrapped.setConfig(config.serializeBinary());
-  return wrapped;
+  return create(msp.MSPConfig, { type: fabricProvider, config: config.serializeBinary() });
 }
 
 /** Returns the MSP id of a serialised MSP. */
@@ -159,15 +160,8 @@ function readMsp(serialized: Uint8Array): msp.FabricMSPConfig {
   const wrapped = msp.MSPConfig.deserializeBinary(serialized);
   if (wrapped.getType() === fabricProvider)
     return msp.FabricMSPConfig.deserializeBinary(wrapped.getConfig_asU8());
-  const named = new msp.FabricMSPConfig();
-  named.setName(msp.IdemixMSPConfig.deserializeBinary(wrapped.getConfig_asU8()).getName());
-  return named;
-}
-
-function unit(name: string): msp.FabricOUIdentifier {
-  const identifier = new msp.FabricOUIdentifier();
-  identifier.setOrganizationalUnitIdentifier(name);
-  return identifier;
+  const name = msp.IdemixMSPConfig.deserializeBinary(wrapped.getConfig_asU8()).getName();
+  return create(msp.FabricMSPConfig, { name });
 }
 
 /** Encodes a certificate as Fabric stores it. @throws Error naming `what` unless it is exactly one PEM block */

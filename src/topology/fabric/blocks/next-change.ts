@@ -1,11 +1,13 @@
-import { common } from "@hyperledger/fabric-protos";
+import type { common } from "@hyperledger/fabric-protos";
 import { compareVersions } from "../../engine-range.js";
 import { consortiumName } from "./channel-groups.js";
+import { capabilitiesIn } from "./group.js";
 import {
   consensusTypeIn,
   type Membership,
   membershipIn,
   rekeyed,
+  removeFromConsenterSet,
   setConsensusMetadata,
 } from "./membership.js";
 import type { Scope } from "./merge.js";
@@ -62,9 +64,7 @@ export function planChanges(
 export const organizationGroups = [["Application"], ["Orderer"], ["Consortiums", consortiumName]];
 
 const addOrganizations: Phase = (to, desired, inScope) => {
-  const joined = organizationGroups.flatMap((path) => {
-    const [here, there] = [groupAt(to, path), groupAt(desired, path)];
-    if (!here || !there) return [];
+  const joined = inOrganizationGroups(to, desired, (here, there, path) => {
     const missing = [...there.getGroupsMap().entries()].filter(
       ([name]) =>
         !mspValues(here).has(name) && !here.getGroupsMap().has(name) && inScope([...path, name].join("/")),
@@ -92,7 +92,7 @@ const removeRekeyedConsenter: Phase = (to, desired, inScope) => {
   const membership = sameConsensus(to, desired);
   const former = rekeyed(to, desired).find((address) => inScope(consenterSetting(address)));
   if (!membership || former === undefined) return undefined;
-  removeFromConsenterSet(membership, to, desired, former);
+  removeFromConsenterSet(to, former);
   return { what: `the orderer at ${former} has new keys and is not a consenter until it catches up` };
 };
 
@@ -113,19 +113,9 @@ const removeConsenter: Phase = (to, desired, inScope) => {
   const kept = membership?.of(desired) ?? [];
   const next = present.find((address) => !kept.includes(address) && inScope(consenterSetting(address)));
   if (!membership || next === undefined) return undefined;
-  removeFromConsenterSet(membership, to, desired, next);
+  removeFromConsenterSet(to, next);
   return { what: `the orderer at ${next} is no longer a consenter` };
 };
-
-function removeFromConsenterSet(
-  membership: Membership,
-  to: common.ConfigGroup,
-  desired: common.ConfigGroup,
-  consenter: string,
-): void {
-  const left = membership.of(to).filter((address) => address !== consenter);
-  membership.set(to, desired, left);
-}
 
 const consensusOptions: Phase = (to, desired, inScope) => {
   const metadata = sameConsensus(to, desired)?.mergeOptions(to, desired, (field) =>
@@ -210,9 +200,7 @@ const policies: Phase = (to, desired, inScope) => {
 };
 
 const removeOrganizations: Phase = (to, desired, inScope) => {
-  const left = organizationGroups.flatMap((path) => {
-    const [here, there] = [groupAt(to, path), groupAt(desired, path)];
-    if (!here || !there) return [];
+  const left = inOrganizationGroups(to, desired, (here, there, path) => {
     const removed = [...here.getGroupsMap().keys()].filter(
       (name) => !there.getGroupsMap().has(name) && inScope([...path, name].join("/")),
     );
@@ -239,11 +227,9 @@ const phases: readonly Phase[] = [
   removeOrganizations,
 ];
 
-function describeChange(names: readonly string[], command: string): Omit<ChannelChange, "to"> | undefined {
+function describeChange(names: readonly string[], verb: string): Omit<ChannelChange, "to"> | undefined {
   const all = [...new Set(names)];
-  return all.length === 0
-    ? undefined
-    : { what: `${all.join(", ")} ${command}${all.length === 1 ? "s" : ""}` };
+  return all.length === 0 ? undefined : { what: `${all.join(", ")} ${verb}${all.length === 1 ? "s" : ""}` };
 }
 
 function groupSuffix(path: readonly string[]): string {
@@ -254,11 +240,26 @@ function groupAt(root: common.ConfigGroup, path: readonly string[]): common.Conf
   return path.reduce<common.ConfigGroup | undefined>((at, name) => at?.getGroupsMap().get(name), root);
 }
 
+/** Modifies a group, given its desired counterpart. Returns the names of the changes. */
+type Visitor = (
+  here: common.ConfigGroup,
+  there: common.ConfigGroup,
+  path: readonly string[],
+) => readonly string[];
+
+/** Visits the groups of organisations that both configurations have. */
+function inOrganizationGroups(to: common.ConfigGroup, desired: common.ConfigGroup, visit: Visitor): string[] {
+  return organizationGroups.flatMap((path) => {
+    const [here, there] = [groupAt(to, path), groupAt(desired, path)];
+    return here && there ? visit(here, there, path) : [];
+  });
+}
+
 /** Visits every group that both configurations have. */
 function inEveryGroup(
   to: common.ConfigGroup,
   desired: common.ConfigGroup,
-  visit: (here: common.ConfigGroup, there: common.ConfigGroup, path: readonly string[]) => readonly string[],
+  visit: Visitor,
   path: readonly string[] = [],
 ): string[] {
   return [
@@ -276,9 +277,11 @@ function sameBytes(one: Uint8Array, other: Uint8Array): boolean {
 
 /** Returns the highest capability of a group, e.g. `V2_5`. */
 function capabilityOf(group: common.ConfigGroup): string {
-  const value = group.getValuesMap().get("Capabilities")?.getValue_asU8() ?? new Uint8Array();
-  const names = [...common.Capabilities.deserializeBinary(value).getCapabilitiesMap().keys()];
-  return names.sort((one, other) => compareVersions(versionOf(one), versionOf(other))).at(-1) ?? "V0";
+  return (
+    capabilitiesIn(group)
+      .sort((one, other) => compareVersions(versionOf(one), versionOf(other)))
+      .at(-1) ?? "V0"
+  );
 }
 
 /** Converts a capability such as `V2_5` to a version. */

@@ -1,7 +1,8 @@
 import { common, msp } from "@hyperledger/fabric-protos";
 import { sha256 } from "../../sha256.js";
-import { admins, type GroupPolicy } from "./group.js";
+import { admins } from "./group.js";
 import { keyFingerprint } from "./identity.js";
+import { create, encode } from "./message.js";
 import {
   type PrincipalRole,
   parseImplicitMeta,
@@ -14,13 +15,8 @@ import { formatPolicy } from "./satisfied.js";
 
 /** Builds an ImplicitMeta policy over the sub-policies of the child groups, e.g. `MAJORITY Admins`. */
 export function implicitMeta(rule: Rule, subPolicy: string): common.Policy {
-  const meta = new common.ImplicitMetaPolicy();
-  meta.setRule(common.ImplicitMetaPolicy.Rule[rule]);
-  meta.setSubPolicy(subPolicy);
-  const policy = new common.Policy();
-  policy.setType(common.Policy.PolicyType.IMPLICIT_META);
-  policy.setValue(meta.serializeBinary());
-  return policy;
+  const value = encode(common.ImplicitMetaPolicy, { rule: common.ImplicitMetaPolicy.Rule[rule], subPolicy });
+  return create(common.Policy, { type: common.Policy.PolicyType.IMPLICIT_META, value });
 }
 
 /** Builds a signature policy from an expression in Fabric's policy language. @throws Error */
@@ -41,10 +37,10 @@ export function acceptAll(): common.Policy {
 
 /** Wraps a signature policy envelope in a policy. */
 export function signaturePolicy(envelope: common.SignaturePolicyEnvelope): common.Policy {
-  const policy = new common.Policy();
-  policy.setType(common.Policy.PolicyType.SIGNATURE);
-  policy.setValue(envelope.serializeBinary());
-  return policy;
+  return create(common.Policy, {
+    type: common.Policy.PolicyType.SIGNATURE,
+    value: envelope.serializeBinary(),
+  });
 }
 
 const roleNumbers: Record<PrincipalRole, 0 | 1 | 2 | 3 | 4> = {
@@ -57,36 +53,27 @@ const roleNumbers: Record<PrincipalRole, 0 | 1 | 2 | 3 | 4> = {
 
 /** Encodes a tree as Fabric stores it. Principals are numbered as in Fabric's parser: inner gates first. */
 export function signatureEnvelope(tree: SignatureTree): common.SignaturePolicyEnvelope {
-  const envelope = new common.SignaturePolicyEnvelope();
+  const identitiesList: msp.MSPPrincipal[] = [];
   const rule = (node: SignatureTree): common.SignaturePolicy => {
-    const created = new common.SignaturePolicy();
     if (typeof node === "string") {
-      created.setSignedBy(envelope.getIdentitiesList().length);
-      envelope.addIdentities(principal(node));
-      return created;
+      identitiesList.push(principal(node));
+      return create(common.SignaturePolicy, { signedBy: identitiesList.length - 1 });
     }
     const inner = node.of.map((part) => (typeof part === "string" ? undefined : rule(part)));
-    const gate = new common.SignaturePolicy.NOutOf();
-    gate.setN(node.outOf);
-    node.of.forEach((part, index) => {
-      gate.addRules(inner[index] ?? rule(part));
-    });
-    created.setNOutOf(gate);
-    return created;
+    const rulesList = node.of.map((part, index) => inner[index] ?? rule(part));
+    const nOutOf = create(common.SignaturePolicy.NOutOf, { n: node.outOf, rulesList });
+    return create(common.SignaturePolicy, { nOutOf });
   };
-  envelope.setRule(rule(tree));
-  return envelope;
+  return create(common.SignaturePolicyEnvelope, { rule: rule(tree), identitiesList });
 }
 
 function principal(text: string): msp.MSPPrincipal {
   const dot = text.lastIndexOf(".");
-  const role = new msp.MSPRole();
-  role.setMspIdentifier(text.slice(0, dot));
-  role.setRole(roleNumbers[text.slice(dot + 1) as PrincipalRole]);
-  const created = new msp.MSPPrincipal();
-  created.setPrincipalClassification(msp.MSPPrincipal.Classification.ROLE);
-  created.setPrincipal(role.serializeBinary());
-  return created;
+  const role = roleNumbers[text.slice(dot + 1) as PrincipalRole];
+  return create(msp.MSPPrincipal, {
+    principalClassification: msp.MSPPrincipal.Classification.ROLE,
+    principal: encode(msp.MSPRole, { mspIdentifier: text.slice(0, dot), role }),
+  });
 }
 
 /** Returns `MSP.role`, or `MSP.key:FINGERPRINT` for a single identity. No signer matches other kinds of principal. */
@@ -176,11 +163,3 @@ export function collectivePolicies(): Record<string, common.Policy> {
     [admins]: implicitMeta("MAJORITY", admins),
   };
 }
-
-/** Restricts changes of a policy to the orderer admins. */
-export function modifiableByOrdererAdmins(policy: common.Policy): GroupPolicy {
-  return { policy, modPolicy: ordererAdmins };
-}
-
-/** Path of the orderer admins policy. */
-export const ordererAdmins = "/Channel/Orderer/Admins";

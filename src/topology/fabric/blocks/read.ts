@@ -1,5 +1,6 @@
 import { common, orderer, peer } from "@hyperledger/fabric-protos";
 import { configOf } from "./block.js";
+import { bytesOf, capabilitiesIn, children } from "./group.js";
 import { consensusTypeIn, membershipIn } from "./membership.js";
 import { mspIdOf } from "./msp.js";
 
@@ -81,9 +82,9 @@ export function readChannelConfig(configBlock: Uint8Array): ChannelConfig {
       },
     },
     capabilities: {
-      channel: capabilities(root),
-      orderer: capabilities(ordering),
-      application: capabilities(application),
+      channel: capabilitiesIn(root),
+      orderer: capabilitiesIn(ordering),
+      application: capabilitiesIn(application),
     },
   };
 }
@@ -93,18 +94,4 @@ export function anchorsOf(group: common.ConfigGroup): Anchor[] {
   return peer.AnchorPeers.deserializeBinary(bytesOf(group, "AnchorPeers"))
     .getAnchorPeersList()
     .map((anchor) => ({ host: anchor.getHost(), port: anchor.getPort() }));
-}
-
-/** Returns a value's bytes. A missing value is empty, which protobuf decodes as the message's defaults. */
-function bytesOf(group: common.ConfigGroup | undefined, key: string): Uint8Array {
-  return group?.getValuesMap().get(key)?.getValue_asU8() ?? new Uint8Array();
-}
-
-function children(group: common.ConfigGroup | undefined): [string, common.ConfigGroup][] {
-  return group ? [...group.getGroupsMap().entries()].sort(([a], [b]) => (a < b ? -1 : 1)) : [];
-}
-
-function capabilities(group: common.ConfigGroup | undefined): string[] {
-  const created = common.Capabilities.deserializeBinary(bytesOf(group, "Capabilities"));
-  return [...created.getCapabilitiesMap().keys()].sort();
 }

@@ -3,6 +3,7 @@ import { sha256 } from "../../sha256.js";
 import { admins } from "./group.js";
 import { consensusTypeIn, membershipIn } from "./membership.js";
 import { mergeFields, mergeList, type Scope } from "./merge.js";
+import { encode } from "./message.js";
 import { mergeMsp, mspSettings } from "./msp.js";
 import { policyText } from "./policies.js";
 
@@ -129,9 +130,8 @@ const addresses: ValueType = {
   merge(present, desired, name, inScope) {
     // A rebuilt orderer's endpoint is removed and restored together with its consenter entry.
     const may = (address: string) => inScope(`${name}/${address}`) || inScope(consenterSetting(address));
-    const merged = new common.OrdererAddresses();
-    merged.setAddressesList(mergeList(addressesIn(present), addressesIn(desired), String, may));
-    return merged.serializeBinary();
+    const addressesList = mergeList(addressesIn(present), addressesIn(desired), String, may);
+    return encode(common.OrdererAddresses, { addressesList });
   },
 };
 

@@ -2,7 +2,7 @@ import { createPrivateKey, type KeyObject, sign, X509Certificate } from "node:cr
 import { common, msp } from "@hyperledger/fabric-protos";
 import { p256 } from "@noble/curves/nist.js";
 import { configEnvelope, type Origin, payloadOf } from "./envelope.js";
-import type { Message } from "./group.js";
+import { create, encode, type Message } from "./message.js";
 import { pemBytes } from "./msp.js";
 
 /** An identity that can sign for an organisation, e.g. its administrator. */
@@ -24,12 +24,9 @@ export function configSignature(
   identity: SigningIdentity,
   nonce: Uint8Array,
 ): common.ConfigSignature {
-  const created = new common.ConfigSignature();
-  created.setSignatureHeader(headerOf(identity, nonce).serializeBinary());
-  created.setSignature(
-    signContent(Buffer.concat([created.getSignatureHeader_asU8(), update.serializeBinary()]), identity),
-  );
-  return created;
+  const signatureHeader = headerOf(identity, nonce).serializeBinary();
+  const signature = signContent(Buffer.concat([signatureHeader, update.serializeBinary()]), identity);
+  return create(common.ConfigSignature, { signatureHeader, signature });
 }
 
 /** Builds a signed envelope for an orderer. @param origin time and 24 random bytes */
@@ -41,27 +38,19 @@ export function signedEnvelope(
   data: Message,
 ): Uint8Array {
   const { timestamp, nonce } = origin;
-  const payload = payloadOf(type, channel, { timestamp }, headerOf(identity, nonce), data).serializeBinary();
-  const envelope = new common.Envelope();
-  envelope.setPayload(payload);
-  envelope.setSignature(signContent(payload, identity));
-  return envelope.serializeBinary();
+  const payload = payloadOf(type, channel, { timestamp }, headerOf(identity, nonce), data);
+  return encode(common.Envelope, { payload, signature: signContent(payload, identity) });
 }
 
 /** Builds the signature header that identifies a message's creator. @param nonce 24 random bytes */
 export function headerOf(identity: SigningIdentity, nonce: Uint8Array): common.SignatureHeader {
-  const header = new common.SignatureHeader();
-  header.setCreator(creatorOf(identity));
-  header.setNonce(nonce);
-  return header;
+  return create(common.SignatureHeader, { creator: creatorOf(identity), nonce });
 }
 
 /** Serialises an identity as a message creator. */
 export function creatorOf({ mspId, certificate }: SigningIdentity): Uint8Array {
-  const creator = new msp.SerializedIdentity();
-  creator.setMspid(mspId);
-  creator.setIdBytes(pemBytes(certificate, `certificate of ${mspId}'s signer`));
-  return creator.serializeBinary();
+  const idBytes = pemBytes(certificate, `certificate of ${mspId}'s signer`);
+  return encode(msp.SerializedIdentity, { mspid: mspId, idBytes });
 }
 
 /**
@@ -80,10 +69,10 @@ export function updateEnvelope(
   update: common.ConfigUpdate,
   signatures: readonly common.ConfigSignature[],
 ): common.ConfigUpdateEnvelope {
-  const content = new common.ConfigUpdateEnvelope();
-  content.setConfigUpdate(update.serializeBinary());
-  content.setSignaturesList([...signatures]);
-  return content;
+  return create(common.ConfigUpdateEnvelope, {
+    configUpdate: update.serializeBinary(),
+    signaturesList: [...signatures],
+  });
 }
 
 /**

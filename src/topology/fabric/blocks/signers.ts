@@ -1,5 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 import type { Map as Members } from "google-protobuf";
+import { children } from "./group.js";
 import { readStoredPolicy } from "./policies.js";
 import type { SignatureTree } from "./policy-text.js";
 import { implicitGate } from "./satisfied.js";
@@ -63,8 +64,7 @@ function signersAt(group: common.ConfigGroup, [name = "", ...below]: readonly st
   const policy = readStoredPolicy(group.getPoliciesMap().get(name)?.getPolicy());
   if (!policy) return unsatisfiable;
   if ("tree" in policy) return simplifyGate(policy.tree);
-  const groups = [...group.getGroupsMap().entries()].sort(([a], [b]) => (a < b ? -1 : 1));
-  const of = groups.map(([, child]) => signersAt(child, policy.subPolicy.split("/")));
+  const of = children(group).map(([, child]) => signersAt(child, policy.subPolicy.split("/")));
   return simplifyGate(implicitGate(policy.rule, of));
 }
 

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { common, ledger, peer } from "@hyperledger/fabric-protos";
-import wellKnown from "google-protobuf/google/protobuf/timestamp_pb.js";
-import type { Origin } from "./envelope.js";
+import { type Origin, timestampOf } from "./envelope.js";
+import { create, encode } from "./message.js";
 import { headerOf, type SigningIdentity, signContent } from "./signature.js";
 
 /** An invocation of a user chaincode or a system chaincode such as `qscc`. */
@@ -32,45 +32,33 @@ export function proposalOf(
 ): Proposal {
   const signature = headerOf(identity, nonce);
   const transactionId = createHash("sha256").update(nonce).update(signature.getCreator_asU8()).digest("hex");
-  const id = new peer.ChaincodeID();
-  id.setName(call.chaincode);
-  const extension = new peer.ChaincodeHeaderExtension();
-  extension.setChaincodeId(id);
-  const time = new wellKnown.Timestamp();
-  time.setSeconds(Math.floor(timestamp.getTime() / 1000));
-  const channel = new common.ChannelHeader();
-  channel.setType(common.HeaderType.ENDORSER_TRANSACTION);
-  channel.setTimestamp(time);
-  channel.setChannelId(call.channel);
-  channel.setTxId(transactionId);
-  channel.setExtension$(extension.serializeBinary());
-  const header = new common.Header();
-  header.setChannelHeader(channel.serializeBinary());
-  header.setSignatureHeader(signature.serializeBinary());
-
-  const proposal = new peer.Proposal();
-  proposal.setHeader(header.serializeBinary());
-  proposal.setPayload(payloadOf(call, id).serializeBinary());
-  const bytes = proposal.serializeBinary();
-  const envelope = new peer.SignedProposal();
-  envelope.setProposalBytes(bytes);
-  envelope.setSignature(signContent(bytes, identity));
-  return { transactionId, proposal, signed: envelope.serializeBinary() };
+  const chaincodeId = create(peer.ChaincodeID, { name: call.chaincode });
+  const channelHeader = encode(common.ChannelHeader, {
+    type: common.HeaderType.ENDORSER_TRANSACTION,
+    timestamp: timestampOf({ timestamp }),
+    channelId: call.channel,
+    txId: transactionId,
+    extension$: encode(peer.ChaincodeHeaderExtension, { chaincodeId }),
+  });
+  const header = encode(common.Header, { channelHeader, signatureHeader: signature.serializeBinary() });
+  const proposal = create(peer.Proposal, { header, payload: payloadOf(call, chaincodeId) });
+  const proposalBytes = proposal.serializeBinary();
+  const signed = encode(peer.SignedProposal, {
+    proposalBytes,
+    signature: signContent(proposalBytes, identity),
+  });
+  return { transactionId, proposal, signed };
 }
 
-function payloadOf(call: ChaincodeCall, id: peer.ChaincodeID): peer.ChaincodeProposalPayload {
-  const input = new peer.ChaincodeInput();
-  input.setArgsList([call.function, ...call.args].map((arg) => Buffer.from(arg)));
-  if (call.isInit) input.setIsInit(true);
-  const spec = new peer.ChaincodeSpec();
-  spec.setType(peer.ChaincodeSpec.Type.GOLANG);
-  spec.setChaincodeId(id);
-  spec.setInput(input);
-  const invocation = new peer.ChaincodeInvocationSpec();
-  invocation.setChaincodeSpec(spec);
-  const payload = new peer.ChaincodeProposalPayload();
-  payload.setInput(invocation.serializeBinary());
-  return payload;
+function payloadOf(call: ChaincodeCall, chaincodeId: peer.ChaincodeID): Uint8Array {
+  const argsList = [call.function, ...call.args].map((arg) => Buffer.from(arg));
+  const chaincodeSpec = create(peer.ChaincodeSpec, {
+    type: peer.ChaincodeSpec.Type.GOLANG,
+    chaincodeId,
+    input: create(peer.ChaincodeInput, { argsList, isInit: call.isInit }),
+  });
+  const input = encode(peer.ChaincodeInvocationSpec, { chaincodeSpec });
+  return encode(peer.ChaincodeProposalPayload, { input });
 }
 
 /**
@@ -119,29 +107,19 @@ export function transactionOf(
   const results = endorsements.map((one) => Buffer.from(one.getPayload_asU8()));
   const [result] = results;
   if (!result || !results.every((one) => one.equals(result))) return undefined;
-  const endorsed = new peer.ChaincodeEndorsedAction();
-  endorsed.setProposalResponsePayload(result);
-  endorsed.setEndorsementsList(
-    endorsements.flatMap((one) => {
-      const endorsement = one.getEndorsement();
-      return endorsement ? [endorsement] : [];
-    }),
-  );
-  const content = new peer.ChaincodeActionPayload();
-  content.setChaincodeProposalPayload(proposal.getPayload_asU8());
-  content.setAction(endorsed);
+  const endorsementsList = endorsements.flatMap((one) => one.getEndorsement() ?? []);
+  const content = encode(peer.ChaincodeActionPayload, {
+    chaincodeProposalPayload: proposal.getPayload_asU8(),
+    action: create(peer.ChaincodeEndorsedAction, { proposalResponsePayload: result, endorsementsList }),
+  });
   const header = common.Header.deserializeBinary(proposal.getHeader_asU8());
-  const action = new peer.TransactionAction();
-  action.setHeader(header.getSignatureHeader_asU8());
-  action.setPayload(content.serializeBinary());
-  const transaction = new peer.Transaction();
-  transaction.setActionsList([action]);
-  const payload = new common.Payload();
-  payload.setHeader(header);
-  payload.setData(transaction.serializeBinary());
-  const bytes = payload.serializeBinary();
-  const envelope = new common.Envelope();
-  envelope.setPayload(bytes);
-  envelope.setSignature(signContent(bytes, identity));
-  return envelope.serializeBinary();
+  const action = create(peer.TransactionAction, {
+    header: header.getSignatureHeader_asU8(),
+    payload: content,
+  });
+  const payload = encode(common.Payload, {
+    header,
+    data: encode(peer.Transaction, { actionsList: [action] }),
+  });
+  return encode(common.Envelope, { payload, signature: signContent(payload, identity) });
 }

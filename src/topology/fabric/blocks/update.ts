@@ -1,5 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 import type { Map as Members } from "google-protobuf";
+import { create } from "./message.js";
 
 /**
  * Computes the update from one channel configuration to another, or undefined if they are equal. Versions in `to` are
@@ -15,11 +16,7 @@ export function configUpdate(
 ): common.ConfigUpdate | undefined {
   const { read, write, changed } = compareGroups(from, to);
   if (!changed) return undefined;
-  const update = new common.ConfigUpdate();
-  update.setChannelId(channel);
-  update.setReadSet(read);
-  update.setWriteSet(write);
-  return update;
+  return create(common.ConfigUpdate, { channelId: channel, readSet: read, writeSet: write });
 }
 
 /** The read set entry and the write set entry of one configuration element. */
@@ -42,11 +39,10 @@ function compareGroups(
     !sameNames(from.getValuesMap(), to.getValuesMap()) ||
     !sameNames(from.getPoliciesMap(), to.getPoliciesMap()) ||
     !sameNames(from.getGroupsMap(), to.getGroupsMap());
-  const read = atVersion(new common.ConfigGroup(), present.getVersion());
-  const write = atVersion(
-    new common.ConfigGroup(),
-    from && renewed ? nextVersion(from) : present.getVersion(),
-  );
+  const read = create(common.ConfigGroup, { version: present.getVersion() });
+  const write = create(common.ConfigGroup, {
+    version: from && renewed ? nextVersion(from) : present.getVersion(),
+  });
   if (renewed) write.setModPolicy(to.getModPolicy());
 
   let changed = renewed;

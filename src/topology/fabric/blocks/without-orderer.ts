@@ -1,5 +1,5 @@
 import { common } from "@hyperledger/fabric-protos";
-import { membershipIn } from "./membership.js";
+import { membershipIn, removeFromConsenterSet } from "./membership.js";
 import type { ChannelChange } from "./next-change.js";
 
 /**
@@ -9,15 +9,8 @@ import type { ChannelChange } from "./next-change.js";
  */
 export function withoutOrderer(present: common.ConfigGroup, address: string): ChannelChange | undefined {
   const to = present.cloneMessage();
-  const membership = membershipIn(to);
-  const consenters = membership?.of(to) ?? [];
-  const votes = consenters.includes(address);
-  if (votes)
-    membership?.set(
-      to,
-      to,
-      consenters.filter((one) => one !== address),
-    );
+  const votes = membershipIn(to)?.of(to).includes(address);
+  if (votes) removeFromConsenterSet(to, address);
   const organizations = [...(to.getGroupsMap().get("Orderer")?.getGroupsMap().entries() ?? [])];
   const unlisted = organizations.filter(([, group]) => unlist(group, address));
   if (!votes && unlisted.length === 0) return undefined;

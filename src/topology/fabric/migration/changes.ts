@@ -8,6 +8,7 @@ import {
   group,
   setConsensusType,
 } from "../blocks/index.js";
+import { encode } from "../blocks/message.js";
 
 /** A channel's consensus type and state. */
 export interface ObservedConsensus {
@@ -76,9 +77,7 @@ export function typeChange(
   for (const [mspId, addresses] of Object.entries(endpoints)) {
     const value = ordering.getGroupsMap().get(mspId)?.getValuesMap().get("Endpoints");
     if (!value) throw new Error(`the channel has no orderer endpoints for ${mspId}`);
-    const list = new common.OrdererAddresses();
-    list.setAddressesList([...addresses]);
-    value.setValue(list.serializeBinary());
+    value.setValue(encode(common.OrdererAddresses, { addressesList: [...addresses] }));
   }
   const maintenanceType = consensusTypeIn(to);
   maintenanceType.setState(STATE_MAINTENANCE);
