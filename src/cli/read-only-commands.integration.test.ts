@@ -15,13 +15,9 @@ const docker = `#!/bin/sh
 case "$1" in
   version) echo 24.0.7 ;;
   ps) echo f1 ;;
-  inspect)
-    case "$3" in
-      runs*) echo "runs /dev-kafka1 sha256:ab" ;;
-      limit*) echo "limit /dev-kafka1 2000000000 1073741824" ;;
-      *) printf '%s\\n' 'container {"name":"/dev-kafka1","state":{"Status":"exited","Running":false,"OOMKilled":false,"ExitCode":1,"StartedAt":"2025-06-01T10:00:00Z"},"restarts":4,"image":"sha256:ab","labels":{"consortium.role":"kafka"}}' ;;
-    esac ;;
-  image) printf '%s\\n' 'image {"id":"sha256:ab","bytes":1048576,"architecture":"amd64","digests":["r/k@sha256:cd"],"tags":[]}' ;;
+  inspect) echo "limit /dev-kafka1 2000000000 1073741824" ;;
+  container) printf '%s\\n' 'container {"Name":"/dev-kafka1","State":{"Status":"exited","Running":false,"OOMKilled":false,"ExitCode":1,"StartedAt":"2025-06-01T10:00:00Z"},"RestartCount":4,"Image":"sha256:ab","Config":{"Labels":{"consortium.role":"kafka"}}}' ;;
+  image) [ "$5" = sha256:ab ] && printf '%s\\n' 'image {"id":"sha256:ab","bytes":1048576,"architecture":"amd64","digests":["r/k@sha256:cd"],"tags":[]}' ;;
   stats) printf '%s\\n' 'stats {"Name":"dev-kafka1","CPUPerc":"1.50%","MemUsage":"339.5MiB / 1GiB","BlockIO":"0B / 0B","PIDs":"71"}' ;;
   exec) shift 3; exec "$@" ;;
 esac

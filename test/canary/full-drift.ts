@@ -50,7 +50,10 @@ function driftedServer({ containers }: Desired, server: string): ActualServer {
   const own = containers.filter((one) => one.server === server);
   return {
     containers: Object.fromEntries(
-      own.map(({ name, id = "" }) => [name, { id, status: "running", exitCode: 0, settings }]),
+      own.map(({ name, id = "" }) => [
+        name,
+        { id, status: "running", exitCode: 0, name, image: "sha256:other", restarts: 0, settings },
+      ]),
     ),
     ...{ files: {}, images: {}, volumes: {}, bridges: {}, scripts: {}, stamped: [], holds: {}, formed: {} },
     power: "awake",

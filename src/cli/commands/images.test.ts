@@ -7,9 +7,9 @@ import { imageRows, imagesText } from "./images.js";
 
 const plan = planNetwork(settingsOf(referenceStack()), { stack: "dev" });
 const services = selectServices(plan, ["kafka1", "kafka2", "kafka3"]);
-const k1 = `runs /dev-kafka1 sha256:0123456789abcdef
-runs /dev-kafka9 sha256:fedcba9876543210
-runs /dev-gone sha256:00000000000000
+const k1 = `container {"Name":"/dev-kafka1","Image":"sha256:0123456789abcdef","State":{},"Config":{}}
+container {"Name":"/dev-kafka9","Image":"sha256:fedcba9876543210","State":{},"Config":{}}
+container {"Name":"/dev-gone","Image":"sha256:00000000000000","State":{},"Config":{}}
 image {"id":"sha256:0123456789abcdef","bytes":1610612736,"architecture":"amd64","digests":["10.0.0.1:5000/fabric-kafka@sha256:ddddddddddddeeee"],"tags":null}
 image {"id":"sha256:fedcba9876543210","bytes":1048576,"architecture":"arm64","digests":[],"tags":["consortium/kafka:fedcba987654"]}
 `;
@@ -53,6 +53,6 @@ test("unexpected server output is an error", () => {
 });
 
 test("the script filters by the stack label and quotes the stack name", () => {
-  expect(imagesScript("dev")).toContain("docker ps -aq --filter label=consortium.stack=dev");
+  expect(imagesScript("dev")).toContain("docker ps -a --filter label=consortium.stack=dev");
   expect(imagesScript("it's")).toContain(`'label=consortium.stack=it'\\''s'`);
 });

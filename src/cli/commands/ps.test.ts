@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { planNetwork } from "../../topology/plan.js";
-import type { ObservedContainer } from "../../topology/status/observed.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { selectServices } from "../operations/selection.js";
 import { psRows, psText } from "./ps.js";
@@ -12,7 +12,6 @@ const container: ObservedContainer = {
   role: "kafka",
   status: "running",
   exitCode: 0,
-  outOfMemory: false,
   restarts: 0,
   upSeconds: 61,
   image: "sha256:0123456789abcdef",

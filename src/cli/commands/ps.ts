@@ -1,7 +1,8 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { Observation, ObservedContainer } from "../../topology/status/observed.js";
+import type { Observation } from "../../topology/status/observed.js";
 import type { CliCommand } from "../command.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan } from "../operations/stack-ref.js";
@@ -98,7 +99,7 @@ export function psRows(
   return [...rows, ...others];
 }
 
-function stateOf({ status, exitCode, upSeconds, restarts, image }: ObservedContainer) {
+function stateOf({ status, exitCode = 0, upSeconds, restarts, image }: ObservedContainer) {
   return {
     state: status,
     ...(status === "running" ? {} : { exitCode }),

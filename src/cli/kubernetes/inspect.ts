@@ -1,3 +1,4 @@
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { lastFailureEvent } from "../../runtime/kubernetes/events.js";
 import { type FoundPod, stateIn, statusIn } from "../../runtime/kubernetes/pod-state.js";
 import { findPod } from "../../runtime/kubernetes/pods.js";
@@ -11,7 +12,7 @@ import { catchUpSeconds } from "../../topology/kubernetes/containers.js";
 import type { PlannedCluster } from "../../topology/model/cluster.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { servicesOn } from "../../topology/services-on.js";
-import type { Observation, ObservedContainer, ObservedServer } from "../../topology/status/observed.js";
+import type { Observation, ObservedServer } from "../../topology/status/observed.js";
 import {
   certificateFiles,
   type InspectionSubject,
@@ -64,14 +65,16 @@ async function inspectPodContainer(
   found: FoundPod,
   { name, role, container }: PlannedService,
 ): Promise<ObservedContainer> {
-  const { status, restarts, exitCode = 0, outOfMemory = false, obstacle: known } = stateIn(found, container);
+  const observed = stateIn(found, container);
+  const { status, obstacle: known } = observed;
   const { state, ready, imageID = "" } = statusIn(found.pod, container) ?? {};
   const isStarting = status === "waiting" && !known && !found.pod?.metadata?.deletionTimestamp;
   const says = isStarting ? await lastFailureEvent(cluster, found) : undefined;
   const obstacle = says === undefined ? known : ({ kind: "create-failed", says } as const);
   const upSeconds = ageSeconds(state?.running?.startedAt);
   return {
-    ...{ name: container, service: name, role, status, restarts, exitCode, outOfMemory },
+    ...observed,
+    ...{ name: container, service: name, role },
     image: imageID.replace(/^.*@/, ""),
     ...(obstacle ? { obstacle } : {}),
     ...(status === "running"

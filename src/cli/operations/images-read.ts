@@ -1,6 +1,6 @@
 import { z } from "zod";
+import { inspectContainersCommand, toObservedContainer } from "../../runtime/docker/inspect.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { labelKey } from "../../runtime/stored-names.js";
 
 /** An image on a server. */
 export interface ServerImage {
@@ -30,12 +30,10 @@ export function imagesScript(stack: string): string {
   return [
     "set -u",
     "export LC_ALL=C",
-    `ids=$(docker ps -aq --filter ${quote(`label=${labelKey.stack}=${stack}`)}) || exit 1`,
-    '[ -n "$ids" ] || exit 0',
-    "runs=$(docker inspect --format 'runs {{.Name}} {{.Image}}' $ids)",
-    `printf '%s\\n' "$runs"`,
+    `containers=$(${inspectContainersCommand(stack)}) || exit 1`,
+    `printf '%s\\n' "$containers"`,
     // A missing image makes the command fail, but the others are printed.
-    `printf '%s\\n' "$runs" | awk '{ print $3 }' | sort -u | xargs docker image inspect --format ${quote(imageFormat)}`,
+    `printf '%s\\n' "$containers" | grep -o '"Image":"sha256:[0-9a-f]*"' | cut -d'"' -f4 | sort -u | xargs -r docker image inspect --format ${quote(imageFormat)}`,
     "exit 0",
     "",
   ].join("\n");
@@ -63,8 +61,10 @@ export function parseImages(printed: string): ServerImages {
   const images = new Map<string, ServerImage>();
   for (const line of printed.split("\n").filter((one) => one !== "")) {
     const [word, ...rest] = line.split(" ");
-    if (word === "runs") containers.set((rest[0] ?? "").replace(/^\//, ""), rest[1] ?? "");
-    else if (word === "image") {
+    if (word === "container") {
+      const { name, image } = toObservedContainer(JSON.parse(rest.join(" ")));
+      containers.set(name, image);
+    } else if (word === "image") {
       const image = printedImage.parse(JSON.parse(rest.join(" ")));
       images.set(image.id, image);
     } else throw new Error(`unexpected line in the image listing: ${line.slice(0, 80)}`);

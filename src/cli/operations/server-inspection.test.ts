@@ -15,8 +15,8 @@ const services = plan.services.filter(({ server }) => server === "p1");
 const certificates = join(import.meta.dirname, "../../topology/fabric/blocks/testing/certificates");
 const tlsCa = readFileSync(join(certificates, "Org1MSP-tlsca.pem"));
 
-const running = `container {"name":"/dev-peer0.org1.example.com","state":{"Status":"running","Running":true,"OOMKilled":false,"ExitCode":0,"StartedAt":"2025-06-01T10:00:00.123456789Z"},"restarts":2,"image":"sha256:ab","labels":{"consortium.service":"peer0.org1.example.com","consortium.role":"peer"}}`;
-const exited = `container {"name":"/dev-admin","state":{"Status":"exited","Running":false,"OOMKilled":true,"ExitCode":137,"Error":"no space left on device","StartedAt":"2025-06-01T10:00:00Z","Health":{"Status":"unhealthy"}},"restarts":0,"image":"sha256:cd","labels":null}`;
+const running = `container {"Name":"/dev-peer0.org1.example.com","State":{"Status":"running","Running":true,"OOMKilled":false,"ExitCode":0,"StartedAt":"2025-06-01T10:00:00.123456789Z"},"RestartCount":2,"Image":"sha256:ab","Config":{"Labels":{"consortium.service":"peer0.org1.example.com","consortium.role":"peer"}}}`;
+const exited = `container {"Name":"/dev-admin","State":{"Status":"exited","Running":false,"OOMKilled":true,"ExitCode":137,"Error":"no space left on device","StartedAt":"2025-06-01T10:00:00Z","Health":{"Status":"unhealthy"}},"RestartCount":0,"Image":"sha256:cd","Config":{"Labels":null}}`;
 
 describe("parsing the inspection output", () => {
   test("container uptime is based on the server's clock", () => {
@@ -27,8 +27,6 @@ describe("parsing the inspection output", () => {
         service: "peer0.org1.example.com",
         role: "peer",
         status: "running",
-        exitCode: 0,
-        outOfMemory: false,
         restarts: 2,
         upSeconds: 90,
         image: "sha256:ab",
@@ -148,7 +146,7 @@ describe("the script", () => {
     } = probe(`case "$1 $2" in
   "version "*) echo 24.0.7 ;;
   "ps "*) echo f1 ;;
-  "inspect "*) printf '%s\\n' '${running}' ;;
+  "container inspect") printf '%s\\n' '${running}' ;;
   "volume inspect") echo / ;;
   "cp "*) cd ${certificates}; tar -cf - Org1MSP-tlsca.pem ;;
 esac`);

@@ -1,19 +1,16 @@
 import { X509Certificate } from "node:crypto";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
+import { inspectContainersCommand, toObservedContainer } from "../../runtime/docker/inspect.js";
 import { limits } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { labelKey, storedPaths } from "../../runtime/stored-names.js";
+import { storedPaths } from "../../runtime/stored-names.js";
 import { parseHibernation, readHibernation } from "../../steps/gates/hibernation.js";
 import { type Migration, showMigration } from "../../steps/gates/migration.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { networkTypes } from "../../topology/networks.js";
-import type {
-  ObservedCertificate,
-  ObservedContainer,
-  ObservedDisk,
-  ObservedServer,
-} from "../../topology/status/observed.js";
+import type { ObservedCertificate, ObservedDisk, ObservedServer } from "../../topology/status/observed.js";
 
 /** Optional inspection targets in addition to the containers. */
 export type InspectionSubject = "disks" | "certificates";
@@ -81,16 +78,13 @@ export function inspectionScript(
     // Report a reboot only if it happened after the stack was first deployed to this server.
     `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(storedPaths(stack, root).owner)} 2>/dev/null) &&`,
     '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
-    `[ -n "$down" ] || ${docker} ps -aq --filter ${quote(`label=${labelKey.stack}=${stack}`)} | xargs -r ${docker} inspect --format ${quote(containerFormat)}`,
+    `[ -n "$down" ] || ${inspectContainersCommand(stack, { docker })}`,
     ...(subjects.includes("disks") ? disks : []),
     ...(subjects.includes("certificates") ? certificates : []),
     "exit 0",
     "",
   ].join("\n");
 }
-
-const containerFormat =
-  'container {"name":{{json .Name}},"state":{{json .State}},"restarts":{{.RestartCount}},"image":{{json .Image}},"labels":{{json .Config.Labels}}}';
 
 /** Returns the services' certificate files, which are the world-readable files among their crypto material. */
 export function certificateFiles(services: readonly PlannedService[]) {
@@ -99,22 +93,6 @@ export function certificateFiles(services: readonly PlannedService[]) {
       source.kind === "material" && mode === "0644" ? [{ container, path, name: source.name }] : [],
     ),
   );
-}
-
-interface PrintedContainer {
-  readonly name: string;
-  readonly state: {
-    readonly Status: string;
-    readonly Running: boolean;
-    readonly OOMKilled: boolean;
-    readonly ExitCode: number;
-    readonly Error?: string;
-    readonly StartedAt: string;
-    readonly Health?: { readonly Status: string } | null;
-  };
-  readonly restarts: number;
-  readonly image: string;
-  readonly labels: Readonly<Record<string, string>> | null;
 }
 
 /** Parses the output of {@link inspectionScript}. @throws Error on an unexpected line */
@@ -134,7 +112,7 @@ export function parseInspection(printed: string): ObservedServer {
     else if (word === "memory") machine.memoryPercent = Number(text);
     else if (word === "booted") machine.bootedSeconds = Number(text);
     else if (word === "down") engineProblem = text.trim();
-    else if (word === "container") containers.push(containerOf(JSON.parse(text) as PrintedContainer, now));
+    else if (word === "container") containers.push(toObservedContainer(JSON.parse(text), now));
     else if (word === "disk") {
       const [volume = "-", size, free, used, ...mount] = rest;
       const path = mount.join(" ");
@@ -171,29 +149,6 @@ export function parseInspection(printed: string): ObservedServer {
         }
       : {}),
     ...(engineProblem === undefined ? {} : { engineProblem }),
-  };
-}
-
-function containerOf(
-  { name, state, restarts, image, labels }: PrintedContainer,
-  now: number,
-): ObservedContainer {
-  const service = labels?.[labelKey.service];
-  const role = labels?.[labelKey.role];
-  return {
-    name: name.replace(/^\//, ""),
-    ...(service === undefined ? {} : { service }),
-    ...(role === undefined ? {} : { role }),
-    status: state.Status,
-    ...(state.Health ? { health: state.Health.Status } : {}),
-    exitCode: state.ExitCode,
-    ...(state.Error ? { startProblem: state.Error } : {}),
-    outOfMemory: state.OOMKilled,
-    restarts,
-    ...(state.Running
-      ? { upSeconds: Math.max(0, Math.round((now - Date.parse(state.StartedAt)) / 1000)) }
-      : {}),
-    image,
   };
 }
 

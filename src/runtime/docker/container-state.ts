@@ -7,6 +7,7 @@ export interface ContainerState {
   readonly status: string;
   /** The number of times that Docker has restarted the container since its creation. */
   readonly restarts: number;
+  /** The exit status of the last process. Absent while a process exists. */
   readonly exitCode?: number;
   /** Whether the process was OOM-killed. Docker may have restarted the container since then. */
   readonly outOfMemory?: true;
@@ -16,6 +17,20 @@ export interface ContainerState {
   readonly obstacle?: WaitingReason;
   /** The value of the container's `consortium.spec` label. */
   readonly spec?: string;
+}
+
+/** A container with its state. */
+export interface ObservedContainer extends ContainerState {
+  readonly name: string;
+  /** Image ID, `sha256:…`. */
+  readonly image: string;
+  /** The labels `consortium.service` and `consortium.role`. Absent for unmanaged containers. */
+  readonly service?: string;
+  readonly role?: string;
+  /** The error from Docker's last failed start attempt, if any. */
+  readonly startProblem?: string;
+  /** Uptime in seconds. Absent if the container is not running. */
+  readonly upSeconds?: number;
 }
 
 /** The reason why a pod's container cannot run. */

@@ -3,6 +3,7 @@ import { limits } from "../limits.js";
 import { type Connection, commandLine } from "../ssh/index.js";
 import { labelKey } from "../stored-names.js";
 import type { AuxiliaryContainer, ContainerState } from "./container-state.js";
+import { type InspectedContainer, toContainerState } from "./inspect.js";
 
 /** Docker's socket on every server. */
 export const dockerSocket = "/var/run/docker.sock";
@@ -16,37 +17,23 @@ export const readLines = 400;
 /** Number of output lines that a gate shows for a failed health check. A usage error can print a whole help text. */
 const healthLines = 3;
 
-interface Inspected {
-  readonly State: {
-    readonly Status: string;
-    readonly ExitCode: number;
-    readonly Running: boolean;
-    readonly OOMKilled?: boolean;
-    readonly Health?: {
-      readonly Status: string;
-      readonly Log?: readonly { readonly ExitCode: number; readonly Output: string }[] | null;
-    } | null;
-  };
-  readonly RestartCount: number;
-  readonly Config: {
-    readonly Labels: Readonly<Record<string, string>> | null;
-    readonly Healthcheck?: { readonly Test?: readonly string[] | null } | null;
-    readonly Env?: readonly string[] | null;
-    readonly Shell?: readonly string[] | null;
-  };
-}
-
 /**
  * Returns a container's state. Uses the Docker API, because the state is polled several times a second and starting
  * the Docker CLI that often would use more CPU than the container does.
  * @throws Error if Docker does not respond.
  */
-export async function containerState(connection: Connection, name: string): Promise<ContainerState> {
+export async function containerState(
+  connection: Pick<Connection, "connectUnix">,
+  name: string,
+): Promise<ContainerState> {
   const inspected = await inspect(connection, name);
-  return inspected ? describeInspected(inspected) : { status: "absent", restarts: 0 };
+  return inspected ? toContainerState(inspected) : { status: "absent", restarts: 0 };
 }
 
-async function inspect(connection: Connection, name: string): Promise<Inspected | undefined> {
+async function inspect(
+  connection: Pick<Connection, "connectUnix">,
+  name: string,
+): Promise<InspectedContainer | undefined> {
   const { status, body } = await httpGet(
     await connection.connectUnix(dockerSocket),
     "docker",
@@ -54,7 +41,7 @@ async function inspect(connection: Connection, name: string): Promise<Inspected 
   );
   if (status === 404) return undefined;
   if (status !== 200) throw new Error(`Docker returned ${status}: ${body.trim()}`);
-  return JSON.parse(body) as Inspected;
+  return JSON.parse(body) as InspectedContainer;
 }
 
 /** Returns this service's auxiliary containers with the given role. @throws Error if Docker does not respond */
@@ -79,19 +66,6 @@ export async function listAuxiliaryContainers(
   return auxiliaries.flatMap((one) =>
     one ? { ready: one.State.Status === "running", env: one.Config.Env ?? [] } : [],
   );
-}
-
-/** Extracts the fields that gates use from Docker's inspect response. */
-export function describeInspected({ State, RestartCount, Config }: Inspected): ContainerState {
-  const spec = Config.Labels?.[labelKey.spec];
-  return {
-    status: State.Status,
-    restarts: RestartCount,
-    ...(State.Running ? {} : { exitCode: State.ExitCode }),
-    ...(State.OOMKilled ? { outOfMemory: true } : {}),
-    ...(State.Health ? { health: State.Health.Status } : {}),
-    ...(spec === undefined ? {} : { spec }),
-  };
 }
 
 /** Returns the output of a container's last health check if it failed, otherwise undefined. */
@@ -124,7 +98,9 @@ export async function runHealthCheck(connection: Connection, name: string): Prom
 }
 
 /** Returns the command that Docker runs for a health check. */
-export function checkCommand(config: Inspected["Config"] | undefined): readonly string[] | undefined {
+export function checkCommand(
+  config: InspectedContainer["Config"] | undefined,
+): readonly string[] | undefined {
   const [kind, ...words] = config?.Healthcheck?.Test ?? [];
   if (kind === "CMD") return words;
   if (kind === "CMD-SHELL") return [...(config?.Shell ?? ["/bin/sh", "-c"]), ...words];
@@ -142,7 +118,7 @@ export function lastFailure(
 }
 
 /** Returns the last relevant lines of a container's log, or the error from reading it. */
-export async function lastLogLines(connection: Connection, name: string): Promise<string> {
+export async function lastLogLines(connection: Pick<Connection, "exec">, name: string): Promise<string> {
   const command = commandLine(["docker", "logs", "--tail", String(readLines), name]);
   const { stdout, stderr } = await connection.exec(`${command} 2>&1`, { timeoutSeconds: limits.logSeconds });
   return withoutStacks(`${stdout}${stderr}`);

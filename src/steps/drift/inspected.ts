@@ -1,71 +1,12 @@
+import { type InspectedContainer, toObservedContainer } from "../../runtime/docker/inspect.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { bindText } from "../../topology/drift/bind-text.js";
 import { formatPrivileges } from "../../topology/drift/privileges.js";
 import type { ActualContainer, ContainerSettings } from "../../topology/drift/types.js";
 
-interface PortBinding {
-  readonly HostIp: string;
-  readonly HostPort: string;
-}
-
-/** The fields of `docker container inspect` that drift detection compares. */
-export interface InspectedContainer {
-  readonly Id: string;
-  readonly Name: string;
-  /** Image ID. */
-  readonly Image: string;
-  readonly State: { readonly Status: string; readonly ExitCode: number };
-  readonly Config: {
-    readonly Env: readonly string[] | null;
-    readonly Cmd: readonly string[] | null;
-    readonly Entrypoint?: readonly string[] | null;
-    readonly User?: string;
-    readonly Labels: Readonly<Record<string, string>> | null;
-  };
-  readonly HostConfig: {
-    /** Bytes. */
-    readonly Memory: number;
-    /** Billionths of a CPU. */
-    readonly NanoCpus: number;
-    readonly NetworkMode: string;
-    readonly PortBindings?: Readonly<Record<string, readonly PortBinding[] | null>> | null;
-    readonly RestartPolicy: { readonly Name: string };
-    /** `name:address`. */
-    readonly ExtraHosts: readonly string[] | null;
-    readonly Privileged?: boolean;
-    readonly CapAdd?: readonly string[] | null;
-    readonly CapDrop?: readonly string[] | null;
-    readonly Devices?:
-      | readonly {
-          readonly PathOnHost: string;
-          readonly PathInContainer: string;
-          readonly CgroupPermissions: string;
-        }[]
-      | null;
-    readonly SecurityOpt?: readonly string[] | null;
-    readonly PidMode?: string;
-  };
-  readonly Mounts: readonly {
-    readonly Type: string;
-    readonly Name?: string;
-    readonly Source?: string;
-    readonly Destination: string;
-    readonly RW?: boolean;
-  }[];
-  readonly NetworkSettings?: { readonly Networks: Readonly<Record<string, unknown>> | null };
-}
-
 /** Converts Docker's description of a container to the form used for comparison. */
 export function toActualContainer(inspected: InspectedContainer): ActualContainer {
-  const { State, Config } = inspected;
-  const role = Config.Labels?.[labelKey.role];
-  return {
-    id: inspected.Id,
-    status: State.Status,
-    exitCode: State.ExitCode,
-    ...(role === undefined ? {} : { role }),
-    settings: settingsOf(inspected),
-  };
+  return { ...toObservedContainer(inspected), id: inspected.Id, settings: settingsOf(inspected) };
 }
 
 function settingsOf({
@@ -107,7 +48,7 @@ function settingsOf({
       ? {}
       : {
           bridges: Object.keys(NetworkSettings?.Networks ?? {}),
-          ports: portsOf(HostConfig.PortBindings ?? {}),
+          ports: portsOf(HostConfig),
         }),
     ...bindsOf(Mounts),
     memoryMiB: HostConfig.Memory / 1024 ** 2,
@@ -117,9 +58,9 @@ function settingsOf({
 }
 
 /** Maps each published host address to its container port. */
-function portsOf(bindings: Readonly<Record<string, readonly PortBinding[] | null>>): Record<string, string> {
+function portsOf({ PortBindings }: InspectedContainer["HostConfig"]): Record<string, string> {
   return Object.fromEntries(
-    Object.entries(bindings).flatMap(([inside, bound]) =>
+    Object.entries(PortBindings ?? {}).flatMap(([inside, bound]) =>
       (bound ?? []).map(({ HostIp, HostPort }) => [`${HostIp}:${HostPort}`, inside.replace(/\/tcp$/, "")]),
     ),
   );

@@ -33,7 +33,8 @@ const inspected = {
   Id: "c1",
   Name: "/prod-kafka1",
   Image: "sha256:aaa",
-  State: { Status: "exited", ExitCode: 143 },
+  RestartCount: 0,
+  State: { Status: "exited", Running: false, ExitCode: 143 },
   Config: {
     Env: ["KAFKA_BROKER_ID=1", "JVMFLAGS=-Da=b"],
     Cmd: null,
@@ -62,13 +63,14 @@ function withDocker(): void {
   mkdirSync(join(root, "bin"));
   mkdirSync(join(root, "up/etc"), { recursive: true });
   writeFileSync(join(root, "up/etc/key"), "PEM\n");
-  writeFileSync(join(root, "inspected"), JSON.stringify(inspected));
+  writeFileSync(join(root, "inspected"), `container ${JSON.stringify(inspected)}\n`);
   const docker = [
     "#!/bin/sh",
     'case "$1 $2" in',
     '"version --format") echo 20.10.24 ;;',
     '"ps -a") echo prod-kafka1; echo prod-gone ;;',
-    `"container inspect") [ "$5" = prod-kafka1 ] && cat ${root}/inspected ;;`,
+    // Docker prints the containers that exist, and then fails because of the missing one.
+    `"container inspect") [ "$5 $6" = "prod-gone prod-kafka1" ] && cat ${root}/inspected; exit 1 ;;`,
     // docker cp writes a tar archive that contains the requested file.
     `"cp prod-kafka1:/etc/key") tar -C ${root}/up/etc -cf - key ;;`,
     '"network ls") echo prod-old ;;',
@@ -105,6 +107,10 @@ describe("the server probe", () => {
       containers: {
         "prod-kafka1": {
           id: "c1",
+          name: "prod-kafka1",
+          image: "sha256:aaa",
+          spec: "0123",
+          restarts: 0,
           status: "exited",
           exitCode: 143,
           role: "kafka",

@@ -1,10 +1,11 @@
+import { inspectContainersCommand } from "../../runtime/docker/inspect.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { markerDirectory } from "../../topology/drift/marker.js";
 import type { ActualServer, Desired } from "../../topology/drift/types.js";
 import { hibernationFile } from "../gates/hibernation.js";
 import { isMigrating } from "../gates/migration.js";
-import { type InspectedContainer, toActualContainer } from "./inspected.js";
+import { toActualContainer } from "./inspected.js";
 
 /** The SHA-256 hash of empty input. It indicates an unreadable file, because uploaded files are never empty. */
 const emptyInputHash = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
@@ -23,10 +24,7 @@ export function probeScript(desired: Desired, server: string, root = ""): string
   return [
     "set -eu",
     `docker version --format '{{.Server.Version}}' >/dev/null || { echo "Docker Engine does not respond" >&2; exit 1; }`,
-    `names=$(docker ps -a --filter ${quote(`label=${labelKey.stack}=${desired.stack}`)} --format '{{.Names}}')`,
-    `for c in $(printf '%s\\n' $names ${containers.map(({ name }) => quote(name)).join(" ")} | sort -u); do`,
-    `  if json=$(docker container inspect --format '{{json .}}' "$c" 2>/dev/null); then printf 'container %s\\n' "$json"; fi`,
-    "done",
+    `${inspectContainersCommand(desired.stack, { names: containers.map(({ name }) => name) })} || exit 1`,
     ...containers.flatMap(({ name, files }) =>
       Object.keys(files).map(
         (path) =>
@@ -85,8 +83,8 @@ export function parseProbe(printed: string): ActualServer {
   for (const line of printed.split("\n").filter((one) => one !== "")) {
     const [word = "", first = "", second = "", third = ""] = words(line);
     if (word === "container") {
-      const inspected = JSON.parse(line.slice("container ".length)) as InspectedContainer;
-      containers[inspected.Name.replace(/^\//, "")] = toActualContainer(inspected);
+      const container = toActualContainer(JSON.parse(line.slice("container ".length)));
+      containers[container.name] = container;
     } else if (word === "upload") {
       if (second !== emptyInputHash) files[first] = { ...files[first], [third]: second };
     } else if (word === "image") images[`${second}${third && ` ${third}`}`] = first;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { describeInspected } from "../../runtime/docker/container.js";
+import { toContainerState } from "../../runtime/docker/inspect.js";
 import { channelsNotConnected, readHeights, readStarted } from "../fabric/ledger.js";
 import { readMntr, readSrvr } from "../fabric/zookeeper.js";
 
@@ -90,7 +90,7 @@ describe("an orderer on Kafka", () => {
 describe("a container", () => {
   test("that is running has no exit code, and its spec comes from a label", () => {
     expect(
-      describeInspected({
+      toContainerState({
         State: { Status: "running", ExitCode: 0, Running: true },
         RestartCount: 2,
         Config: { Labels: { "consortium.spec": "ab12" } },
@@ -99,16 +99,25 @@ describe("a container", () => {
   });
   test("with a health check reports its health status", () => {
     expect(
-      describeInspected({
+      toContainerState({
         State: { Status: "running", ExitCode: 0, Running: true, Health: { Status: "starting" } },
         RestartCount: 0,
         Config: { Labels: null },
       }),
     ).toEqual({ status: "running", restarts: 0, health: "starting" });
   });
+  test("that is restarting has the exit code of its last process", () => {
+    expect(
+      toContainerState({
+        State: { Status: "restarting", ExitCode: 1, Running: true },
+        RestartCount: 3,
+        Config: { Labels: null },
+      }),
+    ).toEqual({ status: "restarting", restarts: 3, exitCode: 1 });
+  });
   test("that has exited has an exit code", () => {
     expect(
-      describeInspected({
+      toContainerState({
         State: { Status: "exited", ExitCode: 143, Running: false },
         RestartCount: 0,
         Config: { Labels: null },

@@ -29,7 +29,10 @@ describe("the CNCF registry with the planned configuration", () => {
     const ssh = { host: "127.0.0.1", port: 22, user: "root", hostKey: "" };
     await awaitRegistry(
       clientOf(registry),
-      { exec: async () => ({ code: 1, stdout: "", stderr: registry.log() }) },
+      {
+        connectUnix: () => Promise.reject(new Error(registry.log())),
+        exec: async () => ({ code: 1, stdout: "", stderr: registry.log() }),
+      },
       {
         registry: {
           server: { name: "k1", address: "127.0.0.1", ssh },

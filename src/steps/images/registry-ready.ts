@@ -1,7 +1,7 @@
-import { limits } from "../../runtime/limits.js";
+import { containerState, lastLogLines } from "../../runtime/docker/container.js";
 import { poll, TimeoutError } from "../../runtime/poll.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { type Connection, commandLine } from "../../runtime/ssh/index.js";
+import type { Connection } from "../../runtime/ssh/index.js";
 import type { Step } from "../step.js";
 import { withRegistry } from "./connect.js";
 import type { RegistryClient } from "./registry-client.js";
@@ -16,7 +16,7 @@ export const registryReady: Step<RegistryReadySpec, RegistrySecrets> = {
 /** @throws TimeoutError with the last failure and the container's last log lines. */
 export async function awaitRegistry(
   client: Pick<RegistryClient, "check">,
-  connection: Pick<Connection, "exec">,
+  connection: Pick<Connection, "exec" | "connectUnix">,
   { registry, container, deadlineSeconds }: Omit<RegistryReadySpec, "step">,
 ): Promise<{ ready: true }> {
   const failure = await poll(
@@ -27,28 +27,17 @@ export async function awaitRegistry(
   if (failure === undefined) return { ready: true };
   throw new TimeoutError(
     `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Last error: ${failure}\n` +
-      (await describeContainerFailure(connection, container)),
+      (await describeContainerFailure(connection, container).catch(messageOf)),
   );
 }
 
 async function describeContainerFailure(
-  connection: Pick<Connection, "exec">,
+  connection: Pick<Connection, "exec" | "connectUnix">,
   container: string,
 ): Promise<string> {
-  const state = await connection.exec(
-    commandLine([
-      "docker",
-      "inspect",
-      "--format",
-      "{{.State.Status}}, exit code {{.State.ExitCode}}",
-      container,
-    ]),
-    { timeoutSeconds: limits.logSeconds },
-  );
-  if (state.code !== 0) return `Container ${container}: ${state.stderr.trim()}`;
-  const logs = await connection.exec(commandLine(["docker", "logs", "--tail", "8", container]), {
-    timeoutSeconds: limits.logSeconds,
-  });
-  const lines = (logs.stdout + logs.stderr).trim().split("\n").slice(-8).join("\n  ");
-  return `Container ${container} is ${state.stdout.trim()}. Its last log lines:\n  ${lines}`;
+  const { status, exitCode } = await containerState(connection, container);
+  if (status === "absent") return `Container ${container} does not exist`;
+  const state = exitCode === undefined ? status : `${status}, exit code ${exitCode}`;
+  const lines = (await lastLogLines(connection, container)).replaceAll(/^/gm, "  ");
+  return `Container ${container} is ${state}. Its last log lines:\n${lines}`;
 }

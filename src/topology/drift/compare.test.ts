@@ -30,7 +30,9 @@ const desired: Desired = {
 const kafka: ActualContainer = {
   id: "c1c1c1c1c1c1c1",
   status: "running",
-  exitCode: 0,
+  name: "prod-kafka1",
+  image: "sha256:aaa",
+  restarts: 0,
   role: "kafka",
   // Additional variables from the image are not drift.
   settings: { ...settings, env: { ...settings.env, PATH: "/bin" } },

@@ -3,6 +3,8 @@
  * this directory compare them.
  */
 
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
+
 /** The types of resources that can drift, grouped by the module that defines them. Each network type adds a group. */
 export interface DriftKinds {
   readonly common: "container" | "file" | "image" | "volume" | "bridge" | "host" | "object" | "certificate";
@@ -90,13 +92,8 @@ export interface Desired {
   readonly hosts: readonly DesiredHost[];
 }
 
-export interface ActualContainer {
+export interface ActualContainer extends ObservedContainer {
   readonly id: string;
-  /** Docker's name for the state: `running`, `exited`, `paused` … */
-  readonly status: string;
-  readonly exitCode: number;
-  /** Label `consortium.role`. Absent for unmanaged containers. */
-  readonly role?: string;
   readonly settings: ContainerSettings;
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { machinesAtRisk, statusOf } from "./evaluate.js";
-import type { ObservedContainer, ObservedServer } from "./observed.js";
+import type { ObservedServer } from "./observed.js";
 import { container, healthyObservation, observedServer, plan, withServer } from "./testing.js";
 
 const broker = (state: Partial<ObservedContainer>) => ({ containers: [container("dev-kafka2", state)] });

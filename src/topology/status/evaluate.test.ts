@@ -66,7 +66,7 @@ describe("servers", () => {
 describe("containers", () => {
   test.each([
     {
-      as: { status: "exited", exitCode: 137, outOfMemory: true },
+      as: { status: "exited", exitCode: 137, outOfMemory: true as const },
       says: "bad kafka1 on k1: exited, exit status 137 (its memory limit was reached)",
     },
     {

@@ -1,31 +1,6 @@
 /** The observed state of a network as plain data. Readers collect it; the rules in this directory evaluate it. */
-import type { WaitingReason } from "../../runtime/docker/container-state.js";
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import type { Health, Quorum } from "../quorum/rules.js";
-
-/** A container as Docker reports it. */
-export interface ObservedContainer {
-  readonly name: string;
-  /** Labels `consortium.service` and `consortium.role`; a short-lived admin container has no service. */
-  readonly service?: string;
-  readonly role?: string;
-  /** Docker's name for the state: `running`, `exited`, `restarting`, `paused` … */
-  readonly status: string;
-  /** Result of Docker's own health check, if the image has one: `healthy`, `starting`, `unhealthy`. */
-  readonly health?: string;
-  readonly exitCode: number;
-  /** The error from Docker's last failed start attempt, if any. */
-  readonly startProblem?: string;
-  /** The reason a container in a pod is not running. */
-  readonly obstacle?: WaitingReason;
-  /** Whether it was killed because it reached its memory limit. */
-  readonly outOfMemory: boolean;
-  /** How often Docker has restarted it since it was created. */
-  readonly restarts: number;
-  /** Uptime in seconds, by the server's clock. Absent if it is not running. */
-  readonly upSeconds?: number;
-  /** Image id, `sha256:…`. */
-  readonly image: string;
-}
 
 /** Usage of a file system that holds data. */
 export interface ObservedDisk {

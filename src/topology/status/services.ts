@@ -1,9 +1,10 @@
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import { downMembers } from "../quorum/health.js";
 import type { CommonAlarm } from "./alarms.js";
 import { hibernationOf } from "./hibernation.js";
-import type { Observation, ObservedContainer } from "./observed.js";
+import type { Observation } from "./observed.js";
 import type { Level, ServiceStatus } from "./report.js";
 
 /** A container that restarted within this many seconds may be in a crash loop. */
@@ -65,7 +66,7 @@ function evaluateService(
         : `; Docker cannot start the container: ${problem}; fix the cause, then run ./consortium start`;
     return {
       level: "bad",
-      says: `${container.status}, exit status ${container.exitCode}${why}${next}`,
+      says: `${container.status}, exit status ${container.exitCode ?? 0}${why}${next}`,
       alarm,
     };
   }

@@ -1,9 +1,10 @@
+import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { planNetwork } from "../plan.js";
 import type { Health } from "../quorum/rules.js";
 import { quorumOf } from "../quorum/testing.js";
 import { referenceStack, settingsOf } from "../testing/stack.js";
 import { statusOf } from "./evaluate.js";
-import type { Observation, ObservedContainer, ObservedQuorum, ObservedServer } from "./observed.js";
+import type { Observation, ObservedQuorum, ObservedServer } from "./observed.js";
 
 /** Builders of observed state for the tests in this directory. */
 
@@ -16,7 +17,6 @@ export function container(name: string, rest: Partial<ObservedContainer> = {}): 
     name,
     status: "running",
     exitCode: 0,
-    outOfMemory: false,
     restarts: 0,
     upSeconds: 4000,
     image: "sha256:0123456789abcdef",
