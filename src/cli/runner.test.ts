@@ -2,21 +2,41 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Command } from "commander";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, assert, beforeEach, describe, expect, test, vi } from "vitest";
+import { issue } from "../../dev/lab/stubs/testing/certificates.js";
+import type { StackInput } from "../config/schema.js";
 import type { BrokerServer } from "../runtime/ssh/broker.js";
-import { referenceStack } from "../topology/testing/stack.js";
+import type { OpenVolume } from "../runtime/volume.js";
+import { newChain, storedNetwork } from "../steps/fabric/testing/stored-network.js";
+import { serverRecord } from "../steps/gates/server-record.js";
+import { connectionProfile } from "../topology/fabric/profile.js";
+import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
 import { FakeServers } from "./testing/ensemble.js";
 
 /* Runs the commands in this process against fake servers. Pulumi, the state and Docker's listings are stubs. */
 
-const { writes } = vi.hoisted(() => ({ writes: [] as string[] }));
+const { writes, stubs } = vi.hoisted(() => ({
+  writes: [] as string[],
+  stubs: {
+    /** The JSON that read-only Pulumi commands print, by one of their arguments. */
+    pulumi: {} as Record<string, unknown>,
+    open: undefined as OpenVolume | undefined,
+  },
+}));
 vi.mock("../runtime/process.js", async (original) => ({
   ...(await original<object>()),
   async tryRun(words: readonly string[]) {
-    if (!["output", "export"].includes(words[2] ?? "")) writes.push(words.join(" "));
-    const channels = [{ name: "mychannel", chaincodes: [{ name: "mycc" }] }];
-    return { code: 0, stdout: JSON.stringify({ stack: "dev", organizations: [], channels }), stderr: "" };
+    const query = words.find((word) => word in stubs.pulumi);
+    if (query === undefined) writes.push(words.join(" "));
+    return { code: 0, stdout: JSON.stringify(stubs.pulumi[query ?? ""] ?? {}), stderr: "" };
+  },
+}));
+vi.mock("../runtime/volume.js", async (original) => ({
+  ...(await original<object>()),
+  withVolumes(_connections: unknown, access: string, work: (open: unknown) => unknown) {
+    if (access === "write") writes.push("open the volumes for writing");
+    return work(stubs.open);
   },
 }));
 vi.mock("./operations/current-state.js", () => {
@@ -43,13 +63,23 @@ vi.mock("./operations/labelled.js", () => ({
 }));
 
 let folder = "";
+/** Directories that serve as volumes. */
+let volumes: string[] = [];
 let servers: FakeServers;
 let broker: BrokerServer;
 const stackFile = () => join(folder, "Pulumi.dev.yaml");
+const channels = [{ name: "mychannel", chaincodes: [{ name: "mycc" }] }];
+const operations = { stack: "dev", organizations: [], channels, orderers: {}, administrators: {} };
+
+function writeStack(stack: StackInput): void {
+  const config = Object.entries(stack).map(([key, value]) => [`consortium:${key}`, value]);
+  writeFileSync(stackFile(), JSON.stringify({ config: Object.fromEntries(config) }));
+}
+
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "runner-"));
-  const config = Object.entries(referenceStack()).map(([key, value]) => [`consortium:${key}`, value]);
-  writeFileSync(stackFile(), JSON.stringify({ config: Object.fromEntries(config) }));
+  writeStack(referenceStack());
+  stubs.pulumi = { operations, export: {}, preview: {}, whoami: { url: "https://api.example.com" } };
   servers = new FakeServers();
   servers.containers.set("kafka1", { status: "exited" });
   servers.record = JSON.stringify({
@@ -69,9 +99,9 @@ afterEach(async () => {
 });
 
 async function run(line: string) {
-  const [name = "", ...args] = line.split(" ");
-  const target =
-    name === "init" ? ["--out", join(folder, "Pulumi.new.yaml")] : ["--stack", "dev", "--file", stackFile()];
+  const words = line.replace("$FOLDER", folder).split(" ");
+  const name = words.splice(0, words[0] === "certs" ? 2 : 1);
+  const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
   const result = { status: -1, stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((stream) =>
     vi.spyOn(process[stream], "write").mockImplementation((text) => {
@@ -82,7 +112,7 @@ async function run(line: string) {
   try {
     await createProgram((status) => {
       result.status = status;
-    }).parseAsync([name, ...target, ...args], { from: "user" });
+    }).parseAsync([...name, ...target, ...words], { from: "user" });
   } finally {
     for (const spy of spies) spy.mockRestore();
   }
@@ -91,10 +121,11 @@ async function run(line: string) {
 
 /** Returns a snapshot of everything that a command could change, including the audit log. */
 function snapshot() {
-  const files = readdirSync(folder);
+  const files = [folder, ...volumes].map((path) => readdirSync(path, { recursive: true }));
   return structuredClone({
     docker: servers.told,
     record: servers.record,
+    scripts: servers.writes,
     writes,
     files,
     stack: readFileSync(stackFile(), "utf8"),
@@ -129,22 +160,120 @@ const readOnly =
 
 const chaincode = "mycc-mychannel-bar.org5.example.com";
 
-/** A dry run of each mutating command. Undefined if the command needs ledgers or certificates, which the fakes lack. */
-const mutating: Record<string, { args: string; shows: string; prompts?: true } | undefined> = {
-  init: { args: "--servers 4", shows: "consortium:fabric" },
-  "certs revoke": undefined,
+/** Puts a user's certificate into the state. */
+function issueCertificate(): void {
+  const { pem } = issue({ commonName: "Eve@org1.example.com", unit: "client", kind: "ec", ca: false });
+  const type = "tls:index/locallySignedCert:LocallySignedCert";
+  const urn = `urn:pulumi:dev::consortium::consortium:pki:Authority$${type}::Eve@org1.example.com-cert`;
+  stubs.pulumi.export = { deployment: { resources: [{ urn, type, outputs: { certPem: pem } }] } };
+}
+
+/** Puts a user's credentials and a connection profile into the stack outputs. */
+function exportCredentials(): void {
+  const plan = fabricPlanOf(referenceStack(), "dev");
+  const profiles = plan.networks.fabric.organizations
+    .filter(({ name }) => name === "Org1")
+    .map((organization) => ["Org1", connectionProfile(plan, organization, "CA", "CA")]);
+  const identities = { Shop: { certificate: "CERTIFICATE", key: "KEY" } };
+  stubs.pulumi.operations = { ...operations, organizations: [{ name: "Org1", identities }] };
+  stubs.pulumi.connectionProfiles = Object.fromEntries(profiles);
+}
+
+/** Records an interrupted migration on every server. */
+function interruptMigration(phase: string): void {
+  const record = {
+    network: "3f9a",
+    since: "2026-01-02T00:00:00.000Z",
+    by: "anna@desk",
+    way: "to raft",
+    phase,
+  };
+  const reading = serverRecord("migration").read("dev");
+  servers.read = (script) =>
+    script === reading ? `network 3f9a\nrecord ${JSON.stringify(record)}\n` : undefined;
+}
+
+/** Reports a bootstrapped quorum, in which only the volume of `lost` is missing. */
+function loseVolume(lost: string): void {
+  const members = servers.context.plan.services.map(({ name, server, volumes }) => ({
+    name,
+    server,
+    volumes: volumes.map((volume) => volume.name),
+  }));
+  const own = members.filter(({ name }) => name.startsWith(lost.slice(0, 5)));
+  const marker = { network: "3f9a", members: Object.fromEntries(own.map((one) => [one.name, one])) };
+  const states = own.flatMap(({ name, volumes }) =>
+    volumes.map((volume) => `${name === lost ? "absent" : "data"} ${volume}\n`),
+  );
+  servers.read = (script) =>
+    script.includes('echo "stamp ') ? `stamp ${JSON.stringify(marker)}\n${states.join("")}` : undefined;
+}
+
+/** Switches to Raft, with a ledger only on the first orderer. */
+function loseRaftQuorum(): void {
+  const stack = referenceStack();
+  const { organization, orderers } = stack.fabric.ordering;
+  // The addresses of the consenters in the stored channel configuration.
+  const addresses = { o1: "10.0.1.31", o2: "10.0.1.32", o3: "10.0.1.41" };
+  for (const [name, address] of Object.entries(addresses))
+    Object.assign(stack.servers?.[name] ?? {}, { address });
+  writeStack({
+    ...stack,
+    fabric: { ...stack.fabric, ordering: { type: "etcdraft", organization, orderers } },
+  });
+  loseVolume("orderer1.example.com");
+  const { shellOf, spec } = storedNetwork([newChain("etcdraft")], []);
+  volumes = spec.orderers.map(({ path }) => path);
+  stubs.open = async ({ name }) => (name === "orderer0.example.com" ? shellOf("o0") : undefined);
+}
+
+/** A command line, a part of its dry run's output, and the set-up that lets the command reach its change. */
+interface Example {
+  readonly args: string;
+  readonly shows: string;
+  readonly prompts?: true;
+  given?(): void;
+}
+
+/** A dry run of each mutating command. */
+const mutating: Record<string, Example> = {
+  init: { args: "--servers 4 --out $FOLDER/Pulumi.new.yaml", shows: "consortium:fabric" },
+  "certs revoke": {
+    args: "Eve@org1.example.com",
+    shows: "stack dev: revoke Eve@org1.example.com",
+    prompts: true,
+    given: issueCertificate,
+  },
   verify: { args: "--write", shows: "transfer 1 from A to B" },
-  sdk: undefined,
+  sdk: { args: "Org1 --out $FOLDER/shop", shows: "export Shop of Org1", given: exportCredentials },
   exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
   restart: { args: chaincode, shows: chaincode, prompts: true },
   stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
   start: { args: "kafka1", shows: "to be started: kafka1" },
   hibernate: { args: "--force", shows: "record these heights and stop", prompts: true },
   wake: { args: "", shows: "stack dev: start zookeeper1" },
-  migrate: undefined,
-  "recover-quorum": undefined,
+  migrate: {
+    args: "raft",
+    shows: "migrate from Kafka to Raft: copy, start, type",
+    prompts: true,
+    given: () => interruptMigration("copy"),
+  },
+  "recover-quorum": {
+    args: "--from orderer0.example.com",
+    shows: "copy the volume of orderer0.example.com to orderer1.example.com",
+    prompts: true,
+    given: loseRaftQuorum,
+  },
   repair: { args: "", shows: "release the state lock", prompts: true },
-  replace: undefined,
+  replace: {
+    args: "zookeeper3",
+    shows: "start zookeeper3 with empty volumes",
+    prompts: true,
+    given() {
+      servers.elect("LFF");
+      loseVolume("zookeeper3");
+    },
+  },
   forget: { args: "lost", shows: "remove these resources from the state", prompts: true },
   purge: { args: "", shows: "remove volume dev-kafka1-data on k1", prompts: true },
 };
@@ -157,7 +286,8 @@ test.each([...commands.keys()].filter((name) => !readOnly.includes(name)))(
       expect.arrayContaining(["--dry-run", "--yes", "--json"]),
     );
     const example = mutating[name];
-    if (!example) return;
+    assert(example);
+    example.given?.();
     const line = `${name} ${example.args}`.trim();
     const before = snapshot();
     const text = await run(`${name} --dry-run ${example.args}`.trim());
@@ -170,6 +300,27 @@ test.each([...commands.keys()].filter((name) => !readOnly.includes(name)))(
   },
   120_000,
 );
+
+test.each([
+  { phase: "copy", args: "--back", shows: "back to Kafka: start, reopen" },
+  { phase: "done", args: "--yes", shows: "already uses Raft" },
+])("migrate --dry-run $args changes nothing in phase $phase", async ({ phase, args, shows }) => {
+  interruptMigration(phase);
+  const before = snapshot();
+  const result = await run(`migrate raft --dry-run ${args}`);
+  expect(result).toMatchObject({ status: 0, stdout: expect.stringContaining(shows) });
+  expect(snapshot()).toEqual(before);
+});
+
+test("sdk --dry-run rejects a directory that is not empty, as the export would", async () => {
+  exportCredentials();
+  await expect(run("sdk Org1 --dry-run --out $FOLDER")).rejects.toThrow("is not empty");
+});
+
+test("init --dry-run does not require --out", async () => {
+  const result = await run("init --dry-run --servers 4");
+  expect(result).toMatchObject({ status: 0, stdout: expect.stringContaining("consortium:fabric") });
+});
 
 test.each([
   { line: `stop ${chaincode} --yes`, status: 0, event: { verb: "stop", result: "done" } },

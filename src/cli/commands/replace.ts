@@ -20,6 +20,7 @@ import { planReplacement, type Replacement } from "../operations/replacement.js"
 import { selectService } from "../operations/selection.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { networkOf } from "../operations/state.js";
+import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -108,6 +109,9 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
   },
 };
 
+/** How long to wait for a starting pod before its volumes are assessed. */
+const podStartSeconds = 60;
+
 type ReplaceAssessment = Omit<ReplaceReport, "stack" | "done">;
 
 /** Inspects a member's volumes and its quorum. @throws UsageError if its server is down or nothing is deployed */
@@ -121,6 +125,7 @@ async function assessMember(
   const network = networkOf(await readCurrentState(place, context.plan));
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
   const quorum = { ...quorumWithClient(planned, context), stack: context.plan.stack, network };
+  let announced = false;
   // A recreated PVC is assumed to hold data until the member's pod has inspected it, so wait for the pod to start.
   const [health, kept] = await poll(
     { pauseMs: 2000 },
@@ -129,12 +134,18 @@ async function assessMember(
         observeBeforeStop(quorum, [service.name], () => observe(quorum, context.runtime)),
         readStoredState(quorum, context.connections),
       ]),
-    ([observed, stored], elapsedMs) =>
-      !stored.provisional ||
-      withData ||
-      observed.members[service.name]?.container.status !== "waiting" ||
-      membersWithDataLoss(quorum, stored).includes(service.name) ||
-      elapsedMs > 60_000,
+    ([observed, stored], elapsedMs) => {
+      const isStarting =
+        stored.provisional &&
+        !withData &&
+        observed.members[service.name]?.container.status === "waiting" &&
+        !membersWithDataLoss(quorum, stored).includes(service.name);
+      if (!isStarting || elapsedMs > podStartSeconds * 1000) return true;
+      if (!announced)
+        logProgress(`waiting up to ${podStartSeconds} s for the pod of ${service.name} to start`);
+      announced = true;
+      return false;
+    },
   );
   const own = kept.kept.get(service.server);
   if (!own)

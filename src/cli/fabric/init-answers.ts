@@ -27,6 +27,7 @@ export interface InitOptions {
   readonly out?: string;
   readonly scan?: true;
   readonly force?: true;
+  readonly dryRun?: true;
 }
 
 /** Prompts the user and returns the input. Empty input selects the default. */
@@ -58,13 +59,15 @@ export interface InitAnswers {
  */
 export async function collectAnswers(options: InitOptions, query: Prompt | undefined): Promise<InitAnswers> {
   const settle = <T>(question: Question<T>) => resolveAnswer(question, query);
-  const out = await settle({
+  const outQuestion: Question<string> = {
     text: "Output file (Pulumi.<stack>.yaml)",
     option: "--out",
     given: options.out,
     assumed: undefined,
     read: (response) => requireNewFile(stackFile(response), options.force ? "replace" : "keep"),
-  });
+  };
+  // A dry run writes nothing, so it needs a file name only for the comments in its output.
+  const out = options.dryRun && options.out === undefined ? "Pulumi.new.yaml" : await settle(outQuestion);
   const tier = await settle({
     text: `Tier (${tiers.join(", ")})`,
     option: "--tier",

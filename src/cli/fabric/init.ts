@@ -66,7 +66,7 @@ export const init: CliCommand<InitOptions> = {
       .option("--user <name>", "login user [root]")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")
       .option("--force", "overwrite an existing file"),
-  dryRun: "print the stack file without writing it",
+  dryRun: "print the stack file without writing it; --out is optional",
   json: "print the result as JSON {file, content, written}",
   async run({ options, show }) {
     const input = process.stdin.isTTY && !options.yes ? openTerminalPrompt() : undefined;

@@ -49,6 +49,7 @@ export const sdk: CliCommand<SdkOptions> = {
       folder: place.folder,
     });
     const application = applicationOf(operations, JSON.parse(profiles), organization, options.user);
+    await requireEmpty(options.out);
     const { user } = application;
     const bundle = sdkBundle(application);
     const report = { folder: options.out, organization, user, files: Object.keys(bundle) };
@@ -89,10 +90,15 @@ export function applicationOf(
   return { user: found[0], ...found[1], profile, caCertificate, chaincodes };
 }
 
-/** Writes files into a directory. @throws UsageError when it is not empty or not writable */
-export async function writeBundle(folder: string, bundle: Readonly<Record<string, string>>): Promise<void> {
+/** @throws UsageError when the directory exists and is not empty */
+async function requireEmpty(folder: string): Promise<void> {
   if ((await readdir(folder).catch(() => [])).length > 0)
     throw new UsageError(`${folder} is not empty; choose another directory with --out`);
+}
+
+/** Writes files into a directory. @throws UsageError when it is not empty or not writable */
+export async function writeBundle(folder: string, bundle: Readonly<Record<string, string>>): Promise<void> {
+  await requireEmpty(folder);
   try {
     for (const [path, content] of Object.entries(bundle)) {
       await mkdir(dirname(join(folder, path)), { recursive: true });

@@ -30,6 +30,10 @@ export class FakeServers {
   readonly refused = new Set<string>();
   /** The hibernation record, identical on every server. */
   record: string | undefined;
+  /** The output of other read-only scripts. Returns undefined for any other script. */
+  read: (script: string) => string | undefined = () => undefined;
+  /** All scripts that are not known to be read-only, including those for leases. */
+  readonly writes: string[] = [];
   readonly context: CommandContext;
 
   constructor(stack: StackInput = referenceStack()) {
@@ -69,7 +73,7 @@ export class FakeServers {
     return {
       exec: async (command, { stdin }: ExecOptions = {}) =>
         command === "sh -s" && stdin instanceof Readable
-          ? this.#runHibernationScript(await text(stdin))
+          ? this.#runScript(await text(stdin))
           : this.#docker(command),
       connectUnix: async () => respondingSocket((request) => this.#inspect(request)),
       connectTcp: async () => {
@@ -97,15 +101,18 @@ export class FakeServers {
     return { code: 0, stdout: "", stderr: "" };
   }
 
-  /** Simulates the hibernation scripts. */
-  #runHibernationScript(script: string): ExecResult {
+  /** Simulates a script that runs as root. */
+  #runScript(script: string): ExecResult {
     const { stack } = this.context.plan;
     const ok = { code: 0, stdout: "", stderr: "" };
-    if (script.includes("lease-")) return ok;
     if (script === readHibernation(stack)) {
       const record = this.record === undefined ? "" : `record ${this.record}\n`;
       return { ...ok, stdout: `network 3f9a\n${record}` };
     }
+    const stdout = this.read(script);
+    if (stdout !== undefined) return { ...ok, stdout };
+    this.writes.push(script);
+    if (script.includes("lease-")) return ok;
     this.record =
       script === forgetHibernation(stack) ? undefined : /^printf .* '(\{.*\})' >/m.exec(script)?.[1];
     return ok;
