@@ -117,7 +117,7 @@ test("the report of a hibernated network shows the time, the user and the wake c
         server: "h2",
         state: "exited",
         level: "good",
-        says: "asleep",
+        says: "hibernated",
         restarts: 0,
         image: "fabric-kafka 0123456789ab",
       },
@@ -129,8 +129,8 @@ test("the report of a hibernated network shows the time, the user and the wake c
     alarms: {},
     notShown: [],
   };
-  expect(statusText(hibernated)).toBe(`SERVICE  SERVER  STATE   HEALTH  UP  RESTARTS  IMAGE
-kafka1   h2      exited  asleep  -   0         fabric-kafka 0123456789ab
+  expect(statusText(hibernated)).toBe(`SERVICE  SERVER  STATE   HEALTH      UP  RESTARTS  IMAGE
+kafka1   h2      exited  hibernated  -   0         fabric-kafka 0123456789ab
 
 dev is hibernated since 2026-01-02T03:04:05.000Z by anna@desk; wake it with: ./consortium wake --stack dev
 `);

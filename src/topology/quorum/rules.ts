@@ -138,7 +138,7 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   ): readonly UnmetCondition[];
   /** Returns the unmet conditions for a quorum whose members are all up, e.g. out-of-sync replicas. */
   unmetSyncConditions(quorum: Quorum, health: Health<A>): readonly UnmetCondition[];
-  /** Returns the role of a live member in one word. Default: `serves`. */
+  /** Returns the role of a live member in one word. Default: `serving`. */
   part?(member: Member, quorum: Quorum, health: Health<A>): string;
   /** Returns how long to keep probing for evidence that the members work, in milliseconds. Default: 0. */
   probeTimeoutMs?(quorum: Quorum, health: Health<A>): number;

@@ -28,7 +28,7 @@ test("a network without problems is healthy", () => {
     server: "zk1",
     state: "running",
     level: "good",
-    says: "runs",
+    says: "running",
     restarts: 0,
     upSeconds: 4000,
     image: "fabric-zookeeper 0123456789ab",
@@ -217,7 +217,7 @@ test("a listening chaincode is healthy only if it responds to calls, not if that
     return { good, says: rows[0]?.says, notShown };
   };
   const problem = "is not installed at peer0.org1.example.com";
-  expect(evaluated({ answered: [service] })).toEqual({ good: true, says: "answers", notShown: [] });
+  expect(evaluated({ answered: [service] })).toEqual({ good: true, says: "ready", notShown: [] });
   expect(evaluated({ unanswered: { [service]: problem } })).toEqual({
     good: false,
     says: problem,

@@ -34,7 +34,7 @@ describe("a hibernated network", () => {
     expect(report).toMatchObject({ good: false, hibernated: sleep });
     expect(report.zookeeper).toBeUndefined();
     expect(new Set(report.services.map(({ says, level, state }) => `${says} ${level} ${state}`))).toEqual(
-      new Set(["asleep good exited"]),
+      new Set(["hibernated good exited"]),
     );
   });
 

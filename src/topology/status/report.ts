@@ -22,7 +22,7 @@ export interface ServiceStatus {
   /** Docker's container state, `absent`, or `unknown` if the server or Docker does not respond. */
   readonly state: string;
   readonly level: Level;
-  /** The service's current role (`leader`, `controller`, `serves`), `asleep` if hibernated, or its problem. */
+  /** The service's quorum role (`leader`, `serving`), `ready`, `running`, `hibernated`, or its problem. */
   readonly says: string;
   /** Name of the alarm that it raises. */
   readonly alarm?: string;

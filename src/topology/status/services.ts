@@ -44,7 +44,7 @@ function evaluateService(
 ): ServiceVerdict {
   if (!container) return { level: "bad", says: "its container is absent", alarm: "create-failed" };
   const isHibernated = hibernationOf(observed) !== undefined;
-  if (isHibernated && !runs(container)) return { level: "good", says: "asleep" };
+  if (isHibernated && !runs(container)) return { level: "good", says: "hibernated" };
   if (isHibernated)
     return { level: "bad", says: "is running although the network is hibernated; run ./consortium wake" };
   if (container.obstacle)
@@ -104,10 +104,10 @@ function notReadyReasonOf({ name }: PlannedService, observed: Observation): stri
 function partOf({ name, role, ready = [] }: PlannedService, observed: Observation): string {
   const own = observed.quorums.find(({ quorum }) => quorum.members.some((member) => member.name === name));
   const member = own?.quorum.members.find((one) => one.name === name);
-  if (own && member) return own.health.rules.part?.(member, own.quorum, own.health) ?? "serves";
-  if (observed.answered?.includes(name)) return "answers";
+  if (own && member) return own.health.rules.part?.(member, own.quorum, own.health) ?? "serving";
+  if (observed.answered?.includes(name)) return "ready";
   if (ready.length > 0 && ready.every(({ kind }) => kind === "listens")) return "listens";
-  return traitsOf(role).asked || ready.length > 0 ? "answers" : "runs";
+  return traitsOf(role).asked || ready.length > 0 ? "ready" : "running";
 }
 
 /** Strips the registry and digest from a reference. A catalogue name is unchanged. */
