@@ -119,7 +119,7 @@ describe("findings", () => {
         path: "images.archives",
         rule: "image-missing",
         severity: "error",
-        message: "no source is configured for image fabric-peer",
+        message: "the archive of image fabric-peer is missing",
         found: "no file images/fabric-peer.tar",
         remedy:
           "create the archive with docker save -o fabric-peer.tar IMAGE, or pin the image by digest in images.references.fabric-peer",

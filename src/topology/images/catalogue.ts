@@ -240,7 +240,10 @@ function notFound(
     path: directory === undefined ? `images.references.${name}` : "images.archives",
     rule: "image-missing",
     severity: "error",
-    message: `no source is configured for image ${name}`,
+    message:
+      directory === undefined
+        ? `no source is configured for image ${name}`
+        : `the archive of image ${name} is missing`,
     ...(lookup === undefined ? {} : { found: `no file ${lookup.path}` }),
     remedy:
       directory === undefined
