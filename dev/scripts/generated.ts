@@ -11,7 +11,7 @@ import { vendorChecks } from "../../src/steps/wefe/check-vendor.js";
 import { code, markdownTable } from "../../src/topology/plan-text/markdown.js";
 import { ruleGroups } from "../../src/topology/rules/index.js";
 import { rulesReference } from "../../src/topology/rules/reference.js";
-import { alarms } from "../../src/topology/status/statuses.js";
+import { alarms } from "../../src/topology/status/evaluate.js";
 import { composeKeysReference } from "../../src/topology/wefe/package/compose/reference.js";
 
 /** Returns the expected content of the generated files, by path relative to the project. */

@@ -105,21 +105,13 @@ function read(issue: Issue, field: Schema | undefined, value: unknown, found: st
         allowed: issue.issues.map(({ message }) => message).join("; "),
         remedy: "choose another name; names are used in host names, container names and certificates",
       };
-    case "invalid_format":
-    case "custom":
-      return {
-        rule: "malformed",
-        message: "malformed",
-        allowed: issue.message,
-        remedy: exampleRemedy(field),
-      };
     default: {
       const forms = discriminatorOptions(issue);
       if (forms) return notAllowed(value, forms);
       return {
         rule: "malformed",
         message: "malformed",
-        allowed: unionText(issue, field),
+        allowed: expectedFormat(issue, field),
         remedy: exampleRemedy(field),
       };
     }
@@ -169,7 +161,8 @@ function rangeOf(
   return issue.code === "too_small" ? `at least ${issue.minimum} ${what}` : `at most ${issue.maximum}`;
 }
 
-function unionText(issue: Issue, field: Schema | undefined): string {
+/** Returns the issue's message, or the field's description if zod has only its generic message. */
+function expectedFormat(issue: Issue, field: Schema | undefined): string {
   if (issue.message !== "Invalid input") return issue.message;
   return (field && metaOf(field).description) ?? issue.message;
 }

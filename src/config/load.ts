@@ -60,12 +60,8 @@ export function loadStack(
   const servers = readServers(raw, where.directory);
   return {
     stack: where.stack,
-    settings: own.value && servers.value && joined(own.value, servers.value),
+    settings: own.value && servers.value && { ...own.value, servers: servers.value },
     findings: [...stackNameFindings(where.stack), ...own.findings, ...servers.findings],
     assumed: [...own.assumed, ...servers.assumed],
   };
-}
-
-function joined(own: z.output<typeof ownSchema>, servers: Record<string, ServerSettings>): LoadedSettings {
-  return { ...own, servers };
 }

@@ -135,7 +135,7 @@ export const server = z.strictObject({
   dataRoot: z
     .string()
     .regex(/^(\/(?!\.{1,2}(\/|$))[A-Za-z0-9._-]+)+\/?$/, "an absolute path without . and ..")
-    .refine(isValidDataRoot, "a dedicated directory on a disk, e.g. /data/docker")
+    .refine((path) => !systemPathPattern.test(path), "a dedicated directory on a disk, e.g. /data/docker")
     .optional()
     .meta({
       description:
@@ -147,7 +147,3 @@ export const server = z.strictObject({
 /** Invalid data roots: in-memory file systems, and system directories that Docker would make root-only. */
 const systemPathPattern =
   /^\/((proc|sys|dev|(var\/)?run|tmp|boot)(\/.*)?|(var\/)?(tmp|lib|log)|bin|sbin|lib\d*|usr|etc|var|home|root|opt)\/?$/;
-
-function isValidDataRoot(path: string): boolean {
-  return !systemPathPattern.test(path);
-}

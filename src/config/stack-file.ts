@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import type { Finding } from "./findings.js";
-import { suggestion } from "./findings.js";
+import { type Finding, suggestion } from "./findings.js";
 import { stackNameFindings, stackOfFile } from "./stack-name.js";
 import { parseYaml, readYaml } from "./yaml-file.js";
 
@@ -41,7 +40,7 @@ export function readStackFile(path: string): StackFile {
   const own = keys.filter((key) => key.startsWith(`${namespace}:`));
   const unusable = own.flatMap((key) => jsonFindings(key, config[key]));
   if (unusable.length > 0) return { ...empty, findings: unusable };
-  const findings = keys.flatMap((key) => namespaceFindings(key) ?? []);
+  const findings = keys.flatMap(namespaceFindings);
   return {
     ...empty,
     raw: Object.fromEntries(
@@ -89,30 +88,18 @@ function jsonFindings(key: string, value: unknown): readonly Finding[] {
 }
 
 /** Reports a key whose namespace is missing or misspelt, because Pulumi would silently ignore that key. */
-function namespaceFindings(key: string): Finding[] | undefined {
-  const [space, rest] = key.split(":", 2);
-  if (rest === undefined)
-    return [
-      {
-        path: `config.${key}`,
-        rule: "namespace",
-        severity: "error",
-        message: "the key has no namespace",
-        allowed: `${namespace}:${key}`,
-        remedy: `write ${namespace}:${key}`,
-      },
-    ];
-  if (space === namespace || suggestion(space ?? "", [namespace]) === undefined) return undefined;
-  return [
-    {
-      path: `config["${key}"]`,
-      rule: "namespace",
-      severity: "error",
-      message: `unknown namespace: did you mean "${namespace}"?`,
-      allowed: `${namespace}:${rest}`,
-      remedy: `write ${namespace}:${rest}`,
-    },
-  ];
+function namespaceFindings(key: string): Finding[] {
+  const [space = "", rest] = key.split(":", 2);
+  const correct = `${namespace}:${rest ?? key}`;
+  const finding = {
+    rule: "namespace",
+    severity: "error",
+    allowed: correct,
+    remedy: `write ${correct}`,
+  } as const;
+  if (rest === undefined) return [{ path: `config.${key}`, message: "the key has no namespace", ...finding }];
+  const guess = space === namespace ? undefined : suggestion(space, [namespace]);
+  return guess ? [{ path: `config["${key}"]`, message: `unknown namespace: ${guess}`, ...finding }] : [];
 }
 
 function noConfig(path: string): Finding {

@@ -44,11 +44,6 @@ const tables: Readonly<Record<Tier, Rows>> = {
   enterprise: rowsOf("enterprise"),
 };
 
-const reserves = {
-  small: { memoryMiB: 256, source: "measured: dockerd 75 MB, containerd 39 MB, sshd" },
-  large: { memoryMiB: 512, source: "measured 115 MB, plus headroom for admin tools" },
-} as const satisfies Record<string, SystemReserve>;
-
 /** The roles that have resource limits in every tier. */
 export const roles: readonly string[] = Object.keys(tables.trial);
 
@@ -66,7 +61,9 @@ export function limitsFor(tier: Tier, role: string): RoleLimits {
 
 /** Returns the system reserve of a server in a tier. */
 export function reserveFor(tier: Tier): SystemReserve {
-  return tier === "production" ? reserves.large : reserves.small;
+  return tier === "production"
+    ? { memoryMiB: 512, source: "measured 115 MB, plus headroom for admin tools" }
+    : { memoryMiB: 256, source: "measured: dockerd 75 MB, containerd 39 MB, sshd" };
 }
 
 /** Returns the display name of a role's limits in a tier, e.g. `production/peer`. */

@@ -14,18 +14,17 @@ export const timePattern = /^(\d+)\s*(ms|s|m|h)$/;
 
 /** Parses a size to bytes. Returns undefined if it is malformed. */
 export function parseSize(text: string): number | undefined {
-  const match = sizePattern.exec(text);
-  if (!match) return undefined;
-  const [, count, unit] = match as unknown as [string, string, keyof typeof sizeFactors];
-  return Number(count) * sizeFactors[unit];
+  return parseQuantity(sizePattern.exec(text), sizeFactors);
 }
 
 /** Parses a duration to milliseconds. Returns undefined if it is malformed. */
 export function parseTime(text: string): number | undefined {
-  const match = timePattern.exec(text);
-  if (!match) return undefined;
-  const [, count, unit] = match as unknown as [string, string, keyof typeof timeFactors];
-  return Number(count) * timeFactors[unit];
+  return parseQuantity(timePattern.exec(text), timeFactors);
+}
+
+function parseQuantity(match: RegExpExecArray | null, factors: Readonly<Record<string, number>>) {
+  const [, count, unit = ""] = match ?? [];
+  return factors[unit] && Number(count) * factors[unit];
 }
 
 /** Formats a byte count in the largest unit that gives an integer: `10485760` is `10MiB`. */

@@ -1,12 +1,11 @@
-import type { Finding } from "../config/findings.js";
-import { hasErrors, sortFindings } from "../config/findings.js";
+import { type Finding, hasErrors, sortFindings } from "../config/findings.js";
 import type { LoadedSettings, LoadedStack } from "../config/load.js";
 import { networkKeys } from "../config/networks.js";
 import type { Packages } from "./context.js";
 import type { Plan } from "./model/plan.js";
 import type { PackageSecrets } from "./package-secrets.js";
 import { plannableNetworks } from "./placement/in-pods.js";
-import { type PlanOptions, planStack } from "./plan.js";
+import { type PlanOptions, planStack, type StackPlan } from "./plan.js";
 import { applyAcceptList } from "./rules/accept.js";
 import { checkPlan, checkSettings } from "./rules/index.js";
 
@@ -48,22 +47,15 @@ export function checkStack(
 }
 
 /** Plans only the services whose servers are defined, so that ports and sizes are validated despite other errors. */
-function planValidServices(
-  settings: LoadedSettings,
-  options: PlanOptions,
-): ReturnType<typeof planStack> | undefined {
+function planValidServices(settings: LoadedSettings, options: PlanOptions): StackPlan | undefined {
   if (networkKeys.every((key) => settings[key] === undefined)) return undefined;
   const { servers, images } = settings;
-  const bare = Object.fromEntries(
-    Object.entries(settings).filter(([key]) => !networkKeys.some((network) => network === key)),
-  );
-  const rest = Object.assign(
-    {
-      ...bare,
-      images: { ...images, registry: images.registry && servers[images.registry.server] && images.registry },
-    },
+  const registry = images.registry && servers[images.registry.server] && images.registry;
+  const rest: LoadedSettings = Object.assign(
+    { ...settings, images: { ...images, registry } },
+    ...networkKeys.map((key) => ({ [key]: undefined })),
     ...plannableNetworks(settings),
-  ) as LoadedSettings;
+  );
   try {
     return planStack(rest, options);
   } catch {

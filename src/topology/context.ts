@@ -2,7 +2,7 @@ import type { Tier } from "../config/enums.js";
 import type { StackSettings } from "../config/schema.js";
 import { limitsFor } from "../config/tiers.js";
 import type { Limits, PlannedVolume } from "./model/service.js";
-import { containerName, volumeName } from "./names.js";
+import { volumeName } from "./names.js";
 import type { Placement } from "./placement/placement.js";
 import type { PortPlan } from "./ports.js";
 
@@ -78,9 +78,9 @@ export function dataVolume(
   return { name: volumeName(stack, service, purpose), path, frozen };
 }
 
-/** Returns the physical container name of a service in this stack. */
+/** Returns the physical container name of a service in this stack. Changing it replaces every container. */
 export function containerOf({ stack }: Pick<StackContext, "stack">, service: string): string {
-  return containerName(stack, service);
+  return `${stack}-${service}`;
 }
 
 /** Whether a package is read with or without its image archives. */

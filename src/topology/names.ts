@@ -8,11 +8,6 @@ export function sortedEntries<T>(map: Readonly<Record<string, T>>): [string, T][
   return Object.entries(map).sort(([a], [b]) => byName(a, b));
 }
 
-/** Returns the physical name of a service's container. */
-export function containerName(stack: string, service: string): string {
-  return `${stack}-${service}`;
-}
-
 /** Returns the physical name of a service's volume, e.g. `prod-kafka1-data`. */
 export function volumeName(stack: string, service: string, purpose: string): string {
   return `${stack}-${service}-${purpose}`;

@@ -26,13 +26,9 @@ export function needsOf(plan: Planned, server: string): ServerNeeds {
     if (!service) return [];
     const { role, limits } = service;
     const { cpus, memoryMiB, diskMiB } = limitsFor(plan.tier, role);
-    return [
-      {
-        ...{ name: rowName(plan.tier, role), count: 1 + more.length, cpus, diskMiB },
-        // A chaincode's memory limit may exceed the size that its tier defines.
-        memoryMiB: Math.max(memoryMiB, limits.memoryMiB),
-      },
-    ];
+    // A chaincode's memory limit may exceed the size that its tier defines.
+    const memory = Math.max(memoryMiB, limits.memoryMiB);
+    return [{ name: rowName(plan.tier, role), count: 1 + more.length, cpus, diskMiB, memoryMiB: memory }];
   });
   return own
     ? { rows: [...own.rows, ...rows], system: "included", dataRoot: own.dataRoot }
@@ -41,12 +37,7 @@ export function needsOf(plan: Planned, server: string): ServerNeeds {
 
 /** Returns the sum of all rows. */
 export function sumOfRows(rows: readonly NeedRow[]): Pick<NeedRow, "cpus" | "memoryMiB" | "diskMiB"> {
-  return rows.reduce(
-    (sum, row) => ({
-      cpus: sum.cpus + row.count * row.cpus,
-      memoryMiB: sum.memoryMiB + row.count * row.memoryMiB,
-      diskMiB: sum.diskMiB + row.count * row.diskMiB,
-    }),
-    { cpus: 0, memoryMiB: 0, diskMiB: 0 },
-  );
+  const sum = (of: "cpus" | "memoryMiB" | "diskMiB") =>
+    rows.reduce((total, row) => total + row.count * row[of], 0);
+  return { cpus: sum("cpus"), memoryMiB: sum("memoryMiB"), diskMiB: sum("diskMiB") };
 }

@@ -6,8 +6,7 @@ import type { Packages, Shared, SourceText, StackContext } from "./context.js";
 import type { EngineRange } from "./engine-range.js";
 import type { GenesisRules } from "./genesis-settings.js";
 import type { Identity, PlannedIdentity } from "./identities.js";
-import type { VendorArchive } from "./images/vendor-archive.js";
-import type { KnownReason } from "./model/known-reason.js";
+import type { VendorArchive } from "./images/archive-image.js";
 import type { Lifetime } from "./model/lifetime.js";
 import type { Networks, Plan } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
@@ -123,4 +122,12 @@ export interface NetworkType {
   renewal?(certificate: string): string | undefined;
   /** Returns this network's sections of the plan overview page. */
   text(plan: Plan): NetworkText | undefined;
+}
+
+/** A known reason why a process exits, with an explanation that is clearer than the process's own log message. */
+export interface KnownReason {
+  /** The log pattern. */
+  readonly said: RegExp;
+  /** The explanation, as a sentence without a full stop. */
+  readonly means: string;
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { assumeValid } from "../../src/config/placeholders.js";
+import { assumeValid } from "../../src/config/parse.js";
 import { metaOf, type Schema, unwrap } from "../../src/config/schema-walk.js";
 import { newCanaryValue } from "./canary.js";
 

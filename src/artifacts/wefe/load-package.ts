@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Finding } from "../../config/findings.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { PackageDepth } from "../../topology/context.js";
-import type { VendorArchive } from "../../topology/images/vendor-archive.js";
+import type { VendorArchive } from "../../topology/images/archive-image.js";
 import { parseChecksums } from "../../topology/wefe/package/checksums.js";
 import { archiveArchitectureFindings } from "../../topology/wefe/package/images.js";
 import { pinFindings } from "../../topology/wefe/package/pin.js";

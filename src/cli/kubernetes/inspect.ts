@@ -9,7 +9,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import type { Hibernation } from "../../steps/gates/hibernation.js";
 import { catchUpSeconds } from "../../topology/kubernetes/containers.js";
-import type { PlannedCluster } from "../../topology/model/cluster.js";
+import type { PlannedCluster } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { servicesOn } from "../../topology/services-on.js";
 import type { Observation, ObservedServer } from "../../topology/status/observed.js";

@@ -1,7 +1,7 @@
 import { sanitize } from "../../runtime/sanitize.js";
 import { byName } from "../../topology/names.js";
+import { networkStatusRules } from "../../topology/status/evaluate.js";
 import type { CertificateStatus, StatusReport } from "../../topology/status/report.js";
-import { networkStatusRules } from "../../topology/status/statuses.js";
 import { formatDuration } from "./duration.js";
 import { sizeText } from "./size.js";
 import { type Cell, type Paint, plain, table } from "./table.js";

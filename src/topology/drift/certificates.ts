@@ -35,15 +35,7 @@ export function certificateDrift(
         : Number.isNaN(left)
           ? `invalid date: ${end}`
           : `expires in ${Math.floor(left)} days, ${end}`;
-    return [
-      {
-        server: "-",
-        kind: "certificate",
-        name,
-        expected: `valid for more than ${Number(days.toFixed(2))} days`,
-        found,
-        remedy: renewalOf(name),
-      },
-    ];
+    const expected = `valid for more than ${Number(days.toFixed(2))} days`;
+    return { server: "-", kind: "certificate", name, expected, found, remedy: renewalOf(name) };
   });
 }

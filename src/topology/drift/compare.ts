@@ -1,15 +1,11 @@
 import { byName } from "../names.js";
-import { containerDrift } from "./containers.js";
+import { containerDrift, leftover } from "./containers.js";
 import { hostDrift } from "./host.js";
 import type { ActualBridge, ActualServers, Desired, Drift } from "./types.js";
 
 /** Returns all differences between the servers and the applied state. Servers that were not inspected are skipped. */
 export function serverDrift(desired: Desired, observed: ActualServers): Drift[] {
-  return sortDrift([
-    ...containerDrift(desired, observed),
-    ...bridgeDrift(desired, observed),
-    ...hostDrift(desired, observed),
-  ]);
+  return sortDrift([containerDrift, bridgeDrift, hostDrift].flatMap((compare) => compare(desired, observed)));
 }
 
 /** Sorts drift by server, then name, independent of locale. */
@@ -27,15 +23,8 @@ function bridgeDrift({ stack, network, bridges }: Desired, observed: ActualServe
   const unknown = Object.entries(observed).flatMap(([server, found]) =>
     Object.keys(found.bridges)
       .filter((name) => !known.has(`${server} ${name}`))
-      .map(
-        (name): Drift => ({
-          server,
-          kind: "bridge",
-          name,
-          expected: "none",
-          found: "a Docker network with the stack's label",
-          remedy: `run ./consortium repair --stack ${stack} to remove leftovers from an interrupted run`,
-        }),
+      .map((name) =>
+        leftover(stack, { server, kind: "bridge", name, found: "a Docker network with the stack's label" }),
       ),
   );
   return [...desired, ...unknown];

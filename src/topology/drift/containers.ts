@@ -1,5 +1,4 @@
 import { byName } from "../names.js";
-import { fileDrift } from "./file.js";
 import type {
   ActualContainer,
   ActualServers,
@@ -15,44 +14,35 @@ export function containerDrift({ stack, containers }: Desired, observed: ActualS
     const server = observed[desired.server];
     if (!server) return [];
     const found = server.containers[desired.name];
-    return found
-      ? [
-          ...(server.power === "awake" ? stateOf(desired, found) : []),
-          ...changes(desired, found),
-          ...files(desired, server.files[desired.name] ?? {}),
-        ]
-      : [missing(desired)];
+    if (!found)
+      return notRunning(
+        desired,
+        "missing",
+        "run pulumi up --refresh to recreate the container with its existing volume",
+      );
+    return [
+      ...(server.power === "awake" ? stateOf(desired, found) : []),
+      ...changes(desired, found),
+      ...files(desired, server.files[desired.name] ?? {}),
+    ];
   });
   return [...managed, ...unknown(stack, containers, observed)];
 }
 
-function missing({ server, name }: DesiredContainer): Drift {
-  return {
-    server,
-    kind: "container",
-    name,
-    expected: "running",
-    found: "missing",
-    remedy: "run pulumi up --refresh to recreate the container with its existing volume",
-  };
+/** Returns the drift of a container that is not running. */
+function notRunning({ server, name }: DesiredContainer, found: string, remedy: string): Drift {
+  return { server, kind: "container", name, expected: "running", found, remedy };
 }
 
-function stateOf({ server, name }: DesiredContainer, { status, exitCode }: ActualContainer): Drift[] {
+function stateOf(desired: DesiredContainer, { status, exitCode }: ActualContainer): Drift[] {
+  const { server, name } = desired;
   if (status === "running") return [];
   const remedies: Readonly<Record<string, string>> = {
     paused: `run on ${server}: docker unpause ${name}`,
     restarting: `the container is in a crash loop; run on ${server}: docker logs --tail 50 ${name}`,
   };
-  return [
-    {
-      server,
-      kind: "container",
-      name,
-      expected: "running",
-      found: status === "exited" ? `exited, status ${exitCode}` : status,
-      remedy: remedies[status] ?? "run pulumi up --refresh to start the container",
-    },
-  ];
+  const found = status === "exited" ? `exited, status ${exitCode}` : status;
+  return [notRunning(desired, found, remedies[status] ?? "run pulumi up --refresh to start the container")];
 }
 
 function changes(
@@ -153,13 +143,23 @@ function unknown(stack: string, containers: readonly DesiredContainer[], observe
   return Object.entries(observed).flatMap(([server, found]) =>
     Object.entries(found.containers)
       .filter(([name, { role }]) => role !== undefined && role !== "admin" && !known.has(`${server} ${name}`))
-      .map(([name, { status }]) => ({
-        server,
-        kind: "container" as const,
-        name,
-        expected: "none",
-        found: status,
-        remedy: `run ./consortium repair --stack ${stack} to remove leftovers from an interrupted run`,
-      })),
+      .map(([name, { status }]) => leftover(stack, { server, kind: "container", name, found: status })),
   );
+}
+
+/**
+ * Describes a file difference without hashes, because the hash of a file with a short password could be brute-forced.
+ * @param now current hash of the file; undefined if it is missing
+ */
+export function fileDrift(now: string | undefined): Pick<Drift, "expected" | "found"> {
+  return { expected: "the applied content", found: now === undefined ? "missing" : "different content" };
+}
+
+/** Returns the drift of a resource that has the stack's label but is not in the state. */
+export function leftover(
+  stack: string,
+  { server, kind, name, found }: Omit<Drift, "expected" | "remedy">,
+): Drift {
+  const remedy = `run ./consortium repair --stack ${stack} to remove leftovers from an interrupted run`;
+  return { server, kind, name, expected: "none", found, remedy };
 }

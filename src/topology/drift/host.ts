@@ -1,4 +1,5 @@
-import { fileDrift } from "./file.js";
+import { shortId } from "../images/catalogue.js";
+import { fileDrift } from "./containers.js";
 import type { ActualServer, ActualServers, Desired, DesiredHost, Drift } from "./types.js";
 
 /** Reports drift of images, volumes and files written by host scripts. */
@@ -25,8 +26,8 @@ function imageDrift({ server, reference, id }: Desired["images"][number], { imag
       server,
       kind: "image",
       name: reference,
-      expected: id === undefined ? "present" : short(id),
-      found: found === undefined ? "missing" : short(found),
+      expected: id === undefined ? "present" : shortId(id),
+      found: found === undefined ? "missing" : shortId(found),
       remedy: "run pulumi up --refresh to restore the image",
     },
   ];
@@ -58,65 +59,35 @@ function volumeDrift(
 function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }: Desired): Drift[] {
   const { server } = host;
   const again = `run ./consortium repair --stack ${stack} to rerun the server preparation script`;
-  const drift = (name: string, expected: string, observed: string, remedy: string): Drift => ({
-    server,
-    kind: "host",
-    name,
-    expected,
-    found: observed,
-    remedy,
-  });
+  const drifts: Drift[] = [];
+  const report = (name: string, expected: string, observed: string, remedy: string) =>
+    drifts.push({ server, kind: "host", name, expected, found: observed, remedy });
+
+  if (network !== undefined && found.owner !== network) {
+    const otherState =
+      "another Pulumi state owns this server: manage the server from only one of the two states";
+    if (found.owner === undefined) report("claim", `network ${network}`, "none", again);
+    else report("claim", `network ${network}`, `network ${found.owner}`, otherState);
+  }
   const script = found.scripts.prepare;
-  return [
-    ...(network === undefined || found.owner === network
-      ? []
-      : [
-          drift(
-            "claim",
-            `network ${network}`,
-            found.owner === undefined ? "none" : `network ${found.owner}`,
-            found.owner === undefined
-              ? again
-              : "another Pulumi state owns this server: manage the server from only one of the two states",
-          ),
-        ]),
-    ...(host.script === undefined || script === host.script
-      ? []
-      : [
-          drift(
-            "preparation script",
-            `marker ${short(host.script)}`,
-            script ? `marker ${short(script)}` : "no marker",
-            again,
-          ),
-        ]),
-    ...found.stamped
-      .filter(({ stamped, now }) => stamped !== now)
-      .map(({ path, stamp, now }) => {
-        const file = fileDrift(now);
-        return drift(path, file.expected, file.found, reuploadRemedy(stack, server, stamp) ?? again);
-      }),
-    ...Object.entries(found.holds)
-      .filter(([, held]) => !held)
-      .map(([name]) =>
-        drift(
-          `package ${name}`,
-          "held at its version",
-          "not held",
-          `run on ${server}: apt-mark hold ${name}`,
-        ),
-      ),
-    ...(network === undefined ? [] : host.formed)
-      .filter((quorum) => found.formed[quorum] !== network)
-      .map((quorum) =>
-        drift(
-          `bootstrap marker of ${quorum}`,
-          `network ${network}`,
-          found.formed[quorum] === undefined ? "missing" : `network ${found.formed[quorum]}`,
-          `run pulumi up --replace '**::${quorum}-formed' to verify the quorum and rewrite the marker`,
-        ),
-      ),
-  ];
+  if (host.script !== undefined && script !== host.script) {
+    const observed = script ? `marker ${shortId(script)}` : "no marker";
+    report("preparation script", `marker ${shortId(host.script)}`, observed, again);
+  }
+  for (const { path, stamp, now } of found.stamped.filter(({ stamped, now }) => stamped !== now)) {
+    const file = fileDrift(now);
+    report(path, file.expected, file.found, reuploadRemedy(stack, server, stamp) ?? again);
+  }
+  for (const [name] of Object.entries(found.holds).filter(([, held]) => !held))
+    report(`package ${name}`, "held at its version", "not held", `run on ${server}: apt-mark hold ${name}`);
+  for (const quorum of host.formed) {
+    const marked = found.formed[quorum];
+    if (network === undefined || marked === network) continue;
+    const remedy = `run pulumi up --replace '**::${quorum}-formed' to verify the quorum and rewrite the marker`;
+    const observed = marked === undefined ? "missing" : `network ${marked}`;
+    report(`bootstrap marker of ${quorum}`, `network ${network}`, observed, remedy);
+  }
+  return drifts;
 }
 
 /** Returns the command that restores a vendor package file, or undefined for a file of the preparation script. */
@@ -125,8 +96,4 @@ function reuploadRemedy(stack: string, server: string, stamp: string): string | 
   return name === undefined
     ? undefined
     : `run pulumi up --replace '**::${server}-${name}-files' to upload the file again; then run ./consortium restart --stack ${stack} 'server:${server}', because services read the file at startup`;
-}
-
-function short(hash: string): string {
-  return hash.replace(/^sha256:/, "").slice(0, 12);
 }

@@ -1,7 +1,6 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
 import { compareVersions, type EngineRange, oldestEngine } from "../engine-range.js";
-import type { KnownReason } from "../model/known-reason.js";
-import type { NetworkType } from "../network-type.js";
+import type { KnownReason, NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";

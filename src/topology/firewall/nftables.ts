@@ -1,18 +1,14 @@
 import { isOpenToAny, type Opening, publishedPorts, type ServerFirewall } from "./openings.js";
 import { type Policy, policyText, publishedText } from "./policy.js";
 
-/** Returns the name of a stack's table. The prefix supplies the leading letter that nft requires. */
-function tableName(stack: string): string {
-  return `consortium_${stack}`;
-}
-
 /**
  * Renders a server's firewall for `nft -f`: one dedicated table, replaced in a single transaction. Other tables are not
  * changed. Loopback traffic and established connections are accepted first.
  */
 export function nftablesOf(firewall: ServerFirewall, policy: Policy): string {
   const { stack, server, address, ssh, services } = firewall;
-  const table = `table inet ${tableName(stack)}`;
+  // The prefix supplies the leading letter that nft requires.
+  const table = `table inet consortium_${stack}`;
   const ports = [...new Set(services.map(({ port }) => port))].join(", ");
   const openings = [ssh, ...services];
   const guard =
@@ -61,17 +57,9 @@ function rulesOf(opening: Opening): string[] {
   if (isOpenToAny(opening)) return [`# ${service}: any source`, accept];
   const head = `# ${service}: ${[...new Set(from.map(({ name }) => name))].join(", ") || "no other server"}`;
   const networks = [...new Set(from.map(({ network }) => network))];
-  const rule = (family: string, members: readonly string[]) =>
-    members.length === 0 ? [] : [`${family} saddr { ${members.join(", ")} } ${accept}`];
-  return [
-    head,
-    ...rule(
-      "ip",
-      networks.filter((network) => !network.includes(":")),
-    ),
-    ...rule(
-      "ip6",
-      networks.filter((network) => network.includes(":")),
-    ),
-  ];
+  const rules = ["ip", "ip6"].flatMap((family) => {
+    const members = networks.filter((network) => network.includes(":") === (family === "ip6"));
+    return members.length === 0 ? [] : `${family} saddr { ${members.join(", ")} } ${accept}`;
+  });
+  return [head, ...rules];
 }

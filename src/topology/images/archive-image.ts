@@ -47,3 +47,12 @@ export type ArchiveLookup =
   | { readonly kind: "unusable"; readonly path: string; readonly problem: string; readonly remedy: string }
   /** `instead` is a compressed file with the same name, if one exists. */
   | { readonly kind: "missing"; readonly path: string; readonly instead?: string };
+
+/** A vendor's multi-image archive that the stack file lists. */
+export interface VendorArchive {
+  /** Path as written in the stack file. */
+  readonly path: string;
+  /** The architecture (GOARCH name) under which the stack file lists the archive. */
+  readonly arch: "amd64" | "arm64";
+  readonly images: readonly Pick<TaggedImage, "tags" | "id" | "architecture" | "manifestDigest">[];
+}

@@ -176,24 +176,11 @@ function resolve(input: CatalogueInput, need: NeededImage): ResolvedImage | { fi
   const { image, path } = lookup;
   const findings = wrongArchitectures(need, image, path);
   if (findings.length > 0) return { findings };
+  const { id, manifestDigest } = image;
   if (input.registry === undefined || need.isRegistry)
-    return {
-      kind: "loaded",
-      name,
-      reference: loadedTag(name, image.id),
-      archive: path,
-      id: image.id,
-      servers,
-    };
-  return {
-    kind: "registry",
-    name,
-    reference: `${input.registry}/${repository(name)}@${image.manifestDigest}`,
-    archive: path,
-    id: image.id,
-    manifestDigest: image.manifestDigest,
-    servers,
-  };
+    return { kind: "loaded", name, reference: loadedTag(name, id), archive: path, id, servers };
+  const pushed = `${input.registry}/${repository(name)}@${manifestDigest}`;
+  return { kind: "registry", name, reference: pushed, archive: path, id, manifestDigest, servers };
 }
 
 /** An image reference cannot hold an IPv6 address in brackets (engine 20.10: "invalid reference format"). */

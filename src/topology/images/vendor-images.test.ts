@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { VendorArchive } from "./vendor-archive.js";
+import type { VendorArchive } from "./archive-image.js";
 import { vendorImages } from "./vendor-images.js";
 
 const image = (tag: string, id: string, architecture = "amd64") => ({

@@ -1,6 +1,6 @@
+import type { VendorArchive } from "./archive-image.js";
 import type { NeededImage } from "./needed.js";
 import { sameImage } from "./reference.js";
-import type { VendorArchive } from "./vendor-archive.js";
 
 /** A vendor image for one architecture: its archive and image ID. */
 export interface VendorImage {
@@ -33,14 +33,11 @@ export function vendorImages(
           .flatMap(({ path, images: held }) =>
             held
               .filter(({ tags }) => tags.some((tag) => sameImage(tag, name)))
-              .map((image) => ({
-                fits: image.architecture === architecture,
-                found: { name, architecture, archive: path, id: image.id },
-              })),
+              .map((image) => ({ path, image })),
           );
         // One archive may have images for several architectures under the same name.
-        const first = found.find(({ fits }) => fits) ?? found[0];
-        return first === undefined ? [] : [first.found];
+        const first = found.find(({ image }) => image.architecture === architecture) ?? found[0];
+        return first === undefined ? [] : [{ name, architecture, archive: first.path, id: first.image.id }];
       }),
   );
   const rest = needed.filter(

@@ -1,7 +1,6 @@
 import { objectName, specAnnotation } from "../../runtime/kubernetes/names.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import type { PlannedCluster } from "../model/cluster.js";
-import type { ClusterPlan } from "../model/plan.js";
+import type { ClusterPlan, PlannedCluster } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
 import { sortedEntries } from "../names.js";

@@ -3,8 +3,9 @@
  * passwords are references that the components resolve.
  */
 
+import type { ClusterSettings } from "../../config/cluster-schema.js";
 import type { Tier } from "../../config/enums.js";
-import type { PlannedCluster } from "./cluster.js";
+import type { ClusterTarget, Pod } from "../../runtime/pod.js";
 import type { PlannedQuorum } from "./quorum.js";
 import type { Flow, PlannedBridge, PlannedServer } from "./server.js";
 import type { PlannedService } from "./service.js";
@@ -42,4 +43,11 @@ export type ClusterPlan = Plan & { readonly cluster: PlannedCluster };
 /** Checks whether a stack runs on a cluster. */
 export function hasCluster(plan: Plan): plan is ClusterPlan {
   return plan.cluster !== undefined;
+}
+
+/** The cluster that a stack runs on. */
+export interface PlannedCluster extends Omit<ClusterSettings, keyof ClusterTarget> {
+  readonly target: ClusterTarget;
+  /** The pods. The `server` field of a service holds the name of its pod. */
+  readonly pods: readonly Pod[];
 }

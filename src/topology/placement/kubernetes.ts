@@ -1,5 +1,5 @@
 import type { ClusterSettings } from "../../config/cluster-schema.js";
-import type { PlannedCluster } from "../model/cluster.js";
+import type { PlannedCluster } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { groupedBy } from "../services-on.js";
 import type { Placement } from "./placement.js";

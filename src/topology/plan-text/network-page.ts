@@ -114,15 +114,11 @@ function arrowsTo(role: string, services: readonly PlannedService[]): string[] {
       callers.set(source, (callers.get(source) ?? new Set()).add(dialled.port));
     }
   return [...callers]
-    .filter(([caller]) => !isRole(caller) || services.some((service) => service.role === caller))
+    .filter(([caller]) => !knownRoles.has(caller) || services.some((service) => service.role === caller))
     .sort(([a], [b]) => byName(a, b))
     .map(
       ([caller, dialled]) => `  ${caller} -->|"${[...dialled].sort((a, b) => a - b).join(", ")}"| ${role}`,
     );
-}
-
-function isRole(caller: string): boolean {
-  return knownRoles.has(caller);
 }
 
 /** Returns the ports that other services connect to. A vendor service's ports count only if they have known callers. */

@@ -71,12 +71,8 @@ function login({ user, host, port }: PlannedServer["ssh"]): string {
   return `${user}@${endpoint(host, port)}`;
 }
 
-function capacity(of: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number }) {
-  return {
-    cpus: of.cpus,
-    memory: formatSize(of.memoryMiB * mebibyte),
-    disk: formatSize(of.diskMiB * mebibyte),
-  };
+function capacity({ cpus, memoryMiB, diskMiB }: PlannedServer["needs"]) {
+  return { cpus, memory: formatSize(memoryMiB * mebibyte), disk: formatSize(diskMiB * mebibyte) };
 }
 
 function serviceText(plan: Plan, images: ImageSettings, service: PlannedService): Record<string, unknown> {

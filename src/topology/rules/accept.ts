@@ -15,16 +15,12 @@ export function acceptRule(
       return accepted.flatMap((id, index) => {
         if (warnings.includes(id)) return [];
         const isError = known.some((rule) => rule.id === id);
-        return [
-          at([index], {
-            message: isError ? "an error cannot be accepted" : "not a warning ID",
-            found: id,
-            allowed: [...warnings].sort().join(", "),
-            remedy: isError
-              ? "remove it and fix the error"
-              : (suggestion(id, warnings) ?? "remove the entry"),
-          }),
-        ];
+        return at([index], {
+          message: isError ? "an error cannot be accepted" : "not a warning ID",
+          found: id,
+          allowed: [...warnings].sort().join(", "),
+          remedy: isError ? "remove it and fix the error" : (suggestion(id, warnings) ?? "remove the entry"),
+        });
       });
     },
   };
@@ -49,14 +45,12 @@ export const acceptUnused: Rule<Acceptance> = {
     return accepted.flatMap((id, index) => {
       const again = accepted.indexOf(id) !== index;
       if (!again && findings.some(({ rule }) => rule === id)) return [];
-      return [
-        at([index], {
-          message: again ? "duplicate entry" : "the stack does not produce this warning",
-          found: id,
-          allowed: "warnings that validate reports for this stack, each listed once",
-          remedy: "remove the entry; add it again if the warning occurs and you have reviewed the warning",
-        }),
-      ];
+      return at([index], {
+        message: again ? "duplicate entry" : "the stack does not produce this warning",
+        found: id,
+        allowed: "warnings that validate reports for this stack, each listed once",
+        remedy: "remove the entry; add it again if the warning occurs and you have reviewed the warning",
+      });
     });
   },
 };

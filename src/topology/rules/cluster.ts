@@ -8,6 +8,9 @@ import { type Rule, repeated } from "./rule.js";
 /** A StatefulSet labels its pod with its name, a hyphen and a 10-character hash. A label may have 63 characters. */
 const longestName = 52;
 
+/** The network types that can run on a cluster. */
+const clusterNetworkTypes = networkTypes.filter(({ reassignServers }) => reassignServers);
+
 const serversOnly: Rule<LoadedSettings> = {
   id: "servers-only",
   severity: "error",
@@ -17,7 +20,7 @@ const serversOnly: Rule<LoadedSettings> = {
     if (!settings.cluster) return [];
     const about = { found: "a cluster", allowed: "servers" };
     const networks = networkTypes
-      .filter(({ key, reassignServers: moved }) => !moved && settings[key])
+      .filter(({ key, reassignServers }) => !reassignServers && settings[key])
       .map(({ key }) =>
         at([key], {
           ...about,
@@ -46,9 +49,7 @@ const podName: Rule<LoadedSettings> = {
     "Kubernetes: Service names are RFC 1035 labels, and the controller-revision-hash label includes the StatefulSet's name",
   check(settings, at) {
     if (!settings.cluster) return [];
-    const pods = networkTypes
-      .filter(({ reassignServers: moved }) => moved)
-      .flatMap((kind) => kind.servers(inPods(settings)));
+    const pods = clusterNetworkTypes.flatMap((kind) => kind.servers(inPods(settings)));
     const twice = repeated(pods, ({ server }) => server).flatMap(([, ...later]) => later);
     // Nodes in one list share their domain, so only the longest name is reported.
     const lists = groupedBy(pods, ({ path }) => path.slice(0, -2).join());
@@ -81,9 +82,9 @@ const diskRole: Rule<LoadedSettings> = {
   holds: "`cluster.disks` must list only roles that store data",
   source: "project rule",
   check({ cluster }, at) {
-    const known = networkTypes
-      .filter(({ reassignServers: moved }) => moved)
-      .flatMap(({ roles }) => Object.keys(roles).filter((role) => roles[role]?.dataPaths));
+    const known = clusterNetworkTypes.flatMap(({ roles }) =>
+      Object.keys(roles).filter((role) => roles[role]?.dataPaths),
+    );
     return Object.keys(cluster?.disks ?? {})
       .filter((role) => !known.includes(role))
       .map((role) =>

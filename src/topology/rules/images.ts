@@ -2,7 +2,7 @@ import { parseCpuType } from "../../config/cpu-type.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { networkTypes } from "../networks.js";
 import { type RequiredImage, type Rule, referenced } from "./rule.js";
-import { serverReferences } from "./server-references.js";
+import { serverReferences } from "./servers.js";
 
 export const imageSource: Rule<LoadedSettings> = {
   id: "image-source",

@@ -17,22 +17,19 @@ export const portExposure: Rule<Plan> = {
   check({ services, servers }, at) {
     const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
     return services.flatMap((service) =>
-      service.ports
-        .map((port) => ({ port, allowed: allowedAt(service, port, addressOf.get(service.server)) }))
-        .flatMap(({ port, allowed }) => {
-          if (allowed === undefined) return [];
-          return [
-            at(["servers", service.server], {
-              message: `a port of ${service.name} has an invalid binding`,
-              found: `${port.name} at ${port.address}:${port.port}`,
-              allowed,
-              remedy:
-                port.port > 65535
-                  ? "run fewer services of this role on the server, or set their ports explicitly"
-                  : "report this as a bug: the planner generated this value",
-            }),
-          ];
-        }),
+      service.ports.flatMap((port) => {
+        const allowed = allowedAt(service, port, addressOf.get(service.server));
+        if (allowed === undefined) return [];
+        return at(["servers", service.server], {
+          message: `a port of ${service.name} has an invalid binding`,
+          found: `${port.name} at ${port.address}:${port.port}`,
+          allowed,
+          remedy:
+            port.port > 65535
+              ? "run fewer services of this role on the server, or set their ports explicitly"
+              : "report this as a bug: the planner generated this value",
+        });
+      }),
     );
   },
 };

@@ -4,9 +4,10 @@ import { formatSize } from "../../config/units.js";
 import type { Plan } from "../model/plan.js";
 import type { NeedRow } from "../need.js";
 import { needsOf } from "../needs.js";
+import type { ServerReference } from "../network-type.js";
+import { networkTypes } from "../networks.js";
 import { unknownServerViolation } from "./not-known.js";
 import { type Rule, repeated } from "./rule.js";
-import { serverReferences } from "./server-references.js";
 
 export const jumpHost: Rule<LoadedSettings> = {
   id: "jump-host",
@@ -18,14 +19,12 @@ export const jumpHost: Rule<LoadedSettings> = {
     return Object.entries(servers).flatMap(([name, { ssh }]) =>
       ssh.jump === undefined || known.includes(ssh.jump)
         ? []
-        : [
-            at(["servers", name, "ssh", "jump"], {
-              message: "unknown jump host",
-              found: ssh.jump,
-              allowed: known.length > 0 ? known.join(", ") : "an entry of `jumpHosts`; none is defined",
-              remedy: `add jumpHosts.${ssh.jump} with host, user and hostKey, or correct the name`,
-            }),
-          ],
+        : at(["servers", name, "ssh", "jump"], {
+            message: "unknown jump host",
+            found: ssh.jump,
+            allowed: known.length > 0 ? known.join(", ") : "an entry of `jumpHosts`; none is defined",
+            remedy: `add jumpHosts.${ssh.jump} with host, user and hostKey, or correct the name`,
+          }),
     );
   },
 };
@@ -83,17 +82,15 @@ export const serverFits: Rule<Plan> = {
         // The wefe-hardware rule reports a server that is below WeFe's own minimum (the first row).
         if (system === "included" && (rows[0]?.[of] ?? 0) > server[of]) return [];
         const kept = reserved > 0 ? `, ${show(reserved)} for the system` : "";
-        return [
-          at(["servers", server.name, key], {
-            message: `not enough ${what} for the server's services`,
-            found: show(server[of]),
-            allowed: `${show(needed)} or more: ${sumOf(rows, of, show)}${kept}`,
-            remedy:
-              plan.tier === "trial"
-                ? "move a service to another server, or use a larger server"
-                : `move a service to another server, use a larger server, or choose a lower tier than ${plan.tier}`,
-          }),
-        ];
+        return at(["servers", server.name, key], {
+          message: `not enough ${what} for the server's services`,
+          found: show(server[of]),
+          allowed: `${show(needed)} or more: ${sumOf(rows, of, show)}${kept}`,
+          remedy:
+            plan.tier === "trial"
+              ? "move a service to another server, or use a larger server"
+              : `move a service to another server, use a larger server, or choose a lower tier than ${plan.tier}`,
+        });
       });
     });
   },
@@ -123,3 +120,12 @@ export const unknownServer: Rule<LoadedSettings> = {
       .map(({ server, path }) => at(path, unknownServerViolation(server, known)));
   },
 };
+
+/** Returns all server references in the settings, including the registry's. */
+export function serverReferences(settings: LoadedSettings): ServerReference[] {
+  const { registry } = settings.images;
+  return [
+    ...networkTypes.flatMap((kind) => kind.servers(settings)),
+    ...(registry ? [{ server: registry.server, path: ["images", "registry", "server"] }] : []),
+  ];
+}

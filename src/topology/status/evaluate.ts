@@ -1,11 +1,12 @@
 import { renewalOf, warningDays } from "../drift/certificates.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
-import { leafLifetime } from "../networks.js";
+import { leafLifetime, networkTypes } from "../networks.js";
+import { isUp } from "../quorum/health.js";
+import { heightsOf } from "../quorum/heights.js";
 import { unmetQuorumConditions } from "../quorum/in-sync.js";
-import { heightsOf } from "./heights.js";
-import { hibernationOf } from "./hibernation.js";
-import type { Observation, ObservedQuorum } from "./observed.js";
+import { type Alarms, commonAlarms } from "./alarms.js";
+import { hibernationOf, type Observation, type ObservedQuorum } from "./observed.js";
 import type {
   CertificateStatus,
   DiskStatus,
@@ -15,7 +16,6 @@ import type {
   StatusReport,
 } from "./report.js";
 import { serviceStatus, settledSeconds } from "./services.js";
-import { alarms, networkStatusRules } from "./statuses.js";
 
 /** Disk usage thresholds in percent: `warn` needs attention, and at `bad` the service is about to stop. */
 const diskPercent = { warn: 85, bad: 95 } as const;
@@ -36,6 +36,7 @@ export function statusOf(
   const statuses = services.map((service) => serviceStatus(service, observed));
   const certificates = certificatesOf(plan, observed);
   const disks = disksOf(observed);
+  const skipped = notShown(observed);
   const hibernated = hibernationOf(observed);
   // In a hibernated network, all quorums are expected to be down.
   const quorums = hibernated ? [] : observed.quorums;
@@ -43,14 +44,7 @@ export function statusOf(
   // Suppress `ledger-behind` after a fork, because a forked node cannot catch up.
   const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
   const findings = [
-    ...Object.entries(observed.away).map(
-      ([server, reason]): StatusFinding => ({
-        level: "bad",
-        subject: server,
-        says: reason,
-        alarm: "unreachable",
-      }),
-    ),
+    ...Object.entries(observed.away).map(([server, reason]) => finding("bad", server, reason, "unreachable")),
     ...enginesDown(observed),
     ...unhealthyServiceFindings(statuses, observed),
     ...quorumFindings(quorums, statuses),
@@ -65,37 +59,36 @@ export function statusOf(
   ];
   return {
     stack: plan.stack,
-    good:
-      hibernated === undefined &&
-      notShown(observed).length === 0 &&
-      findings.every(({ level }) => level !== "bad"),
+    good: !hibernated && skipped.length === 0 && findings.every(({ level }) => level !== "bad"),
     ...(hibernated ? { hibernated } : {}),
     services: statuses,
     ...Object.assign({}, ...networkStatusRules.map((kind) => kind.parts(plan, awake))),
-    heights: heightsOf(quorums),
+    heights: heightsByLedger(quorums),
     certificates,
     disks,
     findings,
     alarms: Object.fromEntries(
       Object.entries(alarms).filter(([name]) => findings.some(({ alarm }) => alarm === name)),
     ),
-    notShown: notShown(observed),
+    notShown: skipped,
   };
 }
 
+function finding(
+  level: StatusFinding["level"],
+  subject: string,
+  says: string,
+  alarm?: string,
+): StatusFinding {
+  return { level, subject, says, ...(alarm === undefined ? {} : { alarm }) };
+}
+
 function enginesDown({ servers }: Observation): StatusFinding[] {
-  return Object.entries(servers).flatMap(([server, { engineProblem }]) =>
-    engineProblem === undefined
-      ? []
-      : [
-          {
-            level: "bad",
-            subject: server,
-            says: `Docker does not respond: ${engineProblem}`,
-            alarm: "node-down",
-          },
-        ],
-  );
+  return Object.entries(servers)
+    .filter(([, { engineProblem }]) => engineProblem !== undefined)
+    .map(([server, { engineProblem }]) =>
+      finding("bad", server, `Docker does not respond: ${engineProblem}`, "node-down"),
+    );
 }
 
 /** Reports unhealthy services. An unresponsive server or Docker daemon is reported once elsewhere, not per service. */
@@ -106,9 +99,7 @@ function unhealthyServiceFindings(
   return statuses
     .filter(({ server }) => servers[server] !== undefined && servers[server].engineProblem === undefined)
     .flatMap(({ service, server, level, says, alarm }) =>
-      level === "good"
-        ? []
-        : [{ level, subject: `${service} on ${server}`, says, ...(alarm === undefined ? {} : { alarm }) }],
+      level === "good" ? [] : finding(level, `${service} on ${server}`, says, alarm),
     );
 }
 
@@ -122,11 +113,7 @@ function quorumFindings(
   return others.flatMap(({ name, quorum, health }) =>
     unmetQuorumConditions(quorum, health)
       .filter(({ member }) => !alreadyReported.has(member))
-      .map(({ member, condition }) => ({
-        level: "bad" as const,
-        subject: `${name}: ${member}`,
-        says: condition,
-      })),
+      .map(({ member, condition }) => finding("bad", `${name}: ${member}`, condition)),
   );
 }
 
@@ -149,18 +136,10 @@ function disksOf({ servers }: Observation): DiskStatus[] {
 }
 
 function disksFull(disks: readonly DiskStatus[]): StatusFinding[] {
-  return disks.flatMap(({ server, path, usedPercent, freeKiB, level }) =>
-    level === "good"
-      ? []
-      : [
-          {
-            level,
-            subject: server,
-            says: `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand the disk`,
-            alarm: "disk-full",
-          },
-        ],
-  );
+  return disks.flatMap(({ server, path, usedPercent, freeKiB, level }) => {
+    const says = `${path} is ${usedPercent} % full, ${Math.floor(freeKiB / 1024)} MiB free: free up space or expand the disk`;
+    return level === "good" ? [] : finding(level, server, says, "disk-full");
+  });
 }
 
 /** Returns the certificates found on the servers, plus those only in the outputs, such as user certificates. */
@@ -184,40 +163,27 @@ function certificatesOf(plan: Plan, { servers, outputs, now }: Observation): Cer
 }
 
 function expiryFindings(certificates: readonly CertificateStatus[]): StatusFinding[] {
-  return certificates.flatMap(({ name, notAfter, daysLeft, level }) =>
-    level === "good"
-      ? []
-      : [
-          {
-            level,
-            subject: `certificate ${name}`,
-            says: `${level === "bad" ? "expired" : `expires in ${daysLeft} days,`} ${notAfter}; ${renewalOf(name)}`,
-          },
-        ],
-  );
+  return certificates.flatMap(({ name, notAfter, daysLeft, level }) => {
+    if (level === "good") return [];
+    const expiry = level === "bad" ? "expired" : `expires in ${daysLeft} days,`;
+    return finding(level, `certificate ${name}`, `${expiry} ${notAfter}; ${renewalOf(name)}`);
+  });
 }
 
 /** Reports containers with the stack's label that are not in the plan. Ignores temporary admin containers. */
 function unplannedContainerFindings({ services }: Plan, { servers }: Observation): StatusFinding[] {
   const planned = new Set(services.map(({ server, container }) => `${server} ${container}`));
+  const says = "has the stack's label but is not in the plan; see ./consortium drift";
   return Object.entries(servers).flatMap(([server, { containers }]) =>
     containers
       .filter(({ name, role }) => role !== "admin" && !planned.has(`${server} ${name}`))
-      .map(
-        ({ name }): StatusFinding => ({
-          level: "warn",
-          subject: `${name} on ${server}`,
-          says: "has the stack's label but is not in the plan; see ./consortium drift",
-        }),
-      ),
+      .map(({ name }) => finding("warn", `${name} on ${server}`, says)),
   );
 }
 
-function notShown({ outputs, servers, away, notAsked = [] }: Observation): string[] {
-  const noEngine = Object.entries(servers)
-    .filter(([, { engineProblem }]) => engineProblem !== undefined)
-    .map(([server]) => server);
-  const unresponsive = [...Object.keys(away), ...noEngine];
+function notShown(observed: Observation): string[] {
+  const { outputs, away, notAsked = [] } = observed;
+  const unresponsive = [...Object.keys(away), ...enginesDown(observed).map(({ subject }) => subject)];
   return [
     ...(outputs?.certificates
       ? []
@@ -238,18 +204,8 @@ export function machinesAtRisk({ servers }: Pick<Observation, "servers">): Statu
     ([server, { node, memoryPercent = 0, bootedSeconds = settledSeconds }]) => {
       const subject = node === undefined ? server : `node ${node}`;
       const level = memoryPercent > memoryLevels.bad ? "bad" : "warn";
-      const short: StatusFinding = {
-        level,
-        subject,
-        says: `${memoryPercent} % of its memory is in use`,
-        alarm: "node-memory",
-      };
-      const booted: StatusFinding = {
-        level: "warn",
-        subject,
-        says: `restarted ${bootedSeconds} s ago`,
-        alarm: "node-restarted",
-      };
+      const short = finding(level, subject, `${memoryPercent} % of its memory is in use`, "node-memory");
+      const booted = finding("warn", subject, `restarted ${bootedSeconds} s ago`, "node-restarted");
       return [
         ...(memoryPercent > memoryLevels.warn ? [short] : []),
         ...(bootedSeconds < settledSeconds ? [booted] : []),
@@ -257,4 +213,34 @@ export function machinesAtRisk({ servers }: Pick<Observation, "servers">): Statu
     },
   );
   return [...new Map(found.map((one) => [`${one.subject} ${one.alarm}`, one])).values()];
+}
+
+/** The health rules of each network type. */
+export const networkStatusRules = networkTypes.flatMap(({ status }) => status ?? []);
+
+/** Every alarm that a finding may raise. */
+export const alarms: Alarms = Object.assign(
+  {},
+  commonAlarms,
+  ...networkStatusRules.map((kind) => kind.alarms),
+);
+
+/** Returns the block heights of all live members, by ledger, then by member. */
+function heightsByLedger(quorums: readonly ObservedQuorum[]): Record<string, Record<string, number>> {
+  const byLedger: Record<string, Record<string, number>> = {};
+  for (const { quorum, health } of quorums)
+    for (const member of quorum.members.filter((one) => isUp(one, health)))
+      for (const [ledger, height] of Object.entries(heightsOf(health, member.name)))
+        byLedger[ledger] = { ...byLedger[ledger], [member.name]: height };
+  return byLedger;
+}
+
+/** Returns the greatest height of each ledger across all members. */
+export function highestOf(quorums: readonly ObservedQuorum[]): Record<string, number> {
+  return Object.fromEntries(
+    Object.entries(heightsByLedger(quorums)).map(([ledger, heights]) => [
+      ledger,
+      Math.max(...Object.values(heights)),
+    ]),
+  );
 }

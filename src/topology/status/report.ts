@@ -1,5 +1,5 @@
 import type { Alarms } from "./alarms.js";
-import type { ObservedHibernation } from "./observed.js";
+import type { ObservedDisk, ObservedHibernation } from "./observed.js";
 
 /** A health level. `warn` needs attention; only `bad` makes the network unhealthy. */
 export type Level = "good" | "warn" | "bad";
@@ -39,12 +39,8 @@ export interface CertificateStatus {
   readonly level: Level;
 }
 
-export interface DiskStatus {
+export interface DiskStatus extends Omit<ObservedDisk, "volumes"> {
   readonly server: string;
-  readonly path: string;
-  readonly sizeKiB: number;
-  readonly freeKiB: number;
-  readonly usedPercent: number;
   readonly level: Level;
 }
 

@@ -1,11 +1,11 @@
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
+import { shortId } from "../images/catalogue.js";
 import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
 import { downMembers } from "../quorum/health.js";
 import type { CommonAlarm } from "./alarms.js";
-import { hibernationOf } from "./hibernation.js";
-import type { Observation } from "./observed.js";
-import type { Level, ServiceStatus } from "./report.js";
+import { hibernationOf, type Observation } from "./observed.js";
+import type { ServiceStatus } from "./report.js";
 
 /** A container that restarted within this many seconds may be in a crash loop. */
 export const settledSeconds = 600;
@@ -31,11 +31,7 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
   };
 }
 
-interface ServiceVerdict {
-  readonly level: Level;
-  readonly says: string;
-  readonly alarm?: CommonAlarm;
-}
+type ServiceVerdict = Pick<ServiceStatus, "level" | "says"> & { readonly alarm?: CommonAlarm };
 
 function evaluateService(
   service: PlannedService,
@@ -113,9 +109,4 @@ function partOf({ name, role, ready = [] }: PlannedService, observed: Observatio
 /** Strips the registry and digest from a reference. A catalogue name is unchanged. */
 function shortImage(image: string): string {
   return image.replace(/@sha256:.*$/, "").replace(/^.*\//, "");
-}
-
-/** Returns the first 12 digits of an image ID, as Docker shows it. */
-function shortId(id: string): string {
-  return id.replace(/^sha256:/, "").slice(0, 12);
 }

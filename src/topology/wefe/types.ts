@@ -2,7 +2,7 @@
 
 import type { CommonTier } from "../../config/enums.js";
 import type { WefeHardware, WefeSide } from "../../config/wefe/tiers.js";
-import type { VendorArchive } from "../images/vendor-archive.js";
+import type { VendorArchive } from "../images/archive-image.js";
 import type { FileSource } from "../model/service.js";
 import type { PackageFiles, VendorNetwork, VendorService } from "./package/types.js";
 

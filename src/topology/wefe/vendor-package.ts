@@ -1,7 +1,7 @@
 import type { Tier } from "../../config/enums.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
-import type { VendorArchive } from "../images/vendor-archive.js";
+import type { VendorArchive } from "../images/archive-image.js";
 import { composeDirectories, readComposePackage } from "./package/compose/package.js";
 import { pinFindings } from "./package/pin.js";
 import type { Pins } from "./package/pins.js";

@@ -3,8 +3,7 @@ import { objectName } from "../../../runtime/kubernetes/names.js";
 import { podsOf, volumeMiB } from "../../../topology/kubernetes/pods.js";
 import { type Usage, usageOf } from "../../../topology/kubernetes/usage.js";
 import { claimSpec, type PodImages, podSpec } from "../../../topology/kubernetes/workloads.js";
-import type { PlannedCluster } from "../../../topology/model/cluster.js";
-import type { ClusterPlan } from "../../../topology/model/plan.js";
+import type { ClusterPlan, PlannedCluster } from "../../../topology/model/plan.js";
 
 /** The input of the cluster preflight. */
 export interface ClusterCheckSpec

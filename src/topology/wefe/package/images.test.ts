@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { VendorArchive } from "../../images/vendor-archive.js";
+import type { VendorArchive } from "../../images/archive-image.js";
 import { archiveArchitectureFindings, findVendorImages, type NeededVendorImage } from "./images.js";
 
 const idOf = (letter: string) => `sha256:${letter.repeat(64)}`;

@@ -1,6 +1,6 @@
 import type { Finding } from "../../../config/findings.js";
+import type { VendorArchive } from "../../images/archive-image.js";
 import { imageName, sameImage } from "../../images/reference.js";
-import type { VendorArchive } from "../../images/vendor-archive.js";
 import { byName } from "../../names.js";
 import { keyFinding, packageFinding } from "./findings.js";
 import type { SourceLocation } from "./types.js";

@@ -3,7 +3,7 @@ import { packageTags } from "../../../../dev/lab/wefe-package/tags.js";
 import { type LoadedSettings, loadStack } from "../../../config/load.js";
 import type { StackInput } from "../../../config/schema.js";
 import { serversOf, wefeChain } from "../../fisco/testing/chain.js";
-import type { VendorArchive } from "../../images/vendor-archive.js";
+import type { VendorArchive } from "../../images/archive-image.js";
 import { planStack } from "../../plan.js";
 import { sha256 } from "../../sha256.js";
 import { pinsOf } from "../package/pins.js";
