@@ -11,7 +11,7 @@ import {
 } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";

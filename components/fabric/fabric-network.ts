@@ -9,8 +9,7 @@ import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookee
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
 import { type CaDatabase, caDatabaseName, issuedIn } from "../../src/topology/fabric/pki/issued.js";
-import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";

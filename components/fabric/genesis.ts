@@ -1,8 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { material } from "../../src/topology/fabric/material.js";
 import { isByzantine, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
-import type { OrderingPlan, PlannedOrganization } from "../../src/topology/fabric/types.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { OrderingPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { material } from "../../src/topology/fabric/material.js";
 import { usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { MessagingPki } from "./pki/messaging-pki.js";
 

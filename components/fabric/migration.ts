@@ -4,7 +4,7 @@ import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-re
 import type { ForwardDirection } from "../../src/topology/fabric/migration/phases.js";
 import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/migration/transition.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { PossibleTransition } from "../genesis-state.js";
 import { step } from "../step.js";

@@ -1,7 +1,7 @@
 import { checkFormerChannels } from "../../src/topology/fabric/known-channels.js";
 import { issuedIn } from "../../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../../src/topology/fabric/pki/revocation.js";
-import { hasFabric } from "../../src/topology/fabric/with-fabric.js";
+import { hasFabric } from "../../src/topology/fabric/types.js";
 import type { NetworkComponents } from "../network-type.js";
 import { FabricNetwork } from "./fabric-network.js";
 

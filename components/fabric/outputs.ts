@@ -4,7 +4,7 @@ import {
   privateProfile,
   withExternalEndpoints,
 } from "../../src/topology/fabric/profile.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { DeployedNetwork } from "../network-type.js";

@@ -2,7 +2,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/steps/gates/member.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
-import type { PlanWithFabric } from "../../src/topology/fabric/with-fabric.js";
+import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
 import { administrators, ordererInputs } from "./channel-configuration.js";

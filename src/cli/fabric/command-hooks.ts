@@ -12,7 +12,7 @@ import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
-import { hasFabric, type PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";

@@ -13,7 +13,7 @@ import {
 import { linesToChange, orderingAfter } from "../../topology/fabric/migration/stack-file.js";
 import { type Target, targets } from "../../topology/fabric/migration/targets.js";
 import { systemChannelOf } from "../../topology/fabric/ordering/traits.js";
-import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import { hasFabric } from "../../topology/fabric/types.js";
 import { wavesOf } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";

@@ -1,7 +1,7 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
-import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import { hasFabric } from "../../topology/fabric/types.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";

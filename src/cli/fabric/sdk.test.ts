@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import type { OperatedOrganization } from "../../steps/fabric/specs.js";
 import { connectionProfile, withExternalEndpoints } from "../../topology/fabric/profile.js";
 import { sdkBundle } from "../../topology/fabric/sdk-bundle.js";
-import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import { hasFabric } from "../../topology/fabric/types.js";
 import { clusterPlan } from "../../topology/kubernetes/testing.js";
 import { applicationOf, writeBundle } from "./sdk.js";
 

@@ -5,6 +5,8 @@ import { mspId, numberedMemberSchema, placedNodeSchema } from "./common-schemas.
 /** The maximum unsigned 32-bit integer. A channel configuration stores counts in this type. */
 const uint32 = 4_294_967_295;
 
+const count = z.int().min(1).max(uint32);
+
 /** Broker IDs range from 1 to 255, which limits the replication factor. */
 const maxReplicas = 255;
 
@@ -13,12 +15,7 @@ const batch = z
     timeout: milliseconds
       .prefault("2s")
       .meta({ description: "Maximum time to wait before cutting a block." }),
-    maxMessageCount: z
-      .int()
-      .min(1)
-      .max(uint32)
-      .default(10)
-      .meta({ description: "Maximum number of transactions in a block." }),
+    maxMessageCount: count.default(10).meta({ description: "Maximum number of transactions in a block." }),
     absoluteMaxBytes: bytes.prefault("10MiB").meta({ description: "Maximum block size." }),
     preferredMaxBytes: bytes.prefault("512KiB").meta({ description: "Size at which a block is cut." }),
   })
@@ -104,16 +101,8 @@ const raftOptions = z
       description:
         "Number of ticks that a follower waits for the leader before it starts an election. Must exceed `heartbeatTick`. The recommended value is 10 times `heartbeatTick`.",
     }),
-    heartbeatTick: z
-      .int()
-      .min(1)
-      .max(uint32)
-      .default(1)
-      .meta({ description: "Ticks between leader heartbeats." }),
-    maxInflightBlocks: z
-      .int()
-      .min(1)
-      .max(uint32)
+    heartbeatTick: count.default(1).meta({ description: "Ticks between leader heartbeats." }),
+    maxInflightBlocks: count
       .default(5)
       .meta({ description: "Maximum number of proposed blocks awaiting consensus." }),
     snapshotIntervalSize: bytes.prefault("16MiB").meta({
@@ -144,7 +133,7 @@ const bftOptions = z
       description:
         "Time that an orderer waits after requesting a view change before it drops the transaction.",
     }),
-    requestPoolSize: z.int().min(1).max(uint32).default(100_000).meta({
+    requestPoolSize: count.default(100_000).meta({
       description:
         "Maximum number of pending transactions per orderer. Must be at least twice `batch.maxMessageCount`.",
     }),
@@ -159,19 +148,13 @@ const bftOptions = z
       description:
         "Time that an orderer waits for a message from the leader before it requests a view change.",
     }),
-    leaderHeartbeatCount: z
-      .int()
-      .min(1)
-      .max(uint32)
+    leaderHeartbeatCount: count
       .default(10)
       .meta({ description: "Number of leader heartbeats per `leaderHeartbeatTimeout`." }),
     collectTimeout: milliseconds.prefault("1s").meta({
       description: "Time that a recovering orderer waits for state responses from the other orderers.",
     }),
-    incomingMessageBufferSize: z
-      .int()
-      .min(1)
-      .max(uint32)
+    incomingMessageBufferSize: count
       .default(200)
       .meta({ description: "Size of the buffer for incoming consensus messages." }),
   })

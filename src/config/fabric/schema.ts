@@ -3,13 +3,12 @@ import { imageReference } from "../images-schema.js";
 import { bytes, domain, name, port } from "../server-schema.js";
 import { certificates, revocation } from "./certificates.js";
 import { mspId, placedNodeSchema } from "./common-schemas.js";
-import { index } from "./index-schema.js";
 import { ordering } from "./ordering.js";
 
 /** Maximum of the 32-bit integers in the collections file. */
 const int32 = 2_147_483_647;
 
-const policy = z.string().min(1);
+const text = z.string().min(1);
 
 /**
  * A private data collection, with the keys of Fabric's collections file (internal/peer/chaincode/common.go). Unknown
@@ -25,7 +24,7 @@ export const collection = z.strictObject({
   endorsementPolicy: z
     .union(
       [
-        z.strictObject({ signaturePolicy: policy }),
+        z.strictObject({ signaturePolicy: text }),
         z.strictObject({ channelConfigPolicy: z.string().regex(/^\/?\w+(\/\w+)*$/) }),
       ],
       { error: "either signaturePolicy, e.g. OR('Org1MSP.peer'), or channelConfigPolicy, e.g. Endorsement" },
@@ -51,7 +50,7 @@ export const collection = z.strictObject({
     .string()
     .regex(/^[A-Za-z0-9-][A-Za-z0-9_-]*$/, "letters, digits, - and _, not starting with _")
     .meta({ description: "Name of the collection.", examples: ["prices"] }),
-  policy: policy.meta({
+  policy: text.meta({
     description: "Policy that defines the member organisations, e.g. OR('Org1MSP.member').",
     examples: ["OR('Org1MSP.member')"],
   }),
@@ -84,10 +83,7 @@ const organization = z.strictObject({
   }),
   foreign: z
     .strictObject({
-      bundle: z
-        .string()
-        .min(1)
-        .meta({ description: "File with the organisation's MSP certificates and endpoints." }),
+      bundle: text.meta({ description: "File with the organisation's MSP certificates and endpoints." }),
     })
     .optional()
     .meta({
@@ -96,11 +92,29 @@ const organization = z.strictObject({
     }),
 });
 
-const call = z.strictObject({
-  function: z
-    .string()
+/** A CouchDB index of a chaincode. Without a matching index, a rich query scans all documents. */
+const index = z.strictObject({
+  fields: z
+    .array(text)
     .min(1)
-    .meta({ description: "Chaincode function to call.", examples: ["query"] }),
+    .meta({ description: "Document fields to index, in order.", examples: [["docType", "owner"]] }),
+  ddoc: z
+    .string()
+    .regex(/^[A-Za-z0-9][A-Za-z0-9_-]*$/, "letters, digits, - and _")
+    .optional()
+    .meta({
+      description: "Design document name, as used in a query's `use_index`. Default: the index name.",
+    }),
+  collection: text
+    .optional()
+    .meta({ description: "Private data collection to index. Default: the channel's public state." }),
+});
+
+/** An index as written in the stack file. */
+export type IndexSettings = z.output<typeof index>;
+
+const call = z.strictObject({
+  function: text.meta({ description: "Chaincode function to call.", examples: ["query"] }),
   args: z
     .array(z.string())
     .default([])
@@ -122,20 +136,15 @@ export const chaincode = z.strictObject({
   sequence: z.int().min(1).default(1).meta({
     description: "Sequence number of the chaincode definition. Increment it for each new definition.",
   }),
-  policy: z
-    .string()
-    .min(1)
-    .meta({
-      description:
-        "Endorsement policy, e.g. OR('Org1MSP.peer','Org5MSP.peer'), or /Channel/Application/Endorsement for a majority of the channel's organisations.",
-      examples: ["OR('Org1MSP.peer','Org5MSP.peer')"],
-    }),
-  init: call
-    .optional()
-    .meta({
-      description:
-        "Function to invoke once, after the first definition is committed, e.g. to set initial values.",
-    }),
+  policy: text.meta({
+    description:
+      "Endorsement policy, e.g. OR('Org1MSP.peer','Org5MSP.peer'), or /Channel/Application/Endorsement for a majority of the channel's organisations.",
+    examples: ["OR('Org1MSP.peer','Org5MSP.peer')"],
+  }),
+  init: call.optional().meta({
+    description:
+      "Function to invoke once, after the first definition is committed, e.g. to set initial values.",
+  }),
   check: call.optional().meta({
     description:
       "Health check query. It must be read-only and must return the same result on every organisation's peers after `pulumi up`.",
@@ -189,7 +198,7 @@ export const channel = z.strictObject({
       examples: [{ Org1: ["peer0"] }],
     }),
   policies: z
-    .record(z.string().regex(/^[A-Za-z][A-Za-z0-9_-]*$/, "letters, digits, - and _"), z.string().min(1))
+    .record(z.string().regex(/^[A-Za-z][A-Za-z0-9_-]*$/, "letters, digits, - and _"), text)
     .default({})
     .meta({
       description:
@@ -252,4 +261,5 @@ export const fabric = z.strictObject({
 /** Fabric network settings with defaults applied. */
 export type FabricSettings = z.output<typeof fabric>;
 export type ChannelSettings = z.output<typeof channel>;
+export type CollectionSettings = z.output<typeof collection>;
 export type ChaincodeSettings = z.output<typeof chaincode>;

@@ -1,4 +1,5 @@
 import { peer } from "@hyperledger/fabric-protos";
+import type { CollectionSettings } from "../../config/fabric/schema.js";
 import { readSignatureEnvelope, signatureEnvelope } from "../../topology/fabric/blocks/policies.js";
 import {
   type Definition,
@@ -38,7 +39,7 @@ export function writeDefinition<T extends DefinitionMessage>(message: T, chainco
   return message;
 }
 
-function collectionOf(written: Readonly<Record<string, unknown>>): peer.CollectionConfig {
+function collectionOf(written: CollectionSettings): peer.CollectionConfig {
   const collection = normalCollection(written);
   const members = new peer.CollectionPolicyConfig();
   members.setSignaturePolicy(signatureEnvelope(collection.policy));

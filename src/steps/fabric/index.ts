@@ -1,4 +1,4 @@
-import { hasFabric } from "../../topology/fabric/with-fabric.js";
+import { hasFabric } from "../../topology/fabric/types.js";
 import type { NetworkSteps } from "../network-type.js";
 import { couchdbChecks } from "./couchdb-checks.js";
 import { ledgerVolumes } from "./ledger-volumes.js";

@@ -1,6 +1,6 @@
 import { platformOf } from "../../runtime/create-runtime.js";
 import type { ServiceVolume } from "../../runtime/volume.js";
-import type { PlanWithFabric } from "../../topology/fabric/with-fabric.js";
+import type { PlanWithFabric } from "../../topology/fabric/types.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { serverOf } from "../gates/member.js";
 

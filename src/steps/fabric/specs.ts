@@ -3,6 +3,7 @@
  * private keys separately on stdin (`Secrets`), and only the keys of the organisation that it acts for.
  */
 
+import type { CollectionSettings } from "../../config/fabric/schema.js";
 import type { Host } from "../../runtime/host.js";
 import type { HostOrPod } from "../../runtime/pod.js";
 import type { ServiceLocation } from "../../runtime/runtime.js";
@@ -86,7 +87,7 @@ export interface ChaincodeDefinition {
   /** Called only once, after sequence 1 is committed. */
   readonly init?: Call;
   /** Collections in the form of Fabric's collections file. */
-  readonly collections: readonly Readonly<Record<string, unknown>>[];
+  readonly collections: readonly CollectionSettings[];
 }
 
 /** `kafka-rights`: creates the Kafka ACLs for orderers. Needs the operator's certificate. Idempotent. */

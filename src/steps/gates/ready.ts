@@ -35,7 +35,7 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       if (isBootstrapping(found))
         return { quorum: quorum.name, state: "being born", ...(rules.leaderLast ? { order: names } : {}) };
       refuseDataLoss(quorum, found, rules);
-      if (rules.onlyGrows) requireAppendOnlyMembers(quorum, found);
+      if (rules.newMembersLast) requireAppendOnlyMembers(quorum, found);
       const joining = names.filter((name) => !recordedMembers(found).has(name));
       const leaving = [...recordedMembers(found)].filter((name) => !names.includes(name));
       const alone = rules.afterLoss === "let in by the others" ? membersWithDataLoss(quorum, found) : [];

@@ -34,22 +34,23 @@ export function approvedBuilds(state: readonly Partial<StoredResource>[]): Recor
   );
 }
 
+/** Returns the stored approvals of a chaincode's other builds. */
+function otherBuilds(
+  { channel, name, build }: PlannedChaincode,
+  state: readonly StoredResource[],
+): Approval[] {
+  return storedSteps<Approval>(state, "approve-chaincode")
+    .map(({ spec }) => spec)
+    .filter((spec) => spec.channel === channel && spec.chaincode.name === name && spec.build !== build);
+}
+
 /** Returns errors for new builds that would reuse an approved build's port and therefore replace its containers. */
 export function replacedInPlace(
   chaincodes: readonly PlannedChaincode[],
   state: readonly StoredResource[],
 ): Finding[] {
-  const approvals = storedSteps<Approval>(state, "approve-chaincode");
   return chaincodes
-    .filter(({ channel, name, port, build }) =>
-      approvals.some(
-        ({ spec }) =>
-          spec.channel === channel &&
-          spec.chaincode.name === name &&
-          spec.port === port &&
-          spec.build !== build,
-      ),
-    )
+    .filter((chaincode) => otherBuilds(chaincode, state).some(({ port }) => port === chaincode.port))
     .map(({ channel, name, port }) => ({
       path: `fabric.channels.${channel}.chaincodes.${name}.port`,
       rule: "chaincode-in-place",
@@ -67,19 +68,10 @@ export function uncheckedBuilds(
   chaincodes: readonly PlannedChaincode[],
   state: readonly StoredResource[],
 ): Finding[] {
-  const approvals = storedSteps<Approval>(state, "approve-chaincode");
+  // Approvals stored by earlier releases have no `build` field, so the package ID is compared too.
   return chaincodes
     .filter(
-      ({ channel, name, build, packageId, check }) =>
-        !check &&
-        approvals.some(
-          ({ spec }) =>
-            spec.channel === channel &&
-            spec.chaincode.name === name &&
-            spec.build !== build &&
-            // Approvals stored by earlier releases have no `build` field.
-            spec.packageId !== packageId,
-        ),
+      (one) => !one.check && otherBuilds(one, state).some(({ packageId }) => packageId !== one.packageId),
     )
     .map(({ channel, name }) => ({
       path: `fabric.channels.${channel}.chaincodes.${name}.check`,

@@ -3,7 +3,7 @@ import { needsOf } from "../needs.js";
 import { planNetwork } from "../plan.js";
 import { settingsWith } from "../rules/testing/stack.js";
 import { replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
-import { hasFabric } from "./with-fabric.js";
+import { hasFabric } from "./types.js";
 
 const reference = (digit: string) => `registry.example.com/mycc@sha256:${digit.repeat(64)}`;
 

@@ -9,8 +9,7 @@ import { chaincodePort } from "./chaincode-port.js";
 import type { FabricContext } from "./context.js";
 import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
 import type { PeerMember } from "./peer.js";
-import type { PeerOnServer } from "./peer-on-server.js";
-import type { PlannedChaincode, PlannedChannel } from "./types.js";
+import type { PeerOnServer, PlannedChaincode, PlannedChannel } from "./types.js";
 
 /** Returns the resource limits of each chaincode server. */
 function limitsOfChaincode(context: FabricContext, { memory }: ChaincodeSettings): Limits {

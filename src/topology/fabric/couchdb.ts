@@ -1,9 +1,9 @@
 import { containerOf, dataVolume, limitsOf } from "../context.js";
 import type { PlannedService } from "../model/service.js";
 import type { FabricContext } from "./context.js";
-import { material } from "./material.js";
-import type { PeerOnServer } from "./peer-on-server.js";
+import { material, secretFile, textFile } from "./material.js";
 import { rolePorts } from "./roles.js";
+import type { PeerOnServer } from "./types.js";
 
 /** The state database of one peer. It runs on the peer's server and is reachable only from there. */
 export interface CouchDB extends PlannedService {
@@ -31,21 +31,13 @@ export function planCouchDB(context: FabricContext, peer: PeerOnServer): CouchDB
     hosts: {},
     volumes: [dataVolume(context, name, "data", "/opt/couchdb/data")],
     files: [
-      {
-        path: "/opt/couchdb/etc/local.d/10-consortium.ini",
-        mode: "0644",
-        source: {
-          kind: "text",
-          text: `[chttpd]\nbind_address = ${context.placement.ownAddress()}\nport = ${http}\n\n[couchdb]\nsingle_node = true\nmax_dbs_open = 8000\n\n[cluster]\nn = 1\nq = 8\n`,
-        },
-      },
-      {
-        // CouchDB writes the password hash to this file at startup, because it is loaded last. The official image makes
-        // the file world-readable in the container.
-        path: "/opt/couchdb/etc/local.d/docker.ini",
-        mode: "0600",
-        source: { kind: "material", name: material.couchdbAdmins(peer.name) },
-      },
+      textFile(
+        "/opt/couchdb/etc/local.d/10-consortium.ini",
+        `[chttpd]\nbind_address = ${context.placement.ownAddress()}\nport = ${http}\n\n[couchdb]\nsingle_node = true\nmax_dbs_open = 8000\n\n[cluster]\nn = 1\nq = 8\n`,
+      ),
+      // CouchDB writes the password hash to this file at startup, because it is loaded last. The official image makes
+      // the file world-readable in the container.
+      secretFile("/opt/couchdb/etc/local.d/docker.ini", material.couchdbAdmins(peer.name)),
     ],
     ports: [context.placement.ownPort("http", http)],
     limits: limitsOf(context, "couchdb"),

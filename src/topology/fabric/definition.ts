@@ -1,3 +1,4 @@
+import type { CollectionSettings } from "../../config/fabric/schema.js";
 import { parseSignaturePolicy, type SignatureTree } from "./blocks/policy-text.js";
 import type { PlannedChaincode } from "./types.js";
 
@@ -46,22 +47,10 @@ export function readPolicy(text: string): NormalPolicy {
   return text.startsWith("/") ? { channel: text } : parseSignaturePolicy(text);
 }
 
-/** A collection in the format of Fabric's collections file. */
-interface WrittenCollection {
-  readonly name: string;
-  readonly policy: string;
-  readonly requiredPeerCount?: number;
-  readonly maxPeerCount?: number;
-  readonly blockToLive?: number;
-  readonly memberOnlyRead?: boolean;
-  readonly memberOnlyWrite?: boolean;
-  readonly endorsementPolicy?: { readonly signaturePolicy?: string; readonly channelConfigPolicy?: string };
-}
-
 /** Normalises a collection with the defaults that `peer` applies (internal/peer/chaincode/common.go). */
-export function normalCollection(written: Readonly<Record<string, unknown>>) {
-  const given = written as unknown as WrittenCollection;
-  const { signaturePolicy, channelConfigPolicy } = given.endorsementPolicy ?? {};
+export function normalCollection(given: CollectionSettings) {
+  const { signaturePolicy, channelConfigPolicy }: Partial<Record<string, string>> =
+    given.endorsementPolicy ?? {};
   const channelPolicy = channelConfigPolicy ? { channel: channelConfigPolicy } : null;
   return {
     name: given.name,
@@ -110,10 +99,7 @@ function lostCollection(desired: Definition, committed: Definition): string | un
 }
 
 function collectionsIn({ content }: Definition) {
-  const { collections = [] } = JSON.parse(content) as {
-    readonly collections?: readonly { readonly name: string; readonly blockToLive: number }[];
-  };
-  return collections;
+  return (JSON.parse(content) as { collections?: ReturnType<typeof normalCollection>[] }).collections ?? [];
 }
 
 /** Returns one line per change in a new definition. */
@@ -123,11 +109,10 @@ export function definitionChanges(before: DefinedChaincode, now: DefinedChaincod
     ...differing(before, now, ["sequence", "version", "policy"]),
     ...now.collections.flatMap((collection) => {
       const old = collections.get(collection.name);
-      const name = `collection ${String(collection.name)}`;
+      const name = `collection ${collection.name}`;
       if (!old) return [`${name} is new`];
-      return differing(old, collection, Object.keys({ ...old, ...collection })).map(
-        (line) => `${name}, ${line}`,
-      );
+      const keys = Object.keys({ ...old, ...collection }) as (keyof CollectionSettings)[];
+      return differing(old, collection, keys).map((line) => `${name}, ${line}`);
     }),
   ];
 }

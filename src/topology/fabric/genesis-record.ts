@@ -2,8 +2,7 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { describeDeploymentTarget } from "../placement/addresses.js";
 import { hasSystemChannel } from "./ordering/traits.js";
-import type { OrderingPlan } from "./types.js";
-import type { PlanWithFabric } from "./with-fabric.js";
+import type { OrderingPlan, PlanWithFabric } from "./types.js";
 
 /**
  * The genesis settings of a network, on which its data depends. The record is stored with the genesis block, so a

@@ -2,7 +2,7 @@ import type { Finding, RuleDescription } from "../../config/findings.js";
 import { currentGenesisSettings, type GenesisRules } from "../genesis-settings.js";
 import { type FabricGenesisSettings, genesisSettingsOf } from "./genesis-record.js";
 import { hasSystemChannel } from "./ordering/traits.js";
-import { hasFabric } from "./with-fabric.js";
+import { hasFabric } from "./types.js";
 
 /** Changes to a running network must be compatible with its data. */
 export const genesisSettingsRule = {
@@ -16,7 +16,6 @@ export const genesisSettingsRule = {
 interface MemberType {
   readonly path: string;
   readonly what: string;
-  readonly article: "a" | "an";
   /** Members may be added. */
   readonly grows?: true;
   /** Members may be removed. */
@@ -31,14 +30,12 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
   zookeeper: {
     path: "fabric.ordering.zookeeper",
     what: "ZooKeeper server",
-    article: "a",
     instead:
       "to change the ensemble manually, use ZooKeeper 3.8's `reconfig` or a rolling restart with the new server list, and keep the original members in the stack file",
   },
   kafka: {
     path: "fabric.ordering.kafka",
     what: "broker",
-    article: "a",
     grows: true,
     instead:
       "partitions reference a broker by its id; to replace the broker's machine, use ./consortium forget",
@@ -46,7 +43,6 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
   orderers: {
     path: "fabric.ordering.orderers",
     what: "orderer",
-    article: "an",
     grows: true,
     shrinks: true,
     instead: "an orderer cannot change servers; add one with another name, then remove the old one",
@@ -54,7 +50,6 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
   organizations: {
     path: "fabric.organizations",
     what: "organisation",
-    article: "an",
     grows: true,
     shrinks: true,
     instead:
@@ -63,7 +58,6 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
   peers: {
     path: "fabric.organizations.*.peers",
     what: "peer",
-    article: "a",
     grows: true,
     shrinks: true,
     // A peer rebuilds its state database from its blocks.
@@ -77,23 +71,16 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
  * changes that are not supported on a running network.
  */
 export function compareGenesisSettings(
-  founded: FabricGenesisSettings,
+  recorded: FabricGenesisSettings,
   desired: FabricGenesisSettings,
 ): Finding[] {
   const findings: Finding[] = [];
+  const { id: rule, severity } = genesisSettingsRule;
   const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
-    findings.push({
-      path,
-      rule: genesisSettingsRule.id,
-      severity: genesisSettingsRule.severity,
-      message,
-      found,
-      allowed,
-      remedy,
-    });
+    findings.push({ path, rule, severity, message, found, allowed, remedy });
 
-  if (founded.ground !== desired.ground) {
-    const [recordedTarget, desiredTarget] = [founded.ground ?? "servers", desired.ground ?? "servers"];
+  if (recorded.ground !== desired.ground) {
+    const [recordedTarget, desiredTarget] = [recorded.ground ?? "servers", desired.ground ?? "servers"];
     refuse(
       "cluster",
       "the deployment target of an existing network cannot change: ledgers are not migrated, and the channel configuration contains the node addresses",
@@ -103,7 +90,7 @@ export function compareGenesisSettings(
     );
     return findings;
   }
-  const { consensus: ran = "kafka" } = founded;
+  const { consensus: ran = "kafka" } = recorded;
   const { consensus: runs = "kafka" } = desired;
   if (ran !== runs) {
     refuse(
@@ -116,8 +103,9 @@ export function compareGenesisSettings(
     return findings;
   }
   for (const [field, kind] of Object.entries(memberTypes) as [keyof typeof memberTypes, MemberType][]) {
-    const [was, is] = [founded[field], desired[field]];
-    const { what, article, instead, free = /^$/ } = kind;
+    const [was, is] = [recorded[field], desired[field]];
+    const { what, instead, free = /^$/ } = kind;
+    const article = /^[aeiou]/.test(what) ? "an" : "a";
     for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
       const path = `${kind.path}.${name}`;
       const [before, now] = [was[name]?.replace(free, ""), is[name]?.replace(free, "")];
@@ -157,11 +145,11 @@ export function compareGenesisSettings(
     ["fabric.ordering.organization.mspId", "ordererMspId"],
   ] as const;
   for (const [path, field] of scalars) {
-    const { [field]: was = "" } = founded;
+    const { [field]: was = "" } = recorded;
     const { [field]: is = "" } = desired;
     if (was !== is) refuse(path, "this value is fixed by the genesis block", is, was, `restore ${was}`);
   }
-  const { messaging: was = "plain" } = founded;
+  const { messaging: was = "plain" } = recorded;
   const { messaging: is = "plain" } = desired;
   if (was !== is)
     refuse(

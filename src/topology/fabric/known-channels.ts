@@ -5,7 +5,7 @@ import { type Rule, runRules } from "../rules/rule.js";
 import type { Genesis } from "./blocks/index.js";
 import type { Managed } from "./managed.js";
 import { domainOf, issuedIn, summarize } from "./pki/issued.js";
-import type { PlanWithFabric } from "./with-fabric.js";
+import type { PlanWithFabric } from "./types.js";
 
 /** Name of the resource that holds {@link formerChannels}. */
 export const formerChannelsName = "fabric-former-channels";

@@ -41,19 +41,22 @@ export const nodeOUs = `NodeOUs:
   OrdererOUIdentifier: { OrganizationalUnitIdentifier: orderer }
 `;
 
-const text = (path: string, content: string): PlannedFile => ({
+/** Plans a world-readable file with literal content. */
+export const textFile = (path: string, content: string): PlannedFile => ({
   path,
   mode: "0644",
   source: { kind: "text", text: content },
 });
 
-const certificate = (path: string, name: string): PlannedFile => ({
+/** Plans a world-readable file that holds the named material. */
+export const publicFile = (path: string, name: string): PlannedFile => ({
   path,
   mode: "0644",
   source: { kind: "material", name },
 });
 
-const key = (path: string, name: string): PlannedFile => ({
+/** Plans a file that holds the named material and that only its owner can read. */
+export const secretFile = (path: string, name: string): PlannedFile => ({
   path,
   mode: "0600",
   source: { kind: "material", name },
@@ -62,14 +65,14 @@ const key = (path: string, name: string): PlannedFile => ({
 /** Plans a node's local MSP and TLS pair under `directory`, in Fabric's layout and without other nodes' keys. */
 export function nodeFiles(directory: string, organization: string, node: string): PlannedFile[] {
   return [
-    text(`${directory}/msp/config.yaml`, nodeOUs),
-    certificate(`${directory}/msp/cacerts/ca.pem`, material.ca(organization)),
-    certificate(`${directory}/msp/tlscacerts/tlsca.pem`, material.tlsCa(organization)),
-    certificate(`${directory}/msp/signcerts/cert.pem`, material.certificate(node)),
-    key(`${directory}/msp/keystore/key.pem`, material.key(node)),
-    certificate(`${directory}/tls/ca.crt`, material.tlsCa(organization)),
-    certificate(`${directory}/tls/server.crt`, material.tlsCertificate(node)),
-    key(`${directory}/tls/server.key`, material.tlsKey(node)),
+    textFile(`${directory}/msp/config.yaml`, nodeOUs),
+    publicFile(`${directory}/msp/cacerts/ca.pem`, material.ca(organization)),
+    publicFile(`${directory}/msp/tlscacerts/tlsca.pem`, material.tlsCa(organization)),
+    publicFile(`${directory}/msp/signcerts/cert.pem`, material.certificate(node)),
+    secretFile(`${directory}/msp/keystore/key.pem`, material.key(node)),
+    publicFile(`${directory}/tls/ca.crt`, material.tlsCa(organization)),
+    publicFile(`${directory}/tls/server.crt`, material.tlsCertificate(node)),
+    secretFile(`${directory}/tls/server.key`, material.tlsKey(node)),
   ];
 }
 
@@ -79,5 +82,5 @@ export function withCrlFile(files: readonly PlannedFile[], organization: string)
     .find((file) => file.path.endsWith("/msp/config.yaml"))
     ?.path.replace(/[^/]+$/, "crls/crl.pem");
   if (path === undefined || files.some((file) => file.path === path)) return files;
-  return [...files, certificate(path, material.crl(organization))];
+  return [...files, publicFile(path, material.crl(organization))];
 }

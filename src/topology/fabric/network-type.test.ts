@@ -2,23 +2,12 @@ import { describe, expect, test } from "vitest";
 import { compareVersions } from "../engine-range.js";
 import type { Plan } from "../model/plan.js";
 import { enginesOf } from "../networks.js";
-import { engineRange } from "./network-type.js";
 
 describe("engine range", () => {
-  test.each([
-    { fabric: "2.5", chaincode: "service" as const, below: undefined },
-    { fabric: "2.5.14", chaincode: "docker-built" as const, below: "29" },
-    { fabric: "2.5.15", chaincode: "docker-built" as const, below: undefined },
-    { fabric: "3.1.3", chaincode: "docker-built" as const, below: "29" },
-    { fabric: "3.1.4", chaincode: "docker-built" as const, below: undefined },
-  ])(
-    "Fabric $fabric with $chaincode chaincode sets the upper limit of the Docker Engine version to $below",
-    ({ fabric, chaincode, below }) => {
-      const range = engineRange(fabric, chaincode);
-      expect(range.minimum).toBe("20.10");
-      expect(range.below).toBe(below);
-    },
-  );
+  test("Fabric sets no upper limit on the Docker Engine version", () => {
+    const range = enginesOf({ networks: { fabric: { version: "2.5" } } } as Plan);
+    expect(range).toEqual({ minimum: "20.10", reason: "Fabric 2.5, chaincode as a service" });
+  });
 
   test("a stack without Fabric requires only the minimum engine version", () => {
     expect(enginesOf({ networks: {} } as Plan)).toEqual({

@@ -1,5 +1,5 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
-import { compareVersions, type EngineRange, oldestEngine } from "../engine-range.js";
+import { oldestEngine } from "../engine-range.js";
 import type { KnownReason, NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
@@ -68,33 +68,14 @@ export const fabricNetworkType: NetworkType = {
       ...uncheckedBuilds(chaincodes, state),
     ];
   },
-  engines: ({ networks: { fabric } }) => fabric && engineRange(fabric.version, "service"),
+  // Chaincode as a service does not use the Docker API, so there is no upper limit (hyperledger/fabric#5350).
+  engines: ({ networks: { fabric } }) =>
+    fabric && { minimum: oldestEngine, reason: `Fabric ${fabric.version}, chaincode as a service` },
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   status: fabricStatus,
   reasons: couchdbReasons,
   text: ({ networks: { fabric } }) => fabric && fabricText(fabric),
 };
-
-/**
- * Returns the Docker Engine versions that a Fabric version supports. Chaincode that the peer builds through Docker
- * fails on engine 29 ("broken pipe") before Fabric 2.5.15 and, in the 3.x line, before 3.1.4 (hyperledger/fabric#5350).
- * Chaincode as a service does not use the engine.
- */
-export function engineRange(fabricVersion: string, chaincode: "service" | "docker-built"): EngineRange {
-  if (chaincode === "service")
-    return { minimum: oldestEngine, reason: `Fabric ${fabricVersion}, chaincode as a service` };
-  if (compareVersions(fabricVersion, fixedIn(fabricVersion)) >= 0)
-    return { minimum: oldestEngine, reason: `Fabric ${fabricVersion}` };
-  return {
-    minimum: oldestEngine,
-    below: "29",
-    reason: `Fabric ${fabricVersion} builds chaincode through Docker, which fails on Docker Engine 29 (hyperledger/fabric#5350)`,
-  };
-}
-
-function fixedIn(fabricVersion: string): string {
-  return compareVersions(fabricVersion, "3") >= 0 ? "3.1.4" : "2.5.15";
-}
 
 /** Returns the images that a Fabric network needs. */
 function imagesOf(fabric: FabricSettings): RequiredImage[] {

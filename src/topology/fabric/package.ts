@@ -1,5 +1,5 @@
 import { crc32 } from "node:zlib";
-import type { IndexSettings } from "../../config/fabric/index-schema.js";
+import type { IndexSettings } from "../../config/fabric/schema.js";
 import { sortedEntries } from "../names.js";
 import { sha256 } from "../sha256.js";
 import { blockBytes, fileHeader } from "../tar-header.js";

@@ -1,13 +1,13 @@
 import { containerOf, dataVolume, limitsOf } from "../context.js";
-import type { PlannedFile, PlannedService } from "../model/service.js";
+import type { PlannedService } from "../model/service.js";
 import { defaultMspId, nodeName, sortedEntries } from "../names.js";
 import { secondaryPort } from "../ports.js";
 import type { FabricContext } from "./context.js";
 import { type CouchDB, couchdbUser } from "./couchdb.js";
-import { material, nodeFiles } from "./material.js";
+import { material, nodeFiles, secretFile } from "./material.js";
 import { type OrdererMember, ordererQuorum } from "./ordering/orderer.js";
-import type { PeerOnServer } from "./peer-on-server.js";
 import { rolePorts } from "./roles.js";
+import type { PeerOnServer } from "./types.js";
 import { isFabric3 } from "./versions.js";
 
 /** One peer as planned. */
@@ -87,15 +87,7 @@ export function planPeer(
   if (!organization)
     throw new Error(`peer ${peer.name} references the unknown organisation ${peer.organization}`);
   const mspId = organization.mspId ?? defaultMspId(peer.organization);
-  const password: PlannedFile[] = couchdb
-    ? [
-        {
-          path: passwordPath,
-          mode: "0600",
-          source: { kind: "material", name: material.couchdbPassword(peer.name) },
-        },
-      ]
-    : [];
+  const password = couchdb ? [secretFile(passwordPath, material.couchdbPassword(peer.name))] : [];
   return {
     name: peer.name,
     container: containerOf(context, peer.name),

@@ -1,12 +1,13 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
 import type { Path } from "../../config/findings.js";
 import { nodeName } from "../names.js";
-import { type ClusterRole, clustersOf } from "./ordering/clusters.js";
+import { clustersOf } from "./ordering/clusters.js";
 import { everyOrganization } from "./organizations.js";
+import type { MessagingCluster } from "./types.js";
 
 /** A service that the user assigned to a server, and its path in the configuration. */
 export interface ServiceOnServer {
-  readonly role: ClusterRole | "orderer" | "peer";
+  readonly role: MessagingCluster | "orderer" | "peer";
   readonly name: string;
   readonly server: string;
   /** The explicitly configured port, if any. */
@@ -19,15 +20,12 @@ export interface ServiceOnServer {
 export function placementsOf(fabric: FabricSettings): ServiceOnServer[] {
   return [
     ...clustersOf(fabric.ordering).flatMap(([role, members]) =>
-      Object.entries(members).map(
-        ([name, { server, port }]): ServiceOnServer => ({
-          role,
-          name,
-          server,
-          port,
-          path: ["fabric", "ordering", role, name],
-        }),
-      ),
+      Object.entries(members).map(([name, node]) => ({
+        ...node,
+        role,
+        name,
+        path: ["fabric", "ordering", role, name],
+      })),
     ),
     ...everyOrganization(fabric).flatMap(({ nodes }) =>
       nodes.map(({ path, ...node }): ServiceOnServer => ({ ...node, path: ["fabric", ...path] })),

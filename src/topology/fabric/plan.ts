@@ -9,10 +9,9 @@ import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
 import { everyOrganization } from "./organizations.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
-import type { PeerOnServer } from "./peer-on-server.js";
 import { withLocalCrls } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
-import type { PlannedOrganization } from "./types.js";
+import type { PeerOnServer, PlannedOrganization } from "./types.js";
 
 /** Plans every organisation, starting with the orderer-only one, if any. */
 function planOrganizations(
@@ -38,18 +37,17 @@ function planOrganizations(
 /** Plans a Fabric network: services, quorums and genesis settings. */
 export function fabricPlanner(context: FabricContext): NetworkPlanner {
   return {
-    claimPorts: () => claimPorts(context),
+    claimPorts() {
+      for (const { server, port } of placementsOf(context.fabric))
+        if (port !== undefined) context.ports.claim(server, port);
+    },
     plan: () => planFabric(context, planConsensus(context)),
   };
 }
 
-function claimPorts({ fabric, ports }: FabricContext): void {
-  for (const { server, port } of placementsOf(fabric)) if (port !== undefined) ports.claim(server, port);
-}
-
 function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   const { fabric } = context;
-  const { ordering } = fabric;
+  const { timeout: timeoutMs, maxMessageCount, absoluteMaxBytes, preferredMaxBytes } = fabric.ordering.batch;
   const orderers = planOrderers(context, consensus);
   const placed = placePeers(context);
   const couchdbs = new Map(
@@ -69,13 +67,11 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     ...consensus.quorums,
     { name: ordererQuorum, kind: consensus.quorumKind, members: orderers },
     ...organizations
-      .map(
-        (organization): PlannedQuorum => ({
-          name: `peers-${organization.name}`,
-          kind: "peer",
-          members: peers.filter((peer) => peer.organization === organization.name),
-        }),
-      )
+      .map(({ name }) => ({
+        name: `peers-${name}`,
+        kind: "peer",
+        members: peers.filter((peer) => peer.organization === name),
+      }))
       .filter((quorum) => quorum.members.length > 0),
   ];
 
@@ -89,12 +85,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
         version: fabric.version,
         ordering: {
           organizations: all.filter((organization) => organization.orderers.length > 0),
-          batch: {
-            timeoutMs: ordering.batch.timeout,
-            maxMessageCount: ordering.batch.maxMessageCount,
-            absoluteMaxBytes: ordering.batch.absoluteMaxBytes,
-            preferredMaxBytes: ordering.batch.preferredMaxBytes,
-          },
+          batch: { timeoutMs, maxMessageCount, absoluteMaxBytes, preferredMaxBytes },
           consensus: consensus.plan(orderers),
           endpoints: ordererEndpoints(context, consensus, orderers),
         },

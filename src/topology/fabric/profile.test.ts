@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import type { PlannedService } from "../model/service.js";
 import { connectionProfile, privateProfile } from "./profile.js";
-import type { PlannedOrganization } from "./types.js";
-import type { PlanWithFabric } from "./with-fabric.js";
+import type { PlannedOrganization, PlanWithFabric } from "./types.js";
 
 const service = (name: string, role: "peer" | "orderer", address: string, port: number) =>
   ({

@@ -1,6 +1,5 @@
 import type { PlannedService } from "../model/service.js";
-import type { PlannedOrganization } from "./types.js";
-import type { PlanWithFabric } from "./with-fabric.js";
+import type { PlannedOrganization, PlanWithFabric } from "./types.js";
 
 /** Client timeouts in seconds, as in the SDKs' sample profiles. */
 const timeout = { peer: { endorser: "300" }, orderer: "300" };
@@ -41,22 +40,15 @@ export interface ConnectionProfile {
   readonly organizations: Readonly<Record<string, ProfileOrganization>>;
   readonly orderers: Readonly<Record<string, ProfileNode>>;
   readonly peers: Readonly<Record<string, ProfileNode>>;
-  readonly channels: Readonly<
-    Record<
-      string,
-      { readonly orderers: readonly string[]; readonly peers: Readonly<Record<string, PeerUse>> }
-    >
-  >;
+  readonly channels: Readonly<Record<string, ProfileChannel>>;
 }
 
-interface PeerUse {
-  readonly endorsingPeer: true;
-  readonly chaincodeQuery: true;
-  readonly ledgerQuery: true;
-  readonly eventSource: true;
+interface ProfileChannel {
+  readonly orderers: readonly string[];
+  readonly peers: Readonly<Record<string, typeof everyUse>>;
 }
 
-const everyUse: PeerUse = { endorsingPeer: true, chaincodeQuery: true, ledgerQuery: true, eventSource: true };
+const everyUse = { endorsingPeer: true, chaincodeQuery: true, ledgerQuery: true, eventSource: true } as const;
 
 /**
  * Builds the public part of an organisation's connection profile: its own peers and the orderers, with their TLS CA
@@ -149,17 +141,11 @@ export function privateProfile(
 
 function nodes(services: readonly PlannedService[], pem: string): Record<string, ProfileNode> {
   return Object.fromEntries(
-    services.map((service): [string, ProfileNode] => {
-      const grpc = service.ports.find(({ name }) => name === "grpc");
-      if (!grpc) throw new Error(`${service.name} has no grpc port`);
-      return [
-        service.name,
-        {
-          url: `grpcs://${grpc.address}:${grpc.port}`,
-          tlsCACerts: { pem },
-          grpcOptions: { "ssl-target-name-override": service.name, hostnameOverride: service.name },
-        },
-      ];
+    services.map(({ name, ports }): [string, ProfileNode] => {
+      const grpc = ports.find((port) => port.name === "grpc");
+      if (!grpc) throw new Error(`${name} has no grpc port`);
+      const grpcOptions = { "ssl-target-name-override": name, hostnameOverride: name };
+      return [name, { url: `grpcs://${grpc.address}:${grpc.port}`, tlsCACerts: { pem }, grpcOptions }];
     }),
   );
 }

@@ -1,7 +1,10 @@
 import type { Revocation } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
+import type { CollectionSettings } from "../../config/fabric/schema.js";
 import type { Lifetime } from "../model/lifetime.js";
-import type { PolicyOverrides } from "./blocks/index.js";
+import type { Networks, Plan } from "../model/plan.js";
+import type { Batch, PolicyOverrides } from "./blocks/index.js";
+import type { CertificateNames } from "./certificate-names.js";
 
 /** The public data of an organisation. For an external organisation, the stack has only this data. */
 export interface PlannedOrganization {
@@ -20,6 +23,22 @@ export interface PlannedOrganization {
   readonly users: readonly string[];
 }
 
+/** A peer's server and ports. All peers are placed before any is planned, because they refer to each other. */
+export interface PeerOnServer {
+  readonly name: string;
+  /** Its name in the stack file. */
+  readonly shortName: string;
+  readonly organization: string;
+  readonly server: string;
+  readonly address: string;
+  readonly logLevel: string;
+  readonly grpc: number;
+  readonly chaincode: number;
+  readonly operations: number;
+  readonly chaincodeHost: string;
+  readonly anchor: boolean;
+}
+
 export interface PlannedChaincode {
   readonly name: string;
   readonly channel: string;
@@ -29,7 +48,7 @@ export interface PlannedChaincode {
   readonly policy: string;
   readonly init?: { readonly function: string; readonly args: readonly string[] };
   readonly check?: { readonly function: string; readonly args: readonly string[] };
-  readonly collections: readonly Readonly<Record<string, unknown>>[];
+  readonly collections: readonly CollectionSettings[];
   /** Port of its servers, each on a loopback address of its peer. */
   readonly port: number;
   /** Digest of its image, version and environment. */
@@ -55,16 +74,12 @@ export interface PlannedChannel {
 }
 
 /** A client certificate for the Kafka cluster or the ZooKeeper ensemble. */
-export interface PlannedCertificate {
+export interface PlannedCertificate extends CertificateNames {
   readonly cluster: MessagingCluster;
   /** Name of a service, or `operator` for gates and day-2 commands. */
   readonly holder: string;
   /** Members act as both server and client. */
   readonly use: "member" | "client";
-  /** Names in its SAN. */
-  readonly dnsNames: readonly string[];
-  /** Addresses in its SAN. */
-  readonly ipAddresses: readonly string[];
 }
 
 /** Orderers on Kafka. */
@@ -97,12 +112,7 @@ export interface OrderingPlan {
   /** The endpoint of each orderer, by service name. Clients, peers and other orderers all use it. */
   readonly endpoints: Readonly<Record<string, { readonly host: string; readonly port: number }>>;
   readonly consensus: KafkaPlan | RaftPlan | BftPlan;
-  readonly batch: {
-    readonly timeoutMs: number;
-    readonly maxMessageCount: number;
-    readonly absoluteMaxBytes: number;
-    readonly preferredMaxBytes: number;
-  };
+  readonly batch: Batch;
 }
 
 export interface FabricPlan {
@@ -122,3 +132,11 @@ declare module "../model/plan.js" {
 
 /** The two clusters of Kafka-based ordering. Each trusts only certificates from its own CA. */
 export type MessagingCluster = "zookeeper" | "kafka";
+
+/** The plan of a stack that has a Fabric network. */
+export type PlanWithFabric = Plan & { readonly networks: Networks & { readonly fabric: FabricPlan } };
+
+/** Checks whether a stack has a Fabric network. */
+export function hasFabric(plan: Plan): plan is PlanWithFabric {
+  return plan.networks.fabric !== undefined;
+}

@@ -16,7 +16,7 @@ export interface Rollout {
  * members cannot resolve the new host names, so the new members could not register.
  */
 export function startingLast({ rules }: Health, joining: readonly string[]): readonly string[] {
-  return rules.onlyGrows ? joining : [];
+  return rules.newMembersLast ? joining : [];
 }
 
 /**

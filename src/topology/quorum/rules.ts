@@ -97,8 +97,12 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   unreplicated?(quorum: Quorum, member: Member, health: Health<A>): readonly string[];
   /** Returns the command that rebuilds a lost majority from one member. */
   recovery?(survivor: string): string;
-  /** Set if members cannot be removed and a new member must have the highest ID. */
-  readonly onlyGrows?: true;
+  /**
+   * Set if new members come after all existing ones, both in the member list and in a rollout:
+   * - The list is append-only: no member can be removed, and a new member must have the highest ID.
+   * - A new member starts only after the existing ones were updated, because they must resolve its host name.
+   */
+  readonly newMembersLast?: true;
   /** Set if `pulumi up` replaces the leader last, as each election interrupts the service. Default: planned order. */
   readonly leaderLast?: true;
   /** Returns the ledgers in which a live member is not yet a voter. Absent if voting is not per ledger. */

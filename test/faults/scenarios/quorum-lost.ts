@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { withVolumes } from "../../../src/runtime/volume.js";
 import { ledgerVolumes } from "../../../src/steps/fabric/ledger-volumes.js";
-import { hasFabric } from "../../../src/topology/fabric/with-fabric.js";
+import { hasFabric } from "../../../src/topology/fabric/types.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import { redefineChaincode } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";

@@ -2,7 +2,7 @@ import type { ChannelOrderer, ConfigureChannelSecrets } from "../../../steps/fab
 import { observe } from "../../../steps/gates/observe.js";
 import type { ForwardDirection } from "../../../topology/fabric/migration/phases.js";
 import { ordererQuorum } from "../../../topology/fabric/ordering/orderer.js";
-import type { PlanWithFabric } from "../../../topology/fabric/with-fabric.js";
+import type { PlanWithFabric } from "../../../topology/fabric/types.js";
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 import { type CommandContext, quorumWithClient } from "../../operations/command-context.js";

@@ -1,4 +1,5 @@
-import type { Drift, DriftKind } from "../../drift/types.js";
+import type { Drift } from "../../drift/types.js";
+import type { Definition } from "../definition.js";
 
 declare module "../../drift/types.js" {
   interface DriftKinds {
@@ -33,12 +34,9 @@ export interface DesiredMembers {
   readonly peers: readonly string[];
 }
 
-export interface DesiredChaincode {
+export interface DesiredChaincode extends Definition {
   readonly name: string;
   readonly packageId: string;
-  readonly sequence: number;
-  /** Version, policy, collections and `initRequired`, in normal form. */
-  readonly content: string;
 }
 
 /** The observed state of a channel, queried from one organisation's server as its admin. */
@@ -55,7 +53,7 @@ export interface ObservedPeer {
   readonly joined: boolean;
   readonly packages: readonly string[];
   /** Committed definitions by chaincode. */
-  readonly definitions: Readonly<Record<string, { readonly sequence: number; readonly content: string }>>;
+  readonly definitions: Readonly<Record<string, Definition>>;
 }
 
 /**
@@ -68,39 +66,22 @@ export function channelDrift(
 ): Drift[] {
   const [first] = Object.values(observed);
   if (!first) return [];
-  const drift = (kind: DriftKind, name: string, expected: string, found: string, step: string): Drift => ({
-    server: channel.server,
-    kind,
-    name,
-    expected,
-    found,
-    remedy: `pulumi up --replace '**::${channel.name}-${step}'`,
-  });
+  const { name, server, madeBy } = channel;
   const config = Object.values(observed).find((one) => one.config)?.config;
-  if (!config)
-    return [
-      {
-        ...drift("channel", channel.name, "on the orderers", "missing", ""),
-        remedy:
-          channel.madeBy === undefined
-            ? "no orderer has its blocks: follow docs/guides/recover-quorum.md. Restoring only the orderers can fork the chain"
-            : `pulumi up --replace '**::${channel.madeBy}' --replace '**::${channel.name}-genesis-hash' --replace '**::${channel.name}-config'`,
-      },
-    ];
+  if (!config) {
+    const remedy =
+      madeBy === undefined
+        ? "no orderer has its blocks: follow docs/guides/recover-quorum.md. Restoring only the orderers can fork the chain"
+        : rerun(madeBy, `${name}-genesis-hash`, `${name}-config`);
+    return [{ server, kind: "channel", name, expected: "on the orderers", found: "missing", remedy }];
+  }
 
-  const anchors = Object.entries(channel.anchors).flatMap(([organization, desired]) => {
-    const found = config.organizations.find(({ mspId }) => mspId === desired.mspId)?.anchors ?? [];
-    return sameSet(found, desired.anchors)
-      ? []
-      : [
-          drift(
-            "anchors",
-            `${channel.name} ${organization}`,
-            list(desired.anchors),
-            list(found),
-            `anchors-${organization}`,
-          ),
-        ];
+  const anchors = Object.entries(channel.anchors).flatMap(([organization, desired]): Drift[] => {
+    const expected = list(desired.anchors);
+    const found = list(config.organizations.find(({ mspId }) => mspId === desired.mspId)?.anchors ?? []);
+    if (found === expected) return [];
+    const remedy = rerun(`${name}-anchors-${organization}`);
+    return [{ server, kind: "anchors", name: `${name} ${organization}`, expected, found, remedy }];
   });
   const peers = Object.entries(channel.members).flatMap(([organization, members]) =>
     members.peers.flatMap((peer) => {
@@ -116,58 +97,52 @@ function peerDrift(
   organization: string,
   server: string,
   peer: string,
-  found: ObservedPeer,
+  observed: ObservedPeer,
 ): Drift[] {
-  const drift = (kind: DriftKind, name: string, expected: string, observed: string, step: string): Drift => ({
-    server,
-    kind,
-    name,
-    expected,
-    found: observed,
-    remedy: `pulumi up --replace '**::${channel.name}-${step}'`,
-  });
-  const { name: at } = channel;
-  if (!found.joined)
-    return [drift("channel", `${peer} ${at}`, "joined", "not joined", `join-${organization}`)];
+  if (!observed.joined) {
+    const name = `${peer} ${channel.name}`;
+    const remedy = rerun(`${channel.name}-join-${organization}`);
+    return [{ server, kind: "channel", name, expected: "joined", found: "not joined", remedy }];
+  }
   return channel.chaincodes.flatMap(({ name, packageId, sequence, content }) => {
-    const subject = `${peer} ${at}/${name}`;
-    const committed = found.definitions[name];
-    const installed = found.packages.includes(packageId)
-      ? []
-      : [
-          drift(
-            "chaincode",
-            subject,
-            `installed ${shortId(packageId)}`,
-            `installed ${list(found.packages.map(shortId))}`,
-            `${name}-install-${organization}`,
-          ),
-        ];
-    if (!committed)
-      return [
-        ...installed,
-        drift("chaincode", subject, `committed sequence ${sequence}`, "not committed", `${name}-commit`),
-      ];
-    if (committed.sequence === sequence && committed.content === content) return installed;
-    return [
-      ...installed,
-      {
-        ...drift("chaincode", subject, `sequence ${sequence}`, `sequence ${committed.sequence}`, ""),
-        ...(committed.sequence === sequence ? { expected: content, found: committed.content } : {}),
-        remedy: `add the definition that was committed outside this stack to the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to restore the stack's definition`,
-      },
-    ];
+    const drifts: Drift[] = [];
+    const report = (expected: string, found: string, remedy: string) =>
+      drifts.push({
+        server,
+        kind: "chaincode",
+        name: `${peer} ${channel.name}/${name}`,
+        expected,
+        found,
+        remedy,
+      });
+    if (!observed.packages.includes(packageId))
+      report(
+        `installed ${shortId(packageId)}`,
+        `installed ${list(observed.packages.map(shortId))}`,
+        rerun(`${channel.name}-${name}-install-${organization}`),
+      );
+    const committed = observed.definitions[name];
+    if (!committed) {
+      report(`committed sequence ${sequence}`, "not committed", rerun(`${channel.name}-${name}-commit`));
+      return drifts;
+    }
+    const remedy = `add the definition that was committed outside this stack to the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to restore the stack's definition`;
+    if (committed.sequence !== sequence)
+      report(`sequence ${sequence}`, `sequence ${committed.sequence}`, remedy);
+    else if (committed.content !== content) report(content, committed.content, remedy);
+    return drifts;
   });
+}
+
+/** Returns the command that runs these steps again. */
+function rerun(...steps: string[]): string {
+  return `pulumi up ${steps.map((step) => `--replace '**::${step}'`).join(" ")}`;
 }
 
 /** Returns a package's label and the first digits of its hash. */
 function shortId(packageId: string): string {
   const [label = "", hash = ""] = packageId.split(":");
   return `${label}:${hash.slice(0, 12)}`;
-}
-
-function sameSet(a: readonly string[], b: readonly string[]): boolean {
-  return list(a) === list(b);
 }
 
 function list(names: readonly string[]): string {

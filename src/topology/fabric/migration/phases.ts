@@ -70,30 +70,25 @@ export function remainingPhases(way: MigrationDirection, found: Progress | undef
  * Selects the effective migration record from the servers' records. Each phase is recorded before it starts, so an
  * interruption leaves at most two consecutive states. Any other combination is refused, because a single server's
  * record must never cause old volumes to be restored or a phase to be skipped.
- * @param there the forward migration that is being run or rolled back
+ * @param forward the forward migration that is being run or rolled back
  * @param way the requested direction
  * @param records by server; undefined for one that has none
  */
 export function agreedRecord<Kept extends Progress>(
-  there: ForwardDirection,
+  forward: ForwardDirection,
   way: MigrationDirection,
   records: Readonly<Record<string, Kept | undefined>>,
 ): { readonly record: Kept | undefined } | { readonly refused: string } {
-  const all = Object.values(records).map((record) => recordOf(there, record));
+  const all = Object.values(records).map((record) => recordOf(forward, record));
   const present = all.filter((record) => record !== undefined);
   // A replaced server has no record.
   const counted = present.length > all.length / 2 ? present : all;
   const states = [...new Map(counted.map((record) => [stateOf(record), record])).values()];
-  const [one, other] = states;
   if (present.every(isValid)) {
-    if (states.length <= 1) return { record: one };
-    for (const [earlier, later] of states.length === 2
-      ? [
-          [one, other],
-          [other, one],
-        ]
-      : []) {
-      if (!successors(there, earlier).includes(stateOf(later))) continue;
+    if (states.length <= 1) return { record: states[0] };
+    for (const [index, earlier] of states.length === 2 ? states.entries() : []) {
+      const later = states[1 - index];
+      if (!successors(forward, earlier).includes(stateOf(later))) continue;
       // A rollback may have skipped this phase, because the backups were incomplete.
       if (earlier?.phase === "restore") {
         const votes = present.filter(({ phase }) => phase === "restore").length;
@@ -125,8 +120,8 @@ function isValid({ way, phase }: Progress): boolean {
 }
 
 /** Returns the states that can be recorded directly after this one. */
-function successors(there: ForwardDirection, record: Progress | undefined): string[] {
-  if (!record) return [stateOf({ way: there, phase: migrationPhases[there][0] })];
+function successors(forward: ForwardDirection, record: Progress | undefined): string[] {
+  if (!record) return [stateOf({ way: forward, phase: migrationPhases[forward][0] })];
   const { way, phase } = record;
   const [, next] = phasesFrom(way === "back" ? rollbackPhases : migrationPhases[way], phase);
   if (way === "back") return [stateOf(next && { way, phase: next })];

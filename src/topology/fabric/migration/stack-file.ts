@@ -2,14 +2,14 @@ import { isMap, isScalar, LineCounter, parseDocument } from "yaml";
 import type { ForwardDirection } from "./phases.js";
 
 /** Each target consensus: its type in a stack file, and the settings that it does not support. */
-const targets = {
+const targets: Record<ForwardDirection, { readonly type: string; readonly without: readonly string[] }> = {
   "to raft": {
     type: "etcdraft",
     without: ["zookeeper", "kafka", "replicas", "minInSync", "kafkaProperties", "tls", "systemChannel"],
   },
   // Raft and BFT options have no keys in common.
   "to bft": { type: "BFT", without: ["options"] },
-} as const satisfies Record<ForwardDirection, { readonly type: string; readonly without: readonly string[] }>;
+};
 
 /** The value of `fabric.ordering` as written in the stack file, without defaults. */
 type Written = Readonly<Record<string, unknown>>;
@@ -17,7 +17,7 @@ type Written = Readonly<Record<string, unknown>>;
 /** Returns the ordering settings as they should be written after a migration. */
 export function orderingAfter(way: ForwardDirection, ordering: Written): Written {
   const { type, without } = targets[way];
-  const kept = Object.entries(ordering).filter(([key]) => !isIn(without, key));
+  const kept = Object.entries(ordering).filter(([key]) => !without.includes(key));
   return { ...Object.fromEntries(kept), type };
 }
 
@@ -46,11 +46,7 @@ export function linesToChange(way: ForwardDirection, text: string): string[] {
     `${type?.where ?? "in fabric.ordering"}: set type: ${target.type}`,
     ...(found.length === 0 ? [`remove any of ${target.without.join(", ")}`] : []),
     ...found
-      .filter(({ name }) => isIn(target.without, name))
+      .filter(({ name }) => target.without.includes(name))
       .map(({ name, where }) => `${where}: remove ${name}`),
   ];
-}
-
-function isIn(names: readonly string[], name: string): boolean {
-  return names.includes(name);
 }

@@ -1,19 +1,10 @@
-import type { OrderingSettings } from "../../../config/fabric/ordering.js";
-
-/** A member of a cluster, as written in the stack. */
-interface Numbered {
-  readonly server: string;
-  readonly id: number;
-  readonly port?: number | undefined;
-}
-
-/** Role of a cluster's members. Also the key of the ordering settings that lists them. */
-export type ClusterRole = "zookeeper" | "kafka";
+import type { KafkaOrderingSettings, OrderingSettings } from "../../../config/fabric/ordering.js";
+import type { MessagingCluster } from "../types.js";
 
 /** Returns the clusters that an ordering service needs besides its orderers, in start order. */
 export function clustersOf(
   ordering: OrderingSettings,
-): readonly (readonly [role: ClusterRole, members: Readonly<Record<string, Numbered>>])[] {
+): readonly (readonly [role: MessagingCluster, members: KafkaOrderingSettings[MessagingCluster]])[] {
   if (ordering.type !== "kafka") return [];
   return [
     ["zookeeper", ordering.zookeeper],

@@ -1,5 +1,5 @@
 import { containerOf, dataVolume, limitsOf } from "../../context.js";
-import type { PlannedService } from "../../model/service.js";
+import type { PlannedFile, PlannedService } from "../../model/service.js";
 import { nodeName } from "../../names.js";
 import { secondaryPort } from "../../ports.js";
 import type { FabricContext } from "../context.js";
@@ -21,6 +21,11 @@ export interface OrdererMember extends PlannedService {
 
 const directory = "/etc/hyperledger/orderer";
 const genesisPath = `${directory}/genesis.block`;
+const genesisFile: PlannedFile = {
+  path: genesisPath,
+  mode: "0644",
+  source: { kind: "block", name: material.genesisBlock },
+};
 const data = "/var/hyperledger/production/orderer";
 
 /** Plans the orderers, sorted by organisation, then name. */
@@ -81,15 +86,7 @@ function planOrderer(
     volumes: [dataVolume(context, name, "ledger", data, { mspId: organization.mspId, ...consensus.frozen })],
     files: [
       ...nodeFiles(directory, organization.name, name),
-      ...(consensus.systemChannel
-        ? [
-            {
-              path: genesisPath,
-              mode: "0644",
-              source: { kind: "block", name: material.genesisBlock },
-            } as const,
-          ]
-        : []),
+      ...(consensus.systemChannel ? [genesisFile] : []),
       ...part.files,
     ],
     ports: [

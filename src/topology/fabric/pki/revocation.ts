@@ -5,8 +5,7 @@ import type { PlannedService } from "../../model/service.js";
 import { type Rule, runRules } from "../../rules/rule.js";
 import { withCrlFile } from "../material.js";
 import { isByzantine } from "../ordering/traits.js";
-import type { FabricPlan, PlannedOrganization } from "../types.js";
-import type { PlanWithFabric } from "../with-fabric.js";
+import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
 import { type CertificateSummary, domainOf, type Issued, latestKey, summarize } from "./issued.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */

@@ -18,10 +18,8 @@ export function unreplicatedData(
   return channels
     .filter(({ peers }) => peers.includes(peer))
     .flatMap((channel) => {
-      const holds = (node: string, policy: unknown) =>
-        organizations.some(
-          ({ mspId, peers }) => peers.includes(node) && String(policy).includes(`'${mspId}.`),
-        );
+      const holds = (node: string, policy: string) =>
+        organizations.some(({ mspId, peers }) => peers.includes(node) && policy.includes(`'${mspId}.`));
       const heightOf = (node: string) => running[node]?.[channel.name] ?? Number.NEGATIVE_INFINITY;
       const newest = Math.max(0, ...Object.keys(running).map(heightOf));
       const others = channel.peers.filter((name) => name !== peer && heightOf(name) + toleratedLag >= newest);

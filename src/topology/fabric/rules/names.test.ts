@@ -3,7 +3,7 @@ import { planNetwork } from "../../plan.js";
 import { runRules } from "../../rules/rule.js";
 import { planWith } from "../../rules/testing/plan.js";
 import { fabricWith, pathsOf, settingsWith } from "../../rules/testing/stack.js";
-import { hasFabric } from "../with-fabric.js";
+import { hasFabric } from "../types.js";
 import {
   certificateName,
   duplicateDomain,

@@ -9,7 +9,7 @@ import { certificateNames } from "../certificate-names.js";
 import { clustersOf } from "../ordering/clusters.js";
 import { operator } from "../ordering/kafka/messaging.js";
 import { everyOrganization, type WrittenOrganization } from "../organizations.js";
-import { hasFabric, type PlanWithFabric } from "../with-fabric.js";
+import { hasFabric, type PlanWithFabric } from "../types.js";
 
 /** Longest common name of a certificate (RFC 5280, ub-common-name). */
 const longest = 64;

@@ -3,7 +3,7 @@ import type { Plan } from "../../model/plan.js";
 import type { Rule } from "../../rules/rule.js";
 import { isByzantine, usesBrokers } from "../ordering/traits.js";
 import { everyOrderer } from "../organizations.js";
-import { hasFabric } from "../with-fabric.js";
+import { hasFabric } from "../types.js";
 import type { FabricStack } from "./stack.js";
 
 /** A network has at least 3 orderers, so that two remain while one is replaced (Fabric docs advise 5, at least 3). */

@@ -1,4 +1,5 @@
 import { isIP } from "node:net";
+import type { ZodType } from "zod";
 import type { Tier } from "../../../config/enums.js";
 import { domain, name } from "../../../config/server-schema.js";
 
@@ -46,10 +47,7 @@ export interface Answers {
 
 /** An invalid answer. The message describes the valid ones. */
 export class AnswerError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = "AnswerError";
-  }
+  override readonly name = "AnswerError";
 }
 
 const starterLimits = { organizations: 20, peers: 20, servers: 200 } as const;
@@ -113,17 +111,10 @@ function placeholders(count: number): StarterServer[] {
 }
 
 function words(text: string): string[] {
-  return text
-    .split(/[\s,]+/)
-    .map((word) => word.trim())
-    .filter((word) => word !== "");
+  return text.split(/[\s,]+/).filter((word) => word !== "");
 }
 
-function checked(
-  schema: { safeParse(value: unknown): { readonly success: boolean } },
-  text: string,
-  desired: string,
-): string {
+function checked(schema: ZodType, text: string, desired: string): string {
   if (!schema.safeParse(text).success) throw new AnswerError(`${text}: not ${desired}`);
   return text;
 }

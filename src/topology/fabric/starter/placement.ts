@@ -31,10 +31,10 @@ export interface StarterPlacement {
  * If each service has its own server, servers are named after their roles (zk1, k1, o1, p1), otherwise s1, s2, …
  * @throws AnswerError if there are more servers than services
  */
-export function placeStarter(responses: Answers): StarterPlacement {
-  const { tier, organizations, servers } = responses;
+export function placeStarter(answers: Answers): StarterPlacement {
+  const { tier, organizations, servers } = answers;
   const counts = countsFor(
-    responses,
+    answers,
     servers.kind === "listed" ? servers.servers.length : Object.keys(servers.memoryMiB).length,
   );
   const peerCount = organizations.reduce((sum, { peers }) => sum + peers, 0);
@@ -43,7 +43,7 @@ export function placeStarter(responses: Answers): StarterPlacement {
     throw new AnswerError(`${servers.servers.length} servers for ${total} services; give ${total} or fewer`);
   const dedicated = servers.kind === "listed" && servers.servers.length === total;
   const names =
-    servers.kind === "inventory" ? Object.keys(servers.memoryMiB) : serverNames(servers.servers.length);
+    servers.kind === "inventory" ? Object.keys(servers.memoryMiB) : numbered("s", servers.servers.length);
 
   const load = names.map((name) => ({
     name,
@@ -82,26 +82,13 @@ function dedicatedPlacement(
   const kafka = numbered("k", counts.kafka);
   const orderers = numbered("o", counts.orderer);
   const peerServers = numbered("p", peerCount);
-  let next = 0;
-  const peers = organizations.map(({ name, peers: count }) => {
-    next += count;
-    return [name, peerServers.slice(next - count, next)] as const;
-  });
-  return {
-    servers: [...zookeeper, ...kafka, ...orderers, ...peerServers],
-    zookeeper,
-    kafka,
-    orderers,
-    peers: Object.fromEntries(peers),
-  };
+  const servers = [...zookeeper, ...kafka, ...orderers, ...peerServers];
+  const peers = organizations.map(({ name, peers: count }) => [name, peerServers.splice(0, count)] as const);
+  return { servers, zookeeper, kafka, orderers, peers: Object.fromEntries(peers) };
 }
 
 function sameRole(roles: readonly Role[], role: Role): number {
   return roles.filter((one) => one === role).length;
-}
-
-function serverNames(count: number): string[] {
-  return numbered("s", count);
 }
 
 function numbered(prefix: string, count: number): string[] {

@@ -67,13 +67,13 @@ export function starterFabric({ topology, domain, organizations }: Answers, plac
 }
 
 /** Returns each server's hardware requirements, as computed by the planner. */
-export function starterHardware(responses: Answers, placement: StarterPlacement): Record<string, Hardware> {
-  const plan = planOf(responses, placement);
+export function starterHardware(answers: Answers, placement: StarterPlacement): Record<string, Hardware> {
+  const plan = planOf(answers, placement);
   const hardware = plan.servers.map(({ name, needs }) => [
     name,
     {
       cpus: Math.ceil(needs.cpus),
-      memoryGiB: Math.ceil((needs.memoryMiB + reserveFor(responses.tier).memoryMiB) / 1024),
+      memoryGiB: Math.ceil((needs.memoryMiB + reserveFor(answers.tier).memoryMiB) / 1024),
       diskGiB: Math.ceil(needs.diskMiB / 1024 / 10) * 10,
       services: plan.services.filter(({ server }) => server === name).map((service) => service.name),
     },
@@ -82,23 +82,18 @@ export function starterHardware(responses: Answers, placement: StarterPlacement)
 }
 
 /** Plans with placeholder sizes and host keys, which do not affect a server's requirements. */
-function planOf(responses: Answers, placement: StarterPlacement): Plan {
-  const servers = placement.servers.map((name, index) => [
-    name,
-    {
-      address: `198.18.${Math.floor(index / 250)}.${(index % 250) + 1}`,
-      cpus: 1,
-      memory: "1GiB",
-      disk: "1GiB",
-    },
-  ]);
+function planOf(answers: Answers, placement: StarterPlacement): Plan {
+  const servers = placement.servers.map((name, index) => {
+    const address = `198.18.${Math.floor(index / 250)}.${(index % 250) + 1}`;
+    return [name, { address, cpus: 1, memory: "1GiB", disk: "1GiB" }];
+  });
   const { settings } = loadStack(
     {
-      tier: responses.tier,
-      data: responses.data,
+      tier: answers.tier,
+      data: answers.data,
       servers: Object.fromEntries(servers),
       images: { archives: starterImageDirectory, registry: { server: placement.orderers[0] } },
-      fabric: starterFabric(responses, placement),
+      fabric: starterFabric(answers, placement),
     },
     { stack: "starter", directory: "." },
   );

@@ -59,13 +59,8 @@ export function channelsAtRisk(quorums: readonly ObservedQuorum[]): StatusFindin
         return someDown ? [{ level: "bad", subject, says: "has no leader, so nothing is ordered" }] : [];
       // One or two orderers never tolerate a failure, which `validate` already reports.
       if (size < 3 || active > raftQuorum(size)) return [];
-      return [
-        {
-          level: "warn",
-          subject,
-          says: `${active} of ${size} orderers are active: one more failure stops ordering`,
-        },
-      ];
+      const says = `${active} of ${size} orderers are active: one more failure stops ordering`;
+      return [{ level: "warn", subject, says }];
     },
   );
 }

@@ -48,7 +48,7 @@ export const brokerRules: QuorumRules<KafkaResponse> = {
   refill: "it replicates its partitions from the other brokers.",
   // Only an in-sync replica becomes the leader of a partition.
   maxEmpty: (size) => size - 1,
-  onlyGrows: true,
+  newMembersLast: true,
   leaderTitle: "controller",
   // A newly started broker returns an empty view until the controller has sent it the metadata.
   serves: ({ name, id }, { members }) => members[name]?.view?.brokers.some((one) => one.id === id) ?? false,

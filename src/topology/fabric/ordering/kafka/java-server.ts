@@ -1,6 +1,7 @@
 import { quote } from "../../../../runtime/ssh/quote.js";
 import type { PlannedFile, PlannedService } from "../../../model/service.js";
 import { sortedEntries } from "../../../names.js";
+import { textFile } from "../../material.js";
 
 /** Contains the entrypoint, which root runs, so it must not be under a directory owned by the image's user. */
 const configDirectory = "/etc/consortium";
@@ -35,7 +36,7 @@ export function javaServer(
 ): Pick<PlannedService, "command" | "env" | "options" | "properties" | "files" | "volumes"> {
   const { properties, volumes } = server;
   const config = propertiesFile(server.configFile, properties);
-  const entrypoint = textFile("entrypoint.sh", entrypointScript(server));
+  const entrypoint = configurationFile("entrypoint.sh", entrypointScript(server));
   return {
     options: { user: "0:0", entrypoint: ["sh", entrypoint.path] },
     command: ["java", ...server.jvmOptions, "-XX:+ExitOnOutOfMemoryError", server.mainClass, config.path],
@@ -48,10 +49,8 @@ export function javaServer(
 
 /** Plans a Java properties file in {@link configDirectory}. Values are not escaped. */
 export function propertiesFile(name: string, properties: Readonly<Record<string, string>>): PlannedFile {
-  return textFile(
-    name,
-    sortedEntries(properties).map(([key, value]) => `${key}=${value}`),
-  );
+  const lines = sortedEntries(properties).map(([key, value]) => `${key}=${value}`);
+  return configurationFile(name, lines);
 }
 
 /**
@@ -76,10 +75,6 @@ function entrypointScript({ libraries, classPath = [], setup = [], files, volume
   ];
 }
 
-function textFile(name: string, lines: readonly string[]): PlannedFile {
-  return {
-    path: `${configDirectory}/${name}`,
-    mode: "0644",
-    source: { kind: "text", text: `${lines.join("\n")}\n` },
-  };
+function configurationFile(name: string, lines: readonly string[]): PlannedFile {
+  return textFile(`${configDirectory}/${name}`, `${lines.join("\n")}\n`);
 }

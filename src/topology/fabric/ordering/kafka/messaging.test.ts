@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Plan } from "../../../model/plan.js";
 import type { PlannedFile } from "../../../model/service.js";
 import { fabricPlanOf, referenceStack } from "../../../testing/stack.js";
-import type { PlanWithFabric } from "../../with-fabric.js";
+import type { PlanWithFabric } from "../../types.js";
 import { usesMessagingTls } from "./messaging.js";
 
 const planWith = (tls: boolean | undefined, logLevel = "info"): PlanWithFabric => {

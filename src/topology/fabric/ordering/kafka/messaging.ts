@@ -3,7 +3,7 @@ import type { KafkaOrderingSettings } from "../../../../config/fabric/ordering.j
 import type { PlannedFile, PlannedPort, PlannedService } from "../../../model/service.js";
 import type { Placement } from "../../../placement/placement.js";
 import { certificateNames } from "../../certificate-names.js";
-import { material } from "../../material.js";
+import { material, publicFile, secretFile } from "../../material.js";
 import type { MessagingCluster, PlannedCertificate } from "../../types.js";
 
 /**
@@ -54,7 +54,7 @@ export function zookeeperPart(name: string, address: string, clientPort: number)
       sslQuorum: "true",
       ...stores("ssl.quorum"),
     },
-    files: [secret(pair, material.clusterPair("zookeeper", name)), caFile(ca, "zookeeper")],
+    files: [secretFile(pair, material.clusterPair("zookeeper", name)), caFile(ca, "zookeeper")],
     clientPort: { authority: "zookeeper" },
   };
 }
@@ -90,9 +90,9 @@ export function brokerPart(name: string, brokers: readonly string[], domain: str
       "zookeeper.clientCnxnSocket": "org.apache.zookeeper.ClientCnxnSocketNetty",
     },
     files: [
-      secret(pair, material.clusterPair("kafka", name)),
+      secretFile(pair, material.clusterPair("kafka", name)),
       caFile(ca, "kafka"),
-      secret(zookeeperPair, material.clusterPair("zookeeper", name)),
+      secretFile(zookeeperPair, material.clusterPair("zookeeper", name)),
       caFile(zookeeperAuthority, "zookeeper"),
     ],
     clientPort: { authority: "kafka" },
@@ -115,7 +115,7 @@ export function ordererPart(name: string, directory: string, logLevel: string): 
       ORDERER_KAFKA_TLS_ROOTCAS_FILE: `${folder}/ca.crt`,
     },
     files: [
-      secret(`${folder}/client.key`, material.clusterKey("kafka", name)),
+      secretFile(`${folder}/client.key`, material.clusterKey("kafka", name)),
       publicFile(`${folder}/client.crt`, material.clusterCertificate("kafka", name)),
       caFile(`${folder}/ca.crt`, "kafka"),
     ],
@@ -159,17 +159,5 @@ export function planCertificates(
     client("kafka", operator),
   ];
 }
-
-const secret = (path: string, name: string): PlannedFile => ({
-  path,
-  mode: "0600",
-  source: { kind: "material", name },
-});
-
-const publicFile = (path: string, name: string): PlannedFile => ({
-  path,
-  mode: "0644",
-  source: { kind: "material", name },
-});
 
 const caFile = (path: string, cluster: MessagingCluster) => publicFile(path, material.clusterCa(cluster));
