@@ -44,7 +44,8 @@ export type At = (path: Path, violation: Violation) => Finding;
 
 /** A validation rule for part of the configuration, as a pure function. */
 export interface Rule<Subject> extends RuleDescription {
-  check(subject: Subject, at: At): readonly Finding[];
+  /** Returns one finding or a list of findings. The list is empty if the rule holds. */
+  check(subject: Subject, at: At): Finding | readonly Finding[];
 }
 
 /** Runs rules over a subject whose path in the configuration is `base`. */

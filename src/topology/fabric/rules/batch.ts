@@ -62,13 +62,11 @@ export const batchPreferred: Rule<OrderingSettings> = {
   source: "Fabric docs, kafka.rst",
   check({ batch: { preferredMaxBytes } }, at) {
     if (preferredMaxBytes <= largestPreferred) return [];
-    return [
-      at(["batch", "preferredMaxBytes"], {
-        message: "the preferred block size is larger than Fabric recommends for Kafka",
-        found: formatSize(preferredMaxBytes),
-        allowed: "at most 1MiB",
-        remedy: "lower preferredMaxBytes, or add preferred-size to consortium:accept",
-      }),
-    ];
+    return at(["batch", "preferredMaxBytes"], {
+      message: "the preferred block size is larger than Fabric recommends for Kafka",
+      found: formatSize(preferredMaxBytes),
+      allowed: "at most 1MiB",
+      remedy: "lower preferredMaxBytes, or add preferred-size to consortium:accept",
+    });
   },
 };

@@ -1,6 +1,8 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
+import type { Path } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
 import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
+import { everyChaincode } from "./stack.js";
 
 /** Roles that a peer's certificate can have: with NodeOUs a peer is never a client or an administrator. */
 const endorsing = ["peer", "member"];
@@ -19,39 +21,24 @@ export const chaincodePolicy: Rule<FabricSettings> = {
     "endorsement and collection policies must name only organisations of the channel, and only roles that can sign",
   source: "Fabric source, msp/mspimpl.go: roles are determined only by NodeOUs",
   check(fabric, at) {
-    return Object.entries(fabric.channels).flatMap(([channelName, channel]) => {
-      const signers = signersIn(fabric, channel);
+    return everyChaincode(fabric).flatMap(({ channel, policy, collections, path }) => {
+      const validate = (text: string, roles: readonly string[], ...keys: Path) =>
+        signaturePolicyFindings(text, { ...signersIn(fabric, channel), roles }, [...path, ...keys], at);
       const named = [...defaultEndorsementPolicies, ...Object.keys(channel.policies)].map(
         (name) => `/Channel/Application/${name}`,
       );
-      return Object.entries(channel.chaincodes).flatMap(([name, { policy, collections }]) => {
-        const path = ["channels", channelName, "chaincodes", name];
-        return [
-          ...(named.includes(policy)
-            ? []
-            : signaturePolicyFindings(policy, { ...signers, roles: endorsing }, [...path, "policy"], at)),
-          ...collections.flatMap((collection, index) => {
-            const base = [...path, "collections", index];
-            const writers = collection.endorsementPolicy;
-            return [
-              ...signaturePolicyFindings(
-                collection.policy,
-                { ...signers, roles: reading },
-                [...base, "policy"],
-                at,
-              ),
-              ...(writers && "signaturePolicy" in writers
-                ? signaturePolicyFindings(
-                    writers.signaturePolicy,
-                    { ...signers, roles: endorsing },
-                    [...base, "endorsementPolicy", "signaturePolicy"],
-                    at,
-                  )
-                : []),
-            ];
-          }),
-        ];
-      });
+      return [
+        ...(named.includes(policy) ? [] : validate(policy, endorsing, "policy")),
+        ...collections.flatMap(({ policy: members, endorsementPolicy: writers }, index) => {
+          const base = ["collections", index];
+          return [
+            ...validate(members, reading, ...base, "policy"),
+            ...(writers && "signaturePolicy" in writers
+              ? validate(writers.signaturePolicy, endorsing, ...base, "endorsementPolicy", "signaturePolicy")
+              : []),
+          ];
+        }),
+      ];
     });
   },
 };

@@ -16,14 +16,12 @@ export const channelOrganizations: Rule<FabricSettings> = {
         const missing = known.filter((one) => !channel.organizations.includes(one));
         const unknown = !known.includes(organization);
         if (!unknown && channel.organizations.indexOf(organization) === index) return [];
-        return [
-          at(["channels", name, "organizations", index], {
-            message: unknown ? "unknown organisation" : "duplicate organisation",
-            found: organization,
-            allowed: known.join(", "),
-            remedy: (unknown && suggestion(organization, missing)) || "correct the name, or remove it",
-          }),
-        ];
+        return at(["channels", name, "organizations", index], {
+          message: unknown ? "unknown organisation" : "duplicate organisation",
+          found: organization,
+          allowed: known.join(", "),
+          remedy: (unknown && suggestion(organization, missing)) || "correct the name, or remove it",
+        });
       }),
     );
   },
@@ -40,26 +38,22 @@ export const channelPeers: Rule<FabricSettings> = {
       Object.entries(channel.peers).flatMap(([organization, peers]) => {
         const path = ["channels", name, "peers", organization];
         if (!channel.organizations.includes(organization))
-          return [
-            at(path, {
-              message: "this organisation is not in the channel",
-              found: organization,
-              allowed: channel.organizations.join(", "),
-              remedy: suggestion(organization, channel.organizations) || "remove this entry",
-            }),
-          ];
+          return at(path, {
+            message: "this organisation is not in the channel",
+            found: organization,
+            allowed: channel.organizations.join(", "),
+            remedy: suggestion(organization, channel.organizations) || "remove this entry",
+          });
         const known = Object.keys(organizations[organization]?.peers ?? {});
         return peers.flatMap((peer, index) => {
           const unknown = !known.includes(peer);
           if (!unknown && peers.indexOf(peer) === index) return [];
-          return [
-            at([...path, index], {
-              message: unknown ? "not a peer of this organisation" : "duplicate peer",
-              found: peer,
-              allowed: known.join(", "),
-              remedy: (unknown && suggestion(peer, known)) || "correct the name, or remove it",
-            }),
-          ];
+          return at([...path, index], {
+            message: unknown ? "not a peer of this organisation" : "duplicate peer",
+            found: peer,
+            allowed: known.join(", "),
+            remedy: (unknown && suggestion(peer, known)) || "correct the name, or remove it",
+          });
         });
       }),
     );
@@ -74,13 +68,11 @@ export const channelName: Rule<FabricSettings> = {
   source: "Fabric docs, kafka.rst: Kafka ordering has a system channel",
   check({ channels, ordering }, at) {
     if (!hasSystemChannel(ordering) || !Object.hasOwn(channels, ordering.systemChannel)) return [];
-    return [
-      at(["channels", ordering.systemChannel], {
-        message: "this name is already used by the system channel",
-        found: ordering.systemChannel,
-        allowed: "another name",
-        remedy: "rename the channel, or set ordering.systemChannel before the network is created",
-      }),
-    ];
+    return at(["channels", ordering.systemChannel], {
+      message: "this name is already used by the system channel",
+      found: ordering.systemChannel,
+      allowed: "another name",
+      remedy: "rename the channel, or set ordering.systemChannel before the network is created",
+    });
   },
 };

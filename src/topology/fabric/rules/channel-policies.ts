@@ -45,16 +45,14 @@ export const channelPolicies: Rule<FabricSettings> = {
           return signaturePolicyFindings(text, { ...signersIn(fabric, channel), roles }, path, at);
         }
         if (organizationPolicyNames.includes(counted.subPolicy)) return [];
-        return [
-          at(path, {
-            message: "the policy references a sub-policy that the organisations do not have",
-            found: counted.subPolicy,
-            allowed: organizationPolicyNames.join(", "),
-            remedy:
-              suggestion(counted.subPolicy, organizationPolicyNames) ||
-              `use a policy such as ${counted.rule} Admins`,
-          }),
-        ];
+        return at(path, {
+          message: "the policy references a sub-policy that the organisations do not have",
+          found: counted.subPolicy,
+          allowed: organizationPolicyNames.join(", "),
+          remedy:
+            suggestion(counted.subPolicy, organizationPolicyNames) ||
+            `use a policy such as ${counted.rule} Admins`,
+        });
       }),
     );
   },
@@ -75,16 +73,14 @@ export const channelAccess: Rule<FabricSettings> = {
         const short = policy.replace(/^\/Channel\/Application\//, "");
         if (!unknown && known.includes(short)) return [];
         const [found, allowed] = unknown ? [resource, resources] : [policy, known];
-        return [
-          at(path, {
-            message: unknown
-              ? "not a resource that channel ACLs control"
-              : "the channel does not have this policy",
-            found,
-            allowed: allowed.join(", "),
-            remedy: suggestion(found, allowed) || "correct the name, or remove it",
-          }),
-        ];
+        return at(path, {
+          message: unknown
+            ? "not a resource that channel ACLs control"
+            : "the channel does not have this policy",
+          found,
+          allowed: allowed.join(", "),
+          remedy: suggestion(found, allowed) || "correct the name, or remove it",
+        });
       });
     });
   },

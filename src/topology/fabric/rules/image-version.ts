@@ -72,24 +72,18 @@ export const imageVersion: Rule<FabricStack> = {
   source: "Fabric release notes (its tested CouchDB versions); Kafka 4.0 compatibility notes",
   check({ images, fabric, tier }, at) {
     const tls = usesBrokers(fabric.ordering) && usesMessagingTls(tier, fabric.ordering);
-    return [...expectations, ...(tls ? [kafkaWithTls] : [])].flatMap(
-      ({ image, repository, fits, allowed }) => {
-        const reference = images.references[image];
-        const [, name, tag] = /(?:^|\/)([^/:@]+):([^@]+)@/.exec(reference ?? "") ?? [];
-        const version = /^v?(\d+)\.(\d+)/
-          .exec(tag ?? "")
-          ?.slice(1)
-          .map(Number);
-        if (name !== repository || version === undefined || fits(version, fabric.version)) return [];
-        return [
-          at(["images", "references", image], {
-            message: "incompatible image version",
-            found: `${name}:${tag}`,
-            allowed: allowed(fabric.version),
-            remedy: "use a compatible image; the digest determines what runs, so change both tag and digest",
-          }),
-        ];
-      },
-    );
+    const applicable = tls ? [...expectations, kafkaWithTls] : expectations;
+    return applicable.flatMap(({ image, repository, fits, allowed }) => {
+      const reference = images.references[image];
+      const [, name, tag] = /(?:^|\/)([^/:@]+):([^@]+)@/.exec(reference ?? "") ?? [];
+      const [, ...digits] = /^v?(\d+)\.(\d+)/.exec(tag ?? "") ?? [];
+      if (name !== repository || digits.length === 0 || fits(digits.map(Number), fabric.version)) return [];
+      return at(["images", "references", image], {
+        message: "incompatible image version",
+        found: `${name}:${tag}`,
+        allowed: allowed(fabric.version),
+        remedy: "use a compatible image; the digest determines what runs, so change both tag and digest",
+      });
+    });
   },
 };

@@ -1,5 +1,4 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import type { Path } from "../../../config/findings.js";
 import type { Plan } from "../../model/plan.js";
 import { nodeName } from "../../names.js";
 import { addressesOf } from "../../placement/addresses.js";
@@ -77,9 +76,7 @@ export const nameReserved: Rule<FabricSettings> = {
   },
 };
 
-interface HostName {
-  readonly name: string;
-  readonly path: Path;
+interface HostName extends Named {
   /** A suggested valid name. */
   readonly instead: string;
 }
@@ -103,16 +100,13 @@ export const hostName: Rule<FabricSettings> = {
     ];
     return names.flatMap(({ name, path, instead }) => {
       const reason = hostNameProblem(name);
-      return reason === undefined
-        ? []
-        : [
-            at(path, {
-              message: "this name would not resolve to the service",
-              found: `${name}: ${reason}`,
-              allowed: "a name that resolves only through the stack's host entries",
-              remedy: `choose another name, e.g. ${instead}`,
-            }),
-          ];
+      if (reason === undefined) return [];
+      return at(path, {
+        message: "this name would not resolve to the service",
+        found: `${name}: ${reason}`,
+        allowed: "a name that resolves only through the stack's host entries",
+        remedy: `choose another name, e.g. ${instead}`,
+      });
     });
   },
 };
@@ -186,10 +180,11 @@ function endpointsOf({ services, networks: { fabric } }: PlanWithFabric) {
   ];
 }
 
-interface Owned {
-  readonly owner: string;
-  readonly value: string;
-  readonly path: Path;
+/** Returns every organisation that has the same value in this field as an earlier one, with that one's name. */
+function duplicates(fabric: FabricSettings, field: "mspId" | "domain") {
+  return repeated(everyOrganization(fabric), (one) => one[field]).flatMap(([first, ...others]) =>
+    others.map((one) => ({ value: one[field], path: [...one.path, field], owner: first?.name })),
+  );
 }
 
 /** No two organisations share a membership service id: either could sign as the other. */
@@ -199,18 +194,13 @@ export const duplicateMspId: Rule<FabricSettings> = {
   holds: "MSP ids must be unique, or one organisation could sign as another",
   source: "Fabric docs, msp.rst",
   check(fabric, at) {
-    const ids = everyOrganization(fabric).map(
-      ({ name, mspId, path }): Owned => ({ owner: name, value: mspId, path: [...path, "mspId"] }),
-    );
-    return repeated(ids, ({ value }) => value).flatMap(([first, ...others]) =>
-      others.map(({ value, path }) =>
-        at(path, {
-          message: "another organisation has the same MSP id",
-          found: `${value}, which is also used by ${first?.owner}`,
-          allowed: "a unique id",
-          remedy: "change the mspId of one of the organisations",
-        }),
-      ),
+    return duplicates(fabric, "mspId").map(({ value, path, owner }) =>
+      at(path, {
+        message: "another organisation has the same MSP id",
+        found: `${value}, which is also used by ${owner}`,
+        allowed: "a unique id",
+        remedy: "change the mspId of one of the organisations",
+      }),
     );
   },
 };
@@ -222,18 +212,13 @@ export const duplicateDomain: Rule<FabricSettings> = {
   holds: "domains must be unique, because node and certificate names include them",
   source: "project rule",
   check(fabric, at) {
-    const domains = everyOrganization(fabric).map(
-      ({ name, domain, path }): Owned => ({ owner: name, value: domain, path: [...path, "domain"] }),
-    );
-    return repeated(domains, ({ value }) => value).flatMap(([first, ...others]) =>
-      others.map(({ value, path }) =>
-        at(path, {
-          message: "another organisation has the same domain",
-          found: `${value}, which is also used by ${first?.owner}`,
-          allowed: "a unique domain",
-          remedy: `change the domain of one of the organisations, e.g. to a subdomain of ${value}`,
-        }),
-      ),
+    return duplicates(fabric, "domain").map(({ value, path, owner }) =>
+      at(path, {
+        message: "another organisation has the same domain",
+        found: `${value}, which is also used by ${owner}`,
+        allowed: "a unique domain",
+        remedy: `change the domain of one of the organisations, e.g. to a subdomain of ${value}`,
+      }),
     );
   },
 };

@@ -6,6 +6,8 @@ import { everyOrderer } from "../organizations.js";
 import { hasFabric } from "../types.js";
 import type { FabricStack } from "./stack.js";
 
+const path = ["fabric", "ordering", "orderers"];
+
 /** A network has at least 3 orderers, so that two remain while one is replaced (Fabric docs advise 5, at least 3). */
 export const ordererCount: Rule<FabricStack> = {
   id: "orderer-count",
@@ -16,14 +18,12 @@ export const ordererCount: Rule<FabricStack> = {
     const count = everyOrderer(fabric).length;
     const least = tier === "trial" ? 1 : 3;
     if (count >= least) return [];
-    return [
-      at(["fabric", "ordering", "orderers"], {
-        message: "too few orderers",
-        found: String(count),
-        allowed: `${least} or more in tier ${tier}`,
-        remedy: tier === "trial" ? "define an orderer" : "define 3 orderers, each on a separate server",
-      }),
-    ];
+    return at(path, {
+      message: "too few orderers",
+      found: String(count),
+      allowed: `${least} or more in tier ${tier}`,
+      remedy: tier === "trial" ? "define an orderer" : "define 3 orderers, each on a separate server",
+    });
   },
 };
 
@@ -58,8 +58,6 @@ export const ordererNames: Rule<Plan> = {
   },
 };
 
-const path = ["fabric", "ordering", "orderers"];
-
 /** A BFT ordering service needs 4 orderers to tolerate a faulty one (n >= 3f + 1). */
 export const bftQuorum: Rule<FabricStack> = {
   id: "bft-quorum",
@@ -70,14 +68,12 @@ export const bftQuorum: Rule<FabricStack> = {
     const { ordering } = fabric;
     const count = everyOrderer(fabric).length;
     if (!isByzantine(ordering) || count >= 4 || (tier === "trial" && count === 1)) return [];
-    return [
-      at(path, {
-        message: "too few orderers to tolerate a faulty one",
-        found: String(count),
-        allowed: "4 or more; 7 orderers tolerate two faulty ones",
-        remedy: "define 4 orderers, each on a separate server",
-      }),
-    ];
+    return at(path, {
+      message: "too few orderers to tolerate a faulty one",
+      found: String(count),
+      allowed: "4 or more; 7 orderers tolerate two faulty ones",
+      remedy: "define 4 orderers, each on a separate server",
+    });
   },
 };
 
@@ -97,14 +93,12 @@ export const consenterSurplus: Rule<FabricStack> = {
     };
     const many = surplus[ordering.type];
     if (many === 0) return [];
-    return [
-      at(path, {
-        message: `fault tolerance would be the same with ${count - many} orderers`,
-        found: `${count} orderers in ${ordering.type}`,
-        allowed: `${count - many}, or ${isByzantine(ordering) ? count - many + 3 : count + 1} to tolerate one more failure`,
-        remedy: "use one of the allowed orderer counts, or add consenter-surplus to consortium:accept",
-      }),
-    ];
+    return at(path, {
+      message: `fault tolerance would be the same with ${count - many} orderers`,
+      found: `${count} orderers in ${ordering.type}`,
+      allowed: `${count - many}, or ${isByzantine(ordering) ? count - many + 3 : count + 1} to tolerate one more failure`,
+      remedy: "use one of the allowed orderer counts, or add consenter-surplus to consortium:accept",
+    });
   },
 };
 
@@ -130,15 +124,13 @@ export const consensusVersion: Rule<FabricSettings> = {
   check({ version, ordering }, at) {
     if (runs[version].includes(ordering.type)) return [];
     const versions = Object.entries(runs).filter(([, types]) => types.includes(ordering.type));
-    return [
-      at(["ordering", "type"], {
-        message: `Fabric ${version} has no ${ordering.type} ordering`,
-        found: `${ordering.type} with version ${version}`,
-        allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[version].join(", ")}`,
-        remedy: usesBrokers(ordering)
-          ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
-          : `use a Fabric version that supports ${ordering.type} ordering`,
-      }),
-    ];
+    return at(["ordering", "type"], {
+      message: `Fabric ${version} has no ${ordering.type} ordering`,
+      found: `${ordering.type} with version ${version}`,
+      allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[version].join(", ")}`,
+      remedy: usesBrokers(ordering)
+        ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
+        : `use a Fabric version that supports ${ordering.type} ordering`,
+    });
   },
 };

@@ -33,14 +33,12 @@ export const anchorUnknown: Rule<FabricSettings> = {
     return Object.entries(organizations).flatMap(([name, { peers, anchors }]) =>
       anchors.flatMap((anchor, index) => {
         if (Object.hasOwn(peers, anchor) && anchors.indexOf(anchor) === index) return [];
-        return [
-          at(["organizations", name, "anchors", index], {
-            message: Object.hasOwn(peers, anchor) ? "duplicate anchor" : "not a peer of this organisation",
-            found: anchor,
-            allowed: Object.keys(peers).join(", ") || "a peer; the organisation has none",
-            remedy: "list only the organisation's own peers, each once",
-          }),
-        ];
+        return at(["organizations", name, "anchors", index], {
+          message: Object.hasOwn(peers, anchor) ? "duplicate anchor" : "not a peer of this organisation",
+          found: anchor,
+          allowed: Object.keys(peers).join(", ") || "a peer; the organisation has none",
+          remedy: "list only the organisation's own peers, each once",
+        });
       }),
     );
   },
@@ -75,14 +73,12 @@ export const anchorMissing: Rule<FabricSettings> = {
         Object.entries(channel.peers).flatMap(([organization, peers]) => {
           const { anchors = [] } = organizations[organization] ?? {};
           if (anchors.length === 0 || peers.some((peer) => anchors.includes(peer))) return [];
-          return [
-            at(["channels", name, "peers", organization], {
-              message: "other organisations cannot discover this organisation's peers in this channel",
-              found: `no anchor among ${peers.join(", ")}`,
-              allowed: anchors.join(", "),
-              remedy: `add ${anchors[0]} to this list, or make one of the listed peers an anchor`,
-            }),
-          ];
+          return at(["channels", name, "peers", organization], {
+            message: "other organisations cannot discover this organisation's peers in this channel",
+            found: `no anchor among ${peers.join(", ")}`,
+            allowed: anchors.join(", "),
+            remedy: `add ${anchors[0]} to this list, or make one of the listed peers an anchor`,
+          });
         }),
       );
     return [...without, ...outside];
@@ -102,15 +98,13 @@ export const stateDatabaseMixed: Rule<FabricSettings> = {
         return organization && !organization.foreign ? [{ member, kind: organization.stateDatabase }] : [];
       });
       if (new Set(members.map(({ kind }) => kind)).size < 2) return [];
-      return [
-        at(["channels", name, "organizations"], {
-          message: "a chaincode's rich query succeeds on some of the channel's peers and fails on others",
-          found: members.map(({ member, kind }) => `${member} ${kind}`).join(", "),
-          allowed: "goleveldb for all, or couchdb for all",
-          remedy:
-            "give the organisations the same stateDatabase; if no chaincode uses rich queries, add state-database-mixed to consortium:accept",
-        }),
-      ];
+      return at(["channels", name, "organizations"], {
+        message: "a chaincode's rich query succeeds on some of the channel's peers and fails on others",
+        found: members.map(({ member, kind }) => `${member} ${kind}`).join(", "),
+        allowed: "goleveldb for all, or couchdb for all",
+        remedy:
+          "give the organisations the same stateDatabase; if no chaincode uses rich queries, add state-database-mixed to consortium:accept",
+      });
     });
   },
 };

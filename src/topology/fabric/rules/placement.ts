@@ -60,14 +60,12 @@ export const sharedServer: Rule<FabricStack> = {
     return members.flatMap(({ role, server, name, path }, index) => {
       const earlier = members.slice(0, index).find((other) => other.role === role && other.server === server);
       if (!earlier) return [];
-      return [
-        at([...path, "server"], {
-          message: `one server failure would stop both ${name} and ${earlier.name}`,
-          found: `both on ${server}`,
-          allowed: "a separate server for each member",
-          remedy: "move one of the two services to another server, or add shared-server to consortium:accept",
-        }),
-      ];
+      return at([...path, "server"], {
+        message: `one server failure would stop both ${name} and ${earlier.name}`,
+        found: `both on ${server}`,
+        allowed: "a separate server for each member",
+        remedy: "move one of the two services to another server, or add shared-server to consortium:accept",
+      });
     });
   },
 };

@@ -1,6 +1,6 @@
-import type { ChannelSettings, FabricSettings } from "../../../config/fabric/schema.js";
+import type { ChannelSettings, CollectionSettings, FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
-import type { Rule } from "../../rules/rule.js";
+import { type Rule, runRules, type Violation } from "../../rules/rule.js";
 import { applicationGroup } from "../blocks/channel-groups.js";
 import {
   group,
@@ -39,7 +39,7 @@ export const policySatisfiable: Rule<FabricSettings> = {
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([name, channel]) => {
       const alone = { ...fabric, channels: { [name]: channel } };
-      if (prerequisites.some((rule) => rule.check(alone, at).length > 0)) return [];
+      if (runRules(prerequisites, alone).length > 0) return [];
       const members = membersOf(fabric, channel);
       if (members.firstPeers.length < members.admins.length) return [];
       return problemsOf(channel, members).map(({ path, ...finding }) =>
@@ -145,12 +145,8 @@ function aclRequirement(
   };
 }
 
-interface Problem {
+interface Problem extends Violation {
   readonly path: Path;
-  readonly message: string;
-  readonly found: string;
-  readonly allowed: string;
-  readonly remedy: string;
 }
 
 function problemsOf(channel: ChannelSettings, members: Members): Problem[] {
@@ -227,10 +223,7 @@ function unmet(
 
 function tooFewPeers(
   path: Path,
-  {
-    policy,
-    requiredPeerCount = 0,
-  }: { readonly policy: string; readonly requiredPeerCount?: number | undefined },
+  { policy, requiredPeerCount = 0 }: CollectionSettings,
   peers: readonly Member[],
 ): Problem[] {
   const tree = attempt(() => parseSignaturePolicy(policy));

@@ -9,3 +9,14 @@ export type FabricStack = LoadedSettings & { readonly fabric: FabricSettings };
 export function mspIdOf(fabric: FabricSettings, organization: string): string {
   return fabric.organizations[organization]?.mspId ?? defaultMspId(organization);
 }
+
+/** Returns every chaincode with its channel and its path below `fabric`. */
+export function everyChaincode({ channels }: FabricSettings) {
+  return Object.entries(channels).flatMap(([channelName, channel]) =>
+    Object.entries(channel.chaincodes).map(([name, chaincode]) => ({
+      ...chaincode,
+      channel,
+      path: ["channels", channelName, "chaincodes", name],
+    })),
+  );
+}

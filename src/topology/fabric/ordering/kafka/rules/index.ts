@@ -25,14 +25,12 @@ export const zookeeperQuorum: Rule<KafkaStack> = {
   check({ tier, fabric: { ordering } }, at) {
     const count = Object.keys(ordering.zookeeper).length;
     if ([3, 5, 7].includes(count) || (tier === "trial" && count === 1)) return [];
-    return [
-      at(path, {
-        message: "not a valid size for a fault-tolerant ensemble",
-        found: `${count} ZooKeeper servers`,
-        allowed: tier === "trial" ? "1, 3, 5 or 7" : "3, 5 or 7",
-        remedy: "define 3 ZooKeeper servers, each on a separate machine",
-      }),
-    ];
+    return at(path, {
+      message: "not a valid size for a fault-tolerant ensemble",
+      found: `${count} ZooKeeper servers`,
+      allowed: tier === "trial" ? "1, 3, 5 or 7" : "3, 5 or 7",
+      remedy: "define 3 ZooKeeper servers, each on a separate machine",
+    });
   },
 };
 
@@ -44,14 +42,12 @@ export const zookeeperSingle: Rule<KafkaStack> = {
   source: "ZooKeeper docs",
   check({ tier, fabric: { ordering } }, at) {
     if (tier !== "trial" || Object.keys(ordering.zookeeper).length !== 1) return [];
-    return [
-      at(path, {
-        message: "ordering stops when this server is down",
-        found: "1 ZooKeeper server",
-        allowed: "3, to survive the loss of a server",
-        remedy: "define 3 ZooKeeper servers, or add zookeeper-single to consortium:accept",
-      }),
-    ];
+    return at(path, {
+      message: "ordering stops when this server is down",
+      found: "1 ZooKeeper server",
+      allowed: "3, to survive the loss of a server",
+      remedy: "define 3 ZooKeeper servers, or add zookeeper-single to consortium:accept",
+    });
   },
 };
 
@@ -86,15 +82,13 @@ export const publicAddress: Rule<KafkaStack> = {
       const address = servers[name]?.address;
       if (address === undefined || notRouted.check(address, isIPv6(address) ? "ipv6" : "ipv4")) return [];
       const services = inner.filter(({ server }) => server === name).map((one) => one.name);
-      return [
-        at(["servers", name, "address"], {
-          message: "internal services listen on a public address",
-          found: `${address}, used by ${services.join(", ")}`,
-          allowed: "a private address, e.g. in 10.0.0.0/8",
-          remedy:
-            "set address to the server's private address and ssh.host to the public one; or restrict the server's firewall to the flows in the plan and add public-address to consortium:accept",
-        }),
-      ];
+      return at(["servers", name, "address"], {
+        message: "internal services listen on a public address",
+        found: `${address}, used by ${services.join(", ")}`,
+        allowed: "a private address, e.g. in 10.0.0.0/8",
+        remedy:
+          "set address to the server's private address and ssh.host to the public one; or restrict the server's firewall to the flows in the plan and add public-address to consortium:accept",
+      });
     });
   },
 };
@@ -108,14 +102,12 @@ export const kafkaReplication: Rule<KafkaOrderingSettings> = {
   check({ kafka, minInSync, replicas }, at) {
     const brokers = Object.keys(kafka).length;
     if (1 < minInSync && minInSync < replicas && replicas < brokers) return [];
-    return [
-      at(["kafka"], {
-        message: "a broker failure would stop ordering or lose blocks",
-        found: `${brokers} brokers, replicas ${replicas}, minInSync ${minInSync}`,
-        allowed: "1 < minInSync < replicas < brokers",
-        remedy: "define at least 4 brokers and leave replicas at 3 and minInSync at 2",
-      }),
-    ];
+    return at(["kafka"], {
+      message: "a broker failure would stop ordering or lose blocks",
+      found: `${brokers} brokers, replicas ${replicas}, minInSync ${minInSync}`,
+      allowed: "1 < minInSync < replicas < brokers",
+      remedy: "define at least 4 brokers and leave replicas at 3 and minInSync at 2",
+    });
   },
 };
 
@@ -127,18 +119,16 @@ export const kafkaPlaintext: Rule<KafkaStack> = {
   source: "Fabric docs, kafka.rst: TLS is highly recommended",
   check({ tier, fabric: { ordering } }, at) {
     if (usesMessagingTls(tier, ordering)) return [];
-    return [
-      at(["fabric", "ordering", "tls"], {
-        message: "traffic between orderers, Kafka and ZooKeeper is neither encrypted nor authenticated",
-        found:
-          ordering.tls === undefined
-            ? `plain listeners, the default of tier ${tier}`
-            : "plain listeners, bound to the servers' own addresses",
-        allowed: "mutual TLS, or a private network that only these servers are on",
-        remedy:
-          "set tls: true before the network is created; or firewall ports 2181, 2888, 3888 and 9092 to allow only the connections in the stack output `flows`, and add kafka-plaintext to consortium:accept",
-      }),
-    ];
+    return at(["fabric", "ordering", "tls"], {
+      message: "traffic between orderers, Kafka and ZooKeeper is neither encrypted nor authenticated",
+      found:
+        ordering.tls === undefined
+          ? `plain listeners, the default of tier ${tier}`
+          : "plain listeners, bound to the servers' own addresses",
+      allowed: "mutual TLS, or a private network that only these servers are on",
+      remedy:
+        "set tls: true before the network is created; or firewall ports 2181, 2888, 3888 and 9092 to allow only the connections in the stack output `flows`, and add kafka-plaintext to consortium:accept",
+    });
   },
 };
 
@@ -162,14 +152,12 @@ export const kafkaHeap: Rule<KafkaStack> = {
     const heapMiB = limitsFor(tier, "kafka").heapMiB ?? 0;
     const { absoluteMaxBytes } = ordering.batch;
     if ((absoluteMaxBytes + MiB) * messagesInHeap <= heapMiB * MiB) return [];
-    return [
-      at(["fabric", "ordering", "batch", "absoluteMaxBytes"], {
-        message: "a few concurrent blocks of this size would exhaust a broker's heap",
-        found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
-        allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
-        remedy: "lower absoluteMaxBytes, use a higher tier, or add kafka-heap to consortium:accept",
-      }),
-    ];
+    return at(["fabric", "ordering", "batch", "absoluteMaxBytes"], {
+      message: "a few concurrent blocks of this size would exhaust a broker's heap",
+      found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
+      allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
+      remedy: "lower absoluteMaxBytes, use a higher tier, or add kafka-heap to consortium:accept",
+    });
   },
 };
 

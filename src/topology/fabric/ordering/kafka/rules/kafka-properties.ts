@@ -63,23 +63,19 @@ export const kafkaProperties: Rule<KafkaOrderingSettings> = {
       const secret = isSecret(property, String(value));
       if (origin === undefined && !secret) return [];
       if (origin === undefined)
-        return [
-          at(["kafkaProperties", property], {
-            message: "this broker property holds a secret",
-            found: "(not shown)",
-            allowed:
-              "non-sensitive properties, because they appear in the plan and in the broker's configuration file",
-            remedy: "remove the property, and change the secret if this file was committed",
-          }),
-        ];
-      return [
-        at(["kafkaProperties", property], {
-          message: "this broker property is managed by the stack",
-          found: secret ? "(not shown)" : String(value),
-          allowed: `properties that the stack does not manage; this one is determined by ${origin}`,
-          remedy: "remove the property",
-        }),
-      ];
+        return at(["kafkaProperties", property], {
+          message: "this broker property holds a secret",
+          found: "(not shown)",
+          allowed:
+            "non-sensitive properties, because they appear in the plan and in the broker's configuration file",
+          remedy: "remove the property, and change the secret if this file was committed",
+        });
+      return at(["kafkaProperties", property], {
+        message: "this broker property is managed by the stack",
+        found: secret ? "(not shown)" : String(value),
+        allowed: `properties that the stack does not manage; this one is determined by ${origin}`,
+        remedy: "remove the property",
+      });
     });
   },
 };

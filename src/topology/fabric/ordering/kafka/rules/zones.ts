@@ -31,15 +31,13 @@ export const singleZone: Rule<KafkaStack> = {
       .filter(({ zones }) => zones.length > 0 && known(zones).length < 3);
     if (few.length === 0) return [];
     const shown = few.map(({ title, zones }) => `${title} in ${known(zones).join(", ") || "no zone"}`);
-    return [
-      at(["servers"], {
-        message: "the loss of one zone may stop ordering",
-        found: shown.join("; "),
-        allowed: "3 zones or more each for ZooKeeper and Kafka",
-        remedy:
-          "spread the services over 3 zones and set each server's zone, or add single-zone to consortium:accept",
-      }),
-    ];
+    return at(["servers"], {
+      message: "the loss of one zone may stop ordering",
+      found: shown.join("; "),
+      allowed: "3 zones or more each for ZooKeeper and Kafka",
+      remedy:
+        "spread the services over 3 zones and set each server's zone, or add single-zone to consortium:accept",
+    });
   },
 };
 

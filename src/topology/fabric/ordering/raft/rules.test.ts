@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { settingsWith } from "../../../../rules/testing/stack.js";
-import type { FabricStack } from "../../../rules/stack.js";
-import { raftFindings } from "./index.js";
+import { settingsWith } from "../../../rules/testing/stack.js";
+import type { FabricStack } from "../../rules/stack.js";
+import { raftFindings } from "./rules.js";
 
 const found = (changes: Readonly<Record<string, unknown>>) =>
   raftFindings(settingsWith({ "fabric.ordering.type": "etcdraft", ...changes }) as FabricStack).map(

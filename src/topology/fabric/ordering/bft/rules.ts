@@ -1,9 +1,8 @@
-import type { BftOrderingSettings } from "../../../../../config/fabric/ordering.js";
-import type { Finding } from "../../../../../config/findings.js";
-import { type Rule, type RuleGroup, runRules } from "../../../../rules/rule.js";
-import type { FabricStack } from "../../../rules/stack.js";
-import { ordererZones } from "../../raft/rules/majority.js";
-import { orderingOrganization } from "../../raft/rules/ordering-organization.js";
+import type { BftOrderingSettings } from "../../../../config/fabric/ordering.js";
+import type { Finding } from "../../../../config/findings.js";
+import { type Rule, type RuleGroup, runRules } from "../../../rules/rule.js";
+import type { FabricStack } from "../../rules/stack.js";
+import { ordererZones, orderingOrganization } from "../raft/rules.js";
 
 type Options = BftOrderingSettings["options"];
 
@@ -42,14 +41,12 @@ const bftPool: Rule<BftOrderingSettings> = {
   source: "Fabric docs 3.1, bft_configuration.md: RequestPoolSize",
   check({ options: { requestPoolSize }, batch: { maxMessageCount } }, at) {
     if (requestPoolSize >= 2 * maxMessageCount) return [];
-    return [
-      at(["options", "requestPoolSize"], {
-        message: "transactions would be rejected while a block is built",
-        found: `${requestPoolSize}, with blocks of ${maxMessageCount} transactions`,
-        allowed: `${2 * maxMessageCount} or more`,
-        remedy: `set requestPoolSize: ${Math.max(100_000, 2 * maxMessageCount)}`,
-      }),
-    ];
+    return at(["options", "requestPoolSize"], {
+      message: "transactions would be rejected while a block is built",
+      found: `${requestPoolSize}, with blocks of ${maxMessageCount} transactions`,
+      allowed: `${2 * maxMessageCount} or more`,
+      remedy: `set requestPoolSize: ${Math.max(100_000, 2 * maxMessageCount)}`,
+    });
   },
 };
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { settingsWith } from "../../../../rules/testing/stack.js";
-import type { FabricStack } from "../../../rules/stack.js";
-import { bftFindings } from "./index.js";
+import { settingsWith } from "../../../rules/testing/stack.js";
+import type { FabricStack } from "../../rules/stack.js";
+import { bftFindings } from "./rules.js";
 
 const four = { orderer0: "o1", orderer1: "o2", orderer2: "o3", orderer3: "p1" };
 

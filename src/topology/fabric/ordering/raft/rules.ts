@@ -1,0 +1,115 @@
+import type { BftOrderingSettings, RaftOrderingSettings } from "../../../../config/fabric/ordering.js";
+import type { Finding } from "../../../../config/findings.js";
+import { type Rule, type RuleGroup, runRules } from "../../../rules/rule.js";
+import { groupedBy } from "../../../services-on.js";
+import { everyOrderer } from "../../organizations.js";
+import type { FabricStack } from "../../rules/stack.js";
+import { quorumSize } from "../traits.js";
+
+const path = ["fabric", "ordering", "orderers"];
+
+/** With one or two orderers, ordering stops while any of them is down. */
+const ordererSingle: Rule<FabricStack> = {
+  id: "orderer-single",
+  severity: "warning",
+  holds: "Raft must have at least 3 orderers, to tolerate an orderer failure",
+  source: "Fabric docs, raft_configuration.md: channels need a majority of their consenters",
+  check({ fabric }, at) {
+    const count = everyOrderer(fabric).length;
+    if (count === 0 || count > 2) return [];
+    return at(path, {
+      message: "ordering stops when any orderer is down, even for a restart",
+      found: String(count),
+      allowed: "3, or 5 to tolerate two failures",
+      remedy: "define 3 orderers, or add orderer-single to consortium:accept",
+    });
+  },
+};
+
+/** The orderers keep their quorum when any one zone is lost: a majority on Raft, more on BFT. */
+export const ordererZones: Rule<FabricStack> = {
+  id: "orderer-zones",
+  needsServers: true,
+  severity: "warning",
+  holds: "outside the trial tier, the orderers must keep their quorum when any one zone is lost",
+  source: "Fabric docs, raft_configuration.md and bft_configuration.md",
+  check({ tier, servers, fabric }, at) {
+    const orderers = everyOrderer(fabric);
+    const needed = quorumSize(fabric.ordering, orderers.length);
+    if (tier === "trial" || orderers.length < 3) return [];
+    const zones = groupedBy(orderers, ({ server }) => servers[server]?.zone ?? "");
+    return [...zones]
+      .filter(([, { length }]) => orderers.length - length < needed)
+      .map(([zone, { length }]) =>
+        at(path, {
+          message:
+            zone === ""
+              ? "the loss of one zone may stop ordering"
+              : `ordering stops when zone ${zone} is lost`,
+          found: `${length} of ${orderers.length} orderers in ${zone === "" ? "no known zone" : `zone ${zone}`}`,
+          allowed: `at most ${orderers.length - needed} in one zone`,
+          remedy:
+            "spread the orderers over more zones and set each server's zone, or add orderer-zones to consortium:accept",
+        }),
+      );
+  },
+};
+
+/** The ordering organisation and its orderers are either both set or both absent. */
+export const orderingOrganization: Rule<RaftOrderingSettings | BftOrderingSettings> = {
+  id: "ordering-organization",
+  severity: "error",
+  holds: "`ordering.organization` and `ordering.orderers` must be set together",
+  source: "project rule: an orderer's name and certificates derive from its organisation",
+  check({ organization, orderers }, at) {
+    const names = Object.keys(orderers);
+    if (!organization && names.length > 0)
+      return at(["organization"], {
+        message: "the orderers have no organisation",
+        found: `no organisation for ${names.join(", ")}`,
+        allowed: "the organisation that runs the orderers",
+        remedy:
+          "set organization: { domain: example.com }, or list the orderers under an organisation with peers",
+      });
+    if (organization && names.length === 0)
+      return at(["orderers"], {
+        message: `${organization.name} runs no orderer`,
+        found: "no orderers",
+        allowed: "one orderer or more",
+        remedy:
+          "list the organisation's orderers, or remove ordering.organization if other organisations run all orderers",
+      });
+    return [];
+  },
+};
+
+/** The heartbeat interval is shorter than the election timeout. */
+const raftTicks: Rule<RaftOrderingSettings> = {
+  id: "raft-ticks",
+  severity: "error",
+  holds: "the election timeout must be longer than the heartbeat interval",
+  source:
+    "Fabric: orderer/consensus/etcdraft rejects electionTick <= heartbeatTick; raft_configuration.md recommends a ratio of 10",
+  check({ options: { electionTick, heartbeatTick } }, at) {
+    if (electionTick > heartbeatTick) return [];
+    return at(["options", "electionTick"], {
+      message: "a new leader would be elected before the current one sends a heartbeat",
+      found: `${electionTick}, with heartbeatTick ${heartbeatTick}`,
+      allowed: `more than ${heartbeatTick}`,
+      remedy: `set electionTick: ${heartbeatTick * 10}`,
+    });
+  },
+};
+
+const stackRules: readonly Rule<FabricStack>[] = [ordererSingle, ordererZones];
+const orderingRules: readonly Rule<RaftOrderingSettings>[] = [orderingOrganization, raftTicks];
+
+/** Rules about orderers on Raft. */
+export const raftRuleGroup: RuleGroup = { title: "Raft", rules: [...stackRules, ...orderingRules] };
+
+/** Validates a Raft ordering service. */
+export function raftFindings(stack: FabricStack): Finding[] {
+  const { ordering } = stack.fabric;
+  if (ordering.type !== "etcdraft") return [];
+  return [...runRules(stackRules, stack), ...runRules(orderingRules, ordering, ["fabric", "ordering"])];
+}
