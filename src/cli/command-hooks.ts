@@ -7,12 +7,17 @@ import type { Plan } from "../topology/model/plan.js";
 import type { PlannedQuorum } from "../topology/model/quorum.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { StatusFinding } from "../topology/status/report.js";
-import type { FailedQuery } from "./operations/drift-read.js";
 import type { StackRef } from "./operations/stack-ref.js";
 import type { StateExport } from "./operations/state.js";
 
 /** Client certificates for members of quorums that require one, by the kind of quorum. */
 export type QuorumClients = Readonly<Record<string, TlsClient>>;
+
+/** A failed query and its cause. */
+export interface FailedQuery {
+  readonly what: string;
+  readonly reason: string;
+}
 
 /** Drift in the network's own resources, such as channels. */
 export interface NetworkDrift {

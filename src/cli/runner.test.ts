@@ -56,9 +56,8 @@ vi.mock("../runtime/ssh/index.js", async (original) => {
   return { ...ssh, dial };
 });
 vi.mock("./operations/labelled.js", () => ({
-  listStackContainers: async () => [],
-  listStackBridges: async () => [],
-  listStackVolumes: async () => [{ server: "k1", name: "dev-kafka1-data", network: "3f9a" }],
+  listLabelled: async (kind: string) =>
+    kind === "volume" ? [{ server: "k1", name: "dev-kafka1-data", network: "3f9a" }] : [],
   removeLabelled: async (kind: string) => writes.push(`remove ${kind}`),
 }));
 

@@ -1,12 +1,15 @@
 import { type Command, Option } from "commander";
+import { ConnectionPool } from "../runtime/connection-pool.js";
+import { createRuntime } from "../runtime/create-runtime.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import type { AnyCommand, Change, CliCommand, Outcome, WithLease } from "./command.js";
+import { readQuorumClients } from "./networks.js";
 import { type CommandContext, withQuorumLock } from "./operations/command-context.js";
 import { recordEvent } from "./operations/record-event.js";
-import { resolveStack, type StackRef } from "./operations/stack-ref.js";
-import { withCommandContext } from "./operations/with-command-context.js";
+import { loadPlan, resolveStack, type StackRef } from "./operations/stack-ref.js";
 import { createPrompt } from "./output/prompt.js";
 import { paintFor } from "./output/table.js";
+import { operationsOf } from "./target.js";
 
 /** The options that the runner adds to commands. */
 type CommonOptions = Partial<Record<"stack" | "file", string> & Record<"json" | "dryRun" | "yes", true>>;
@@ -135,4 +138,21 @@ async function confirm({
   } finally {
     terminal.close();
   }
+}
+
+/**
+ * Runs `work` with connections to a stack's servers, then closes them. Does not run a Pulumi program. Client
+ * certificates, if members require them, are read from the stack outputs.
+ * @throws ConfigurationError for an invalid stack file, UsageError when required outputs cannot be read.
+ */
+export async function withCommandContext<T>(
+  place: StackRef,
+  work: (context: CommandContext) => Promise<T>,
+): Promise<T> {
+  const plan = await loadPlan(place);
+  await operationsOf(plan).requireOwnership();
+  const clients = await readQuorumClients(plan, place);
+  return ConnectionPool.during((connections) =>
+    work({ plan, connections, runtime: createRuntime(connections), clients }),
+  );
 }

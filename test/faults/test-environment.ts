@@ -10,7 +10,7 @@ import { cachePath, root } from "../../src/cli/checkout.js";
 import { type CommandContext, quorumWithClient } from "../../src/cli/operations/command-context.js";
 import { exportState, loadPlan, resolveStack, type StackRef } from "../../src/cli/operations/stack-ref.js";
 import type { StateExport } from "../../src/cli/operations/state.js";
-import { withCommandContext } from "../../src/cli/operations/with-command-context.js";
+import { withCommandContext } from "../../src/cli/runner.js";
 import type { ProcessResult } from "../../src/runtime/process.js";
 import type { Operations } from "../../src/steps/fabric/specs.js";
 import { waitUntilQuorumHealthy } from "../../src/steps/gates/bootstrap.js";

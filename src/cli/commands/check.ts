@@ -9,10 +9,11 @@ import {
 } from "../../steps/preflight/report.js";
 import { type ExitStatus, UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
-import { attemptPulumi } from "../operations/pulumi.js";
+import { callBackend } from "../operations/pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
+import { joinLines } from "../output/output.js";
 import { type Paint, plain, type Style, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
@@ -60,16 +61,12 @@ export const check: CliCommand = {
  * Reads the network ID from the state. Returns undefined before the first `up` or if the stack does not exist.
  * @throws UsageError when the state cannot be read, because ownership of containers and volumes is then unknown
  */
-async function readNetworkId({ stack, folder }: StackRef): Promise<string | undefined> {
-  const { code, stdout, stderr } = await attemptPulumi(["stack", "export", "--non-interactive"], {
-    stack,
-    folder,
-    timeoutSeconds: 120,
-  });
+async function readNetworkId(place: StackRef): Promise<string | undefined> {
+  const { code, stdout, stderr } = await callBackend(["stack", "export"], place);
   if (code === 0) return networkOf(JSON.parse(stdout) as StateExport);
   if (isNoStack(stderr)) return undefined;
   throw new UsageError(
-    `cannot read the Pulumi state of stack ${stack}, which is needed to identify the stack's containers and volumes\n${lastLines(stderr, 5)}`,
+    `cannot read the Pulumi state of stack ${place.stack}, which is needed to identify the stack's containers and volumes\n${lastLines(stderr, 5)}`,
   );
 }
 
@@ -97,9 +94,7 @@ export function preflightText(
     ...rest,
   ]);
   const head = columns.map((title) => title.toUpperCase());
-  return [...table([head, ...rows], { paint }), "", `stack ${stack}, ${countReports(reports)}`, ""].join(
-    "\n",
-  );
+  return joinLines(table([head, ...rows], { paint }), "", `stack ${stack}, ${countReports(reports)}`);
 }
 
 /** Builds the `--json` document. */

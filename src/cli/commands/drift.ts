@@ -2,7 +2,6 @@ import { lastLines } from "../../runtime/process.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import { certificateDrift } from "../../topology/drift/certificates.js";
 import { sortDrift } from "../../topology/drift/compare.js";
-import type { Drift } from "../../topology/drift/types.js";
 import { byName } from "../../topology/names.js";
 import { leafLifetime } from "../../topology/networks.js";
 import type { ExitStatus } from "../cli-command.js";
@@ -10,11 +9,10 @@ import type { CliCommand } from "../command.js";
 import type { NetworkDrift } from "../command-hooks.js";
 import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
-import type { FailedQuery } from "../operations/drift-read.js";
-import { attemptPulumi } from "../operations/pulumi.js";
+import { callBackend } from "../operations/pulumi.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, type StateExport } from "../operations/state.js";
-import { revealSecrets } from "../operations/state-secrets.js";
+import { networkOf, resourcesOf, revealSecrets, type StateExport } from "../operations/state.js";
+import { joinLines } from "../output/output.js";
 import { type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
@@ -47,13 +45,9 @@ Exit status:
   2  the Pulumi state is out of date, or a query failed (partial results are shown)`;
 
 /** The result of drift detection. */
-export interface DriftReport {
+export interface DriftReport extends NetworkDrift {
   readonly stack: string;
   readonly network: string | null;
-  readonly drift: readonly Drift[];
-  readonly notAsked: readonly FailedQuery[];
-  /** Skipped comparisons, each with its reason. */
-  readonly notShown: readonly string[];
 }
 
 export const drift: CliCommand = {
@@ -75,60 +69,34 @@ async function detectDrift(place: StackRef): Promise<DriftReport> {
   if (state) await refuseStaleComparison(plan, state);
   const target = await operationsOf(plan).detectDrift({ state, missing });
   const outputs = state ? outputsOf(state) : {};
-  const networks = state
-    ? await Promise.all(
-        commandHooks.map(({ drift: compared }) => compared?.(plan, state, outputs, target.running) ?? none),
-      )
-    : [];
-  const notShown = [
-    ...target.notShown,
-    ...(missing === undefined
-      ? []
-      : [
-          `${["images", "keys", ...commandHooks.flatMap((kind) => kind.driftSubject?.(plan) ?? [])].join(", ")} and certificates, because ${missing}`,
-        ]),
-    ...networks.flatMap((one) => one.notShown),
-  ];
+  const networks = commandHooks.flatMap(
+    (hooks) => (state && hooks.drift?.(plan, state, outputs, target.running)) ?? [],
+  );
+  const all = [target, ...(await Promise.all(networks))];
+  const notShown = all.flatMap((one) => one.notShown);
+  const subjects = ["images", "keys", ...commandHooks.flatMap((hooks) => hooks.driftSubject?.(plan) ?? [])];
+  if (missing !== undefined) notShown.push(`${subjects.join(", ")} and certificates, because ${missing}`);
+  const certificates = certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan));
   return {
     stack: place.stack,
     network: (state && networkOf(state)) ?? null,
-    drift: sortDrift([
-      ...target.drift,
-      ...networks.flatMap((one) => one.drift),
-      ...certificateDrift(outputs.certificates ?? {}, new Date(), leafLifetime(plan)),
-    ]),
-    notAsked: [...target.notAsked, ...networks.flatMap((one) => one.notAsked)].sort((a, b) =>
-      byName(a.what, b.what),
-    ),
+    drift: sortDrift([...all.flatMap((one) => one.drift), ...certificates]),
+    notAsked: all.flatMap((one) => one.notAsked).sort((a, b) => byName(a.what, b.what)),
     notShown,
   };
 }
 
 /** Exports the state with secrets in plain text, in memory only. Returns the reason if it cannot be read. */
-async function exportDecryptedState({
-  stack,
-  folder,
-}: StackRef): Promise<{ state?: StateExport; missing?: string }> {
-  const { code, stdout, stderr } = await attemptPulumi(
-    ["stack", "export", "--show-secrets", "--non-interactive"],
-    { stack, folder, timeoutSeconds: 120 },
-  );
+async function exportDecryptedState(place: StackRef): Promise<{ state?: StateExport; missing?: string }> {
+  const { code, stdout, stderr } = await callBackend(["stack", "export", "--show-secrets"], place);
   if (code !== 0) return { missing: `the state cannot be read (${lastLines(stderr, 1).trim()})` };
   const state = JSON.parse(stdout) as StateExport;
-  return (state.deployment?.resources ?? []).length > 0
-    ? { state }
-    : { missing: "the Pulumi state is empty. Run pulumi up first" };
+  if (resourcesOf(state).length === 0) return { missing: "the Pulumi state is empty. Run pulumi up first" };
+  return { state };
 }
 
-const none: NetworkDrift = { drift: [], notAsked: [], notShown: [] };
-
-interface Outputs {
-  readonly certificates?: Readonly<Record<string, string>>;
-}
-
-function outputsOf({ deployment }: StateExport): Outputs {
-  const stack = deployment?.resources?.find(({ type }) => type === "pulumi:pulumi:Stack");
-  return (revealSecrets(stack?.outputs) ?? {}) as Outputs;
+function outputsOf(state: StateExport): { readonly certificates?: Readonly<Record<string, string>> } {
+  return revealSecrets(resourcesOf(state).find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs) ?? {};
 }
 
 /** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */
@@ -146,13 +114,10 @@ export function driftText(
     { text: observed, style: "bad" } as const,
     remedy,
   ]);
-  return [
-    ...(rows.length > 0
-      ? table([["SERVER", "KIND", "NAME", "EXPECTED", "FOUND", "REMEDY"], ...rows], { paint })
-      : []),
-    ...notAsked.map(({ what, reason }) => sanitize(`${what} could not be queried: ${reason}`)),
-    ...notShown.map((line) => sanitize(`not shown: ${line}`)),
+  return joinLines(
+    rows.length > 0 && table([["SERVER", "KIND", "NAME", "EXPECTED", "FOUND", "REMEDY"], ...rows], { paint }),
+    notAsked.map(({ what, reason }) => sanitize(`${what} could not be queried: ${reason}`)),
+    notShown.map((line) => sanitize(`not shown: ${line}`)),
     `stack ${stack}: ${found.length === 0 ? "no drift" : `${found.length} ${found.length === 1 ? "difference" : "differences"}`}${notAsked.length > 0 ? " (incomplete)" : ""}`,
-    "",
-  ].join("\n");
+  );
 }

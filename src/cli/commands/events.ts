@@ -1,7 +1,7 @@
+import { z } from "zod";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { openRecordStore } from "../../steps/records/open.js";
 import { recordLocationOf } from "../../steps/records/record-store.js";
-import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import type { CliCommand } from "../command.js";
 import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";
@@ -53,8 +53,12 @@ export const events: CliCommand<EventsOptions> = {
     const isRecent = ({ time }: { readonly time: string }) =>
       options.since === undefined || new Date(time) >= options.since;
     if (options.servers) {
-      const { events, errors } = await readServerEvents(await loadPlan(place));
-      const shown = events.filter(isRecent);
+      const location = recordLocationOf(await loadPlan(place));
+      const { lines, errors } = await ConnectionPool.during(
+        (connections) => openRecordStore(location, connections).readEvents(),
+        failFast,
+      );
+      const shown = mergedEvents(lines).filter(isRecent);
       const text = options.json ? linesOf(shown) : serverEventsText(shown);
       return errors.length > 0 ? { text, notice: `${errors.join("\n")}\n`, status: 2 } : { text };
     }
@@ -72,7 +76,7 @@ function linesOf(events: readonly object[]): string {
 }
 
 /** Formats server-side events as a table, oldest first. */
-function serverEventsText(shown: readonly ServerEvent[], paint: Paint = plain): string {
+function serverEventsText(shown: readonly ServerEvent[]): string {
   const rows = shown.map(({ time, user, host, verb, quorums, servers }) => [
     time.replace(/\.\d+Z$/, "Z"),
     `${user}@${host}`,
@@ -80,7 +84,7 @@ function serverEventsText(shown: readonly ServerEvent[], paint: Paint = plain): 
     quorums.join(" "),
     servers.join(" "),
   ]);
-  return `${table([["TIME", "USER", "COMMAND", "QUORUMS", "RECORDED ON"], ...rows], { paint }).join("\n")}\n`;
+  return `${table([["TIME", "USER", "COMMAND", "QUORUMS", "RECORDED ON"], ...rows]).join("\n")}\n`;
 }
 
 /** Formats events as a table, oldest first. */
@@ -98,34 +102,20 @@ export function eventsText(shown: readonly OperationEvent[], paint: Paint = plai
   return `${table([["TIME", "USER", "COMMAND", "ARGUMENTS", "DURATION", "RESULT"], ...rows], { paint }).join("\n")}\n`;
 }
 
-/** A command that started to change quorums, as recorded on the quorums' servers. */
-interface ServerEvent {
+/** A command that started to change quorums, as one of the quorums' servers recorded it. */
+const serverEntry = z.object({
   /** Start time, ISO 8601 in UTC. */
-  readonly time: string;
-  readonly user: string;
+  time: z.string(),
+  user: z.string(),
   /** The machine on which the command ran. */
-  readonly host: string;
+  host: z.string(),
   /** A command name, or `pulumi up`. */
-  readonly verb: string;
-  readonly quorums: readonly string[];
-  /** The servers that recorded it. */
-  readonly servers: readonly string[];
-}
+  verb: z.string(),
+  quorums: z.string().transform((names) => names.split(" ")),
+});
 
-/** The events, and an error for each server that could not be queried. */
-interface ServerEvents {
-  readonly events: readonly ServerEvent[];
-  readonly errors: readonly string[];
-}
-
-/** Reads the event logs of all servers in parallel, or that of the namespace. @throws ClusterError */
-async function readServerEvents(plan: Plan): Promise<ServerEvents> {
-  const { lines, errors } = await ConnectionPool.during(
-    (connections) => openRecordStore(recordLocationOf(plan), connections).readEvents(),
-    failFast,
-  );
-  return { events: mergedEvents(lines), errors };
-}
+/** A command, with the servers that recorded it. */
+type ServerEvent = z.infer<typeof serverEntry> & { readonly servers: readonly string[] };
 
 /** Merges the entries of several servers into events, oldest first. Skips malformed lines. */
 export function mergedEvents(
@@ -140,22 +130,16 @@ export function mergedEvents(
     const known = merged.get(key) ?? { ...about, quorums: [], servers: [] };
     merged.set(key, {
       ...known,
-      quorums: sorted([...known.quorums, ...quorums.split(" ")]),
+      quorums: sorted([...known.quorums, ...quorums]),
       servers: sorted([...known.servers, server]),
     });
   }
   return [...merged.values()].sort((a, b) => byName(a.time, b.time));
 }
 
-function parseServerEvent(
-  line: string,
-): (Omit<ServerEvent, "quorums" | "servers"> & { quorums: string }) | undefined {
+function parseServerEvent(line: string): z.infer<typeof serverEntry> | undefined {
   try {
-    const { time, user, host, verb, quorums } = JSON.parse(line) as Readonly<Record<string, unknown>>;
-    const texts = { time, user, host, verb, quorums };
-    return Object.values(texts).every((value) => typeof value === "string")
-      ? (texts as ReturnType<typeof parseServerEvent>)
-      : undefined;
+    return serverEntry.parse(JSON.parse(line));
   } catch {
     return undefined;
   }

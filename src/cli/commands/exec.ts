@@ -57,12 +57,8 @@ export const exec: CliCommand = {
     const audit = { service: service.name, program: words[0] ?? "" };
     const report = { stack: place.stack, ...audit };
     const apply = async () => {
-      const status = await runInContainer(
-        plan,
-        service,
-        words,
-        options.json ? process.stderr : process.stdout,
-      );
+      const output = options.json ? process.stderr : process.stdout;
+      const status = await runInContainer(plan, service, words, output);
       return { report: { ...report, status }, status };
     };
     const text = `stack ${place.stack}: run ${audit.program} in ${service.name}\n`;

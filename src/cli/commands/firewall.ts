@@ -100,11 +100,8 @@ export async function selectFirewalls(
     await loadPlan(place),
     "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run ./consortium plan",
   );
-  const chosen = selectServices(
-    plan,
-    server.map((glob) => `server:${glob}`),
-  );
-  const names = new Set(chosen.map((service) => service.server));
+  const patterns = server.map((glob) => `server:${glob}`);
+  const names = new Set(selectServices(plan, patterns).map((service) => service.server));
   return firewallsOf(plan, { operator, clients }).filter((one) => names.has(one.server));
 }
 
@@ -114,15 +111,10 @@ export async function selectFirewalls(
  */
 export function renderFirewalls(
   firewalls: readonly ServerFirewall[],
-  {
-    format: desired,
-    json,
-    policy,
-    operator,
-    out,
-  }: Pick<FirewallOptions, "format" | "json" | "policy" | "operator" | "out">,
+  options: Pick<FirewallOptions, "format" | "json" | "policy" | "operator" | "out">,
 ): string {
-  const format = json ? "json" : desired;
+  const { policy, operator, out } = options;
+  const format = options.json ? "json" : options.format;
   if (format === "table" || format === "json") {
     if (out !== undefined)
       throw new UsageError(`--out requires --format ${Object.keys(scripts).join(" or ")}, not ${format}`);

@@ -9,7 +9,7 @@ describe("forget refusal", () => {
     named: undefined,
     answering: { kind: "nothing" },
     protectedNames: [],
-    protectedToo: "no",
+    withVolumes: false,
   };
 
   test.each<{ title: string; question: Partial<ForgetRequest>; reasons: string[] }>([
@@ -55,7 +55,7 @@ describe("forget refusal", () => {
     },
     {
       title: "a server with protected volumes is forgotten with --with-volumes",
-      question: { protectedNames: ["prod-kafka4-data"], protectedToo: "yes" },
+      question: { protectedNames: ["prod-kafka4-data"], withVolumes: true },
       reasons: [],
     },
   ])("$title", ({ question, reasons }) =>

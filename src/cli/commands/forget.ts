@@ -1,13 +1,16 @@
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { isUnreachable } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
-import { type ForgetResult, forgetServer, serversIn } from "../operations/forget-state.js";
+import { forgetServer, serversIn } from "../operations/forget-state.js";
 import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
 import { nameIn, type StateExport } from "../operations/state.js";
+import { joinLines, listText, logProgress } from "../output/output.js";
 
 const details = `
 Use this command when a server is permanently lost, so that pulumi up and pulumi destroy stop trying to reach it.
@@ -99,22 +102,31 @@ export async function planForget(
     known,
     named,
     answering: known ? await probeLostServer(state, server, known) : { kind: "nothing" },
-    protectedNames: forgotten.removed
-      .filter((resource) => resource.protect === true)
-      .map(({ urn }) => nameIn(urn)),
-    protectedToo: options.withVolumes ? "yes" : "no",
+    protectedNames: forgotten.removed.filter(({ protect }) => protect).map(({ urn }) => nameIn(urn)),
+    withVolumes: options.withVolumes === true,
   });
-  process.stderr.write(intentText(place, server, forgotten, reasons));
   const removed = reasons.length > 0 ? [] : forgotten.removed.map(({ urn }) => urn);
   const report: ForgetReport = { stack: place.stack, server, done: false, refused: reasons, removed };
-  if (reasons.length > 0) return { report, status: 1 };
+  if (reasons.length > 0) {
+    logProgress(listText(`cannot forget server ${server} of stack ${place.stack}:`, reasons));
+    return { report, status: 1 };
+  }
+  const resources = forgotten.removed.map(
+    ({ urn, type, protect }) => `${type.split(":").at(-1)} ${nameIn(urn)}${protect ? ", protected" : ""}`,
+  );
+  const title = `stack ${place.stack}: remove these resources from the state (the disks of ${server} are not modified):`;
+  logProgress(listText(title, resources));
   const change: Change = {
     confirm: { question: "Type the server's name to forget it:", answer: server },
     audit: { server },
     async apply() {
       const backup = saveStateBackup(place, server, state);
       await importState(place, forgotten.state);
-      return { report: { ...report, done: true, backup }, text: doneText(place, server, backup) };
+      const text = joinLines(
+        `Removed ${server} from the state. Backup of the previous state: ${backup}`,
+        `Next: pulumi up --stack ${place.stack}`,
+      );
+      return { report: { ...report, done: true, backup }, text };
     },
   };
   return { report, change };
@@ -131,8 +143,7 @@ async function probeLostServer(
   const failure = await tryLogin(target);
   if (failure === undefined) return { kind: "the server" };
   if (failure.failure === "host-key") return { kind: "another machine" };
-  if (!["unreachable", "handshake", "lost", "timeout"].includes(failure.failure))
-    return { kind: "unknown", reason: failure.message };
+  if (!isUnreachable(failure)) return { kind: "unknown", reason: messageOf(failure) };
   const others = serversIn(state).filter(({ name }) => name !== server);
   if (others.length === 0) return { kind: "nothing" };
   const found = await Promise.all(others.map(({ ssh }) => canReachSsh(ssh, target)));
@@ -142,12 +153,11 @@ async function probeLostServer(
       kind: "unknown",
       reason: `${witness.name} still receives an SSH banner from ${target.host}, so the server is unreachable only from this machine or the jump host`,
     };
-  return found.includes(false)
-    ? { kind: "nothing" }
-    : {
-        kind: "unknown",
-        reason: "no other server of the stack responds either; this machine may be offline",
-      };
+  if (found.includes(false)) return { kind: "nothing" };
+  return {
+    kind: "unknown",
+    reason: "no other server of the stack responds either; this machine may be offline",
+  };
 }
 
 /** Checks from the server `from` whether SSH responds at the target's address. Undefined if `from` is down. */
@@ -176,29 +186,6 @@ async function tryLogin(target: SshTarget): Promise<SshError | undefined> {
   }
 }
 
-/** Formats the planned changes, or the reasons for a refusal. */
-function intentText(
-  { stack }: Pick<StackRef, "stack">,
-  server: string,
-  { removed }: Pick<ForgetResult, "removed">,
-  reasons: readonly string[],
-): string {
-  if (reasons.length > 0)
-    return [
-      `cannot forget server ${server} of stack ${stack}:`,
-      ...reasons.map((one) => `  ${one}`),
-      "",
-    ].join("\n");
-  return [
-    `stack ${stack}: remove these resources from the state (the disks of ${server} are not modified):`,
-    ...removed.map(
-      ({ urn, type, protect }) =>
-        `  ${type.split(":").at(-1)} ${nameIn(urn)}${protect === true ? ", protected" : ""}`,
-    ),
-    "",
-  ].join("\n");
-}
-
 /** Saves the previous state, with its secrets encrypted, next to the audit log. */
 function saveStateBackup({ file, label }: StackRef, server: string, state: StateExport): string {
   const folder = join(dirname(file), ".consortium");
@@ -207,14 +194,6 @@ function saveStateBackup({ file, label }: StackRef, server: string, state: State
   const backup = join(folder, `${label}-before-forget-${server}-${time}.json`);
   writeFileSync(backup, JSON.stringify(state), { mode: 0o600 });
   return backup;
-}
-
-function doneText({ stack }: StackRef, server: string, backup: string): string {
-  return [
-    `Removed ${server} from the state. Backup of the previous state: ${backup}`,
-    `Next: pulumi up --stack ${stack}`,
-    "",
-  ].join("\n");
 }
 
 /** The result of probing a server's last known address. */
@@ -238,12 +217,12 @@ export interface ForgetRequest {
   readonly answering: ServerProbeResult;
   /** Names of protected resources that would be removed. */
   readonly protectedNames: readonly string[];
-  readonly protectedToo: "yes" | "no";
+  readonly withVolumes: boolean;
 }
 
 /** Returns all reasons why a server may not be forgotten, each with a remedy. */
 export function forgetRefusals(question: ForgetRequest): string[] {
-  const { server, known, named, answering, protectedNames, protectedToo } = question;
+  const { server, known, named, answering, protectedNames, withVolumes } = question;
   if (!known) return [`server ${server} is not in the state`];
   const reasons: string[] = [];
   if (answering.kind === "the server")
@@ -257,7 +236,7 @@ export function forgetRefusals(question: ForgetRequest): string[] {
       `the stack file still assigns services to ${server} with the lost machine's host key: move them to another server, ` +
         "or set hostKey to the new machine's key",
     );
-  if (protectedNames.length > 0 && protectedToo === "no")
+  if (protectedNames.length > 0 && !withVolumes)
     reasons.push(
       `protected resources on the server: ${protectedNames.join(", ")}. Pass --with-volumes if their data is permanently lost`,
     );

@@ -2,15 +2,15 @@ import { caller } from "../../runtime/caller.js";
 import { compareHeights, type HeightsByService, higherOf } from "../../topology/heights.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand } from "../command.js";
-import type { CommandContext } from "../operations/command-context.js";
+import { queryContainerStates } from "../operations/command-context.js";
 import {
   ledgersOf,
   queryHeights,
   readHibernationState,
-  saveHibernationRecord,
+  writeHibernationRecord,
 } from "../operations/hibernation.js";
-import { listRunningServices, type ServiceResult, stopWaves } from "../operations/power.js";
-import { logProgress } from "../output/output.js";
+import { type ServiceResult, stopWaves } from "../operations/power.js";
+import { joinLines } from "../output/output.js";
 import { table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
@@ -70,12 +70,14 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
   json: "print the result as JSON; progress goes to stderr",
   async run({ place: { stack }, context, options, show }) {
     const { network, record } = await readHibernationState(context);
-    const running = await listRunningServices(context.plan.services, context);
+    const { running } = await queryContainerStates(context.plan.services, context);
     await operationsOf(context.plan).requireDurableVolumes(running);
     const isHibernated = record !== undefined && running.length === 0;
     // If an earlier run was interrupted, its record supplies the heights of the services that it stopped.
     const heights = higherOf(record?.heights ?? {}, isHibernated ? {} : await queryHeights(context));
-    const unread = unreadLedgers(context, heights);
+    const unread = ledgersOf(context.plan)
+      .flatMap(({ members }) => members.map(({ name }) => name))
+      .filter((name) => heights[name] === undefined);
     const services = running.map(({ name }) => name);
     const stopped: ServiceResult[] = [];
     let report: HibernateReport = {
@@ -100,8 +102,8 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
         report = { ...report, since };
         const waves = wavesOf(context.plan, context.plan.services);
         await withLease(waves, async () => {
-          await saveHibernationRecord(context, { network, since, by: `${user}@${host}`, heights });
-          await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
+          await writeHibernationRecord(context, { network, since, by: `${user}@${host}`, heights });
+          await stopWaves(waves, context, (done) => stopped.push(done));
         });
         show(`stack ${stack} is hibernated; wake it with: ./consortium wake --stack ${stack}\n`);
         return { report };
@@ -115,13 +117,6 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
   },
 };
 
-/** Returns the ledgers whose height is unknown. */
-function unreadLedgers({ plan }: CommandContext, heights: HeightsByService): string[] {
-  return ledgersOf(plan)
-    .flatMap(({ members }) => members.map(({ name }) => name))
-    .filter((name) => heights[name] === undefined);
-}
-
 /** Formats the planned changes. */
 export function intentText(
   stack: string,
@@ -134,18 +129,12 @@ export function intentText(
     channel,
     String(before),
   ]);
-  return [
-    ...(rows.length === 0 && missing.length === 0
-      ? [`stack ${stack}: stop ${running} containers; there are no heights to record`]
-      : [
-          `stack ${stack}: record these heights and stop ${running} containers`,
-          ...table([["LEDGER", "CHANNEL", "HEIGHT"], ...rows], { indent: "  " }),
-        ]),
-    ...(missing.length === 0
-      ? []
-      : [
-          `cannot read the heights of ${missing.join(", ")}. Restore these services first, or pass --force to hibernate without verifying them on wake`,
-        ]),
-    "",
-  ].join("\n");
+  if (rows.length === 0 && missing.length === 0)
+    return `stack ${stack}: stop ${running} containers; there are no heights to record\n`;
+  return joinLines(
+    `stack ${stack}: record these heights and stop ${running} containers`,
+    table([["LEDGER", "CHANNEL", "HEIGHT"], ...rows], { indent: "  " }),
+    missing.length > 0 &&
+      `cannot read the heights of ${missing.join(", ")}. Restore these services first, or pass --force to hibernate without verifying them on wake`,
+  );
 }

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from "commander";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { LogLine, LogRange } from "../../runtime/docker/logs.js";
-import type { HostOrPod } from "../../runtime/pod.js";
+import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -64,26 +64,34 @@ export const logs: CliCommand<LogsOptions> = {
   json: "print one JSON object {time, server, service, stream, text} per line",
   async run({ place, options }, patterns: readonly string[]) {
     const plan = await loadPlan(place);
-    const sources = sourcesOf(plan, selectServices(plan, patterns));
-    const write = writerOf(sources, options);
+    const services = selectServices(plan, patterns);
     return ConnectionPool.during(async (connections) => {
-      const { lines, problems } = await readAll(connections, sources, rangeOf(options), options.grep);
+      const sources = services.map((service) => sourceOf(plan, service, createRuntime(connections)));
+      const write = writerOf(sources, options);
+      const { lines, problems } = await readAll(sources, rangeOf(options), options.grep);
       for (const line of lines) write(line);
       for (const problem of problems) process.stderr.write(`${problem}\n`);
-      if (options.follow) await followAll(connections, sources, { before: lines, write, grep: options.grep });
+      if (options.follow) await followAll(sources, { before: lines, write, grep: options.grep });
       return { status: problems.length > 0 && !options.follow ? 2 : 0 };
     }, interactiveDialPolicy);
   },
 };
 
-interface Source {
-  readonly service: PlannedService;
-  readonly server: HostOrPod;
+/** The log of one service. */
+interface Source extends Pick<SourcedLine, "server" | "service"> {
+  open(range: LogRange, mode: "read" | "follow", signal?: AbortSignal): AsyncIterable<LogLine>;
 }
 
-/** Pairs each service with its server. */
-function sourcesOf(plan: Plan, services: readonly PlannedService[]): Source[] {
-  return services.map((service) => ({ service, server: serverOf(plan, service) }));
+function sourceOf(plan: Plan, service: PlannedService, runtime: Runtime): Source {
+  const server = serverOf(plan, service);
+  return {
+    server: server.name,
+    service: service.name,
+    async *open(range, mode, signal) {
+      const handle = await runtime.to({ container: service.container, server });
+      yield* handle.logs(range, mode, signal);
+    },
+  };
 }
 
 /** Returns the range of existing lines to read. With `--follow`, streaming starts after these lines. */
@@ -95,16 +103,11 @@ export function rangeOf({ since, tail, grep }: Pick<LogsOptions, "since" | "tail
   };
 }
 
-function sourcePrefix({ service, server }: Source): string {
-  return logPrefix({ server: server.name, service: service.name });
-}
-
 function withSource({ service, server }: Source, line: LogLine): SourcedLine {
-  return { ...line, server: server.name, service: service.name };
+  return { ...line, server, service };
 }
 
 async function readAll(
-  connections: ConnectionPool,
   sources: readonly Source[],
   range: LogRange,
   grep: RegExp | undefined,
@@ -114,10 +117,10 @@ async function readAll(
   await Promise.all(
     sources.map(async (source) => {
       try {
-        for await (const line of openLog(connections, source, range, "read"))
+        for await (const line of source.open(range, "read"))
           if (matches(grep, line)) lines.push(withSource(source, line));
       } catch (error) {
-        problems.push(`${sourcePrefix(source)}: ${messageOf(error)}`);
+        problems.push(`${logPrefix(source)}: ${messageOf(error)}`);
       }
     }),
   );
@@ -133,7 +136,6 @@ interface FollowAllOptions {
 
 /** Follows all logs from their last lines until Ctrl-C or an output error. */
 async function followAll(
-  connections: ConnectionPool,
   sources: readonly Source[],
   { before, write, grep }: FollowAllOptions,
 ): Promise<void> {
@@ -153,13 +155,13 @@ async function followAll(
   try {
     await Promise.all(
       sources.map(async (source) => {
-        const own = before.filter((line) => logPrefix(line) === sourcePrefix(source));
+        const own = before.filter((line) => logPrefix(line) === logPrefix(source));
         const follow = followLog({
           since: own.at(-1)?.time ?? begun,
           shown: own,
           signal: stop.signal,
-          open: (since) => openLog(connections, source, { since }, "follow", stop.signal),
-          onBreak: (reason) => process.stderr.write(`${sourcePrefix(source)}: ${reason}; retrying\n`),
+          open: (since) => source.open({ since }, "follow", stop.signal),
+          onBreak: (reason) => process.stderr.write(`${logPrefix(source)}: ${reason}; retrying\n`),
         });
         for await (const line of follow)
           if (matches(grep, line)) held.push({ at: Date.now(), line: withSource(source, line) });
@@ -174,17 +176,6 @@ async function followAll(
   }
 }
 
-async function* openLog(
-  connections: ConnectionPool,
-  { server, service }: Source,
-  range: LogRange,
-  mode: "read" | "follow",
-  signal?: AbortSignal,
-) {
-  const handle = await createRuntime(connections).to({ container: service.container, server });
-  yield* handle.logs(range, mode, signal);
-}
-
 function writerOf(
   sources: readonly Source[],
   { json, timestamps }: LogsOptions,
@@ -193,7 +184,7 @@ function writerOf(
     return ({ time, server, service, stream, text }) =>
       process.stdout.write(`${JSON.stringify({ time, server, service, stream, text })}\n`);
   const render = logRenderer({
-    places: sources.map(({ server, service }) => logPrefix({ server: server.name, service: service.name })),
+    places: sources.map(logPrefix),
     times: timestamps ? "shown" : "hidden",
     stream: process.stdout,
   });

@@ -65,7 +65,7 @@ export const plan: CliCommand<PlanOptions> = {
   async run({ options }, files: readonly string[]) {
     const reports = await planReports(files, options);
     if (!options.check) for (const { folder, files: compared } of reports) writeFolder(folder, compared);
-    const status = options.check && reports.some(differs) ? 1 : 0;
+    const status = options.check && reports.flatMap(changedFiles).length > 0 ? 1 : 0;
     return { report: reports.map(documentOf), text: planReportText(reports, options.check), status };
   },
 };
@@ -110,8 +110,8 @@ export function plannable(files: readonly string[]): string[] {
   return files.filter((file) => !left.includes(file));
 }
 
-function differs({ files }: PlanReport): boolean {
-  return files.some(({ state }) => state !== "same");
+function changedFiles({ files }: PlanReport): ComparedFile[] {
+  return files.filter(({ state }) => state !== "same");
 }
 
 /** Formats the report: the written files or, with `check`, the diff. */
@@ -122,17 +122,14 @@ function planReportText(reports: readonly PlanReport[], check: true | undefined)
 }
 
 function verdict(report: PlanReport): string {
-  const { files } = report;
-  if (!differs(report)) return `${files.length} files, up to date`;
-  const count = files.filter(({ state }) => state !== "same").length;
-  return `${count} of ${files.length} files differ; if this is intended, run ./consortium plan and commit`;
+  const [total, changed] = [report.files.length, changedFiles(report).length];
+  if (changed === 0) return `${total} files, up to date`;
+  return `${changed} of ${total} files differ; if this is intended, run ./consortium plan and commit`;
 }
 
-function written({ files }: PlanReport): string {
-  const changes = files
-    .filter(({ state }) => state !== "same")
-    .map(({ name, state }) => `${name} (${state})`);
-  return `${files.length} files${changes.length === 0 ? ", unchanged" : `: ${changes.join(", ")}`}`;
+function written(report: PlanReport): string {
+  const changes = changedFiles(report).map(({ name, state }) => `${name} (${state})`);
+  return `${report.files.length} files${changes.length === 0 ? ", unchanged" : `: ${changes.join(", ")}`}`;
 }
 
 function documentOf({ stack, folder, files }: PlanReport) {
@@ -200,10 +197,11 @@ interface ReviewedStack extends PlanSource {
  * @throws ConfigurationError with all errors; UsageError when a file cannot be read
  */
 async function loadPlanSource(file: string, inventory?: string): Promise<ReviewedStack> {
-  const { stack, directory, raw, findings } = readStackFile(file);
+  const stackFile = readStackFile(file);
+  const { stack, directory, raw, findings } = stackFile;
   if (Object.keys(raw).length === 0 && !findings.some(({ rule }) => rule === "file"))
     throwOnErrors(stack, findings);
-  const chosen = inventoryOf(raw, { stack, directory, file }, inventory);
+  const chosen = inventoryOf(stackFile, file, inventory);
   const loaded = loadStack({ ...raw, ...chosen }, { stack, directory });
   const checked = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
@@ -218,16 +216,9 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
   throwOnErrors(stack, checked.findings);
   if (!checked.good) throw new UsageError(`${file}: cannot be planned`);
   const { plan, settings } = checked.good;
-  return {
-    stack,
-    directory,
-    plan,
-    images: settings.images,
-    files: [
-      relative(directory, resolve(file)),
-      ...(settings.inventory === undefined ? [] : [settings.inventory]),
-    ],
-  };
+  const inventories = settings.inventory === undefined ? [] : [settings.inventory];
+  const files = [relative(directory, resolve(file)), ...inventories];
+  return { stack, directory, plan, images: settings.images, files };
 }
 
 /**
@@ -235,11 +226,9 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
  * its package, but packages are large and proprietary, so they are not in the repository.
  */
 function missingPackage(file: string): string | undefined {
-  const { stack, directory, raw } = readStackFile(file);
-  const { settings } = loadStack(
-    { ...raw, ...inventoryOf(raw, { stack, directory, file }, undefined) },
-    { stack, directory },
-  );
+  const stackFile = readStackFile(file);
+  const { stack, directory, raw } = stackFile;
+  const { settings } = loadStack({ ...raw, ...inventoryOf(stackFile, file) }, { stack, directory });
   if (settings === undefined) return undefined;
   const paths = readers.flatMap((reader) => reader.path(settings) ?? []);
   return paths.find((path) => !existsSync(join(directory, path)));
@@ -251,9 +240,9 @@ function committedName(stack: string): string {
 }
 
 function inventoryOf(
-  raw: Readonly<Record<string, unknown>>,
-  { stack, directory, file }: { readonly stack: string; readonly directory: string; readonly file: string },
-  given: string | undefined,
+  { stack, directory, raw }: ReturnType<typeof readStackFile>,
+  file: string,
+  given?: string,
 ): { readonly inventory?: string } {
   if (given !== undefined) {
     if (raw.servers !== undefined)

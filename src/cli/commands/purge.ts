@@ -3,6 +3,7 @@ import { readCurrentState } from "../operations/current-state.js";
 import { runPulumi } from "../operations/pulumi.js";
 import type { PurgeDecision } from "../operations/purge-decision.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -61,25 +62,22 @@ export const purge: CliCommand = {
 /** Formats the planned changes, or the reasons for a refusal. */
 function intentText({ stack, label }: Pick<StackRef, "stack" | "label">, decision: PurgeDecision): string {
   if (decision.kind === "refuse")
-    return [
-      `cannot purge stack ${stack}:`,
-      ...decision.reasons.map((reason) => `  ${reason}`),
+    return joinLines(
+      listText(`cannot purge stack ${stack}:`, decision.reasons),
       `Remove the workloads first: pulumi destroy --exclude-protected --stack ${label}`,
-      "",
-    ].join("\n");
+    );
   const { volumes, bridges, others } = decision;
-  return [
+  return joinLines(
     `stack ${stack}:`,
-    ...volumes.map(({ server, name }) => `  remove volume ${name} on ${server}`),
-    ...bridges.map(({ server, name }) => `  remove Docker network ${name} on ${server}`),
-    ...(volumes.length === 0 ? ["  no volume to remove"] : []),
-    ...others.map(
+    volumes.map(({ server, name }) => `  remove volume ${name} on ${server}`),
+    bridges.map(({ server, name }) => `  remove Docker network ${name} on ${server}`),
+    volumes.length === 0 && "  no volume to remove",
+    others.map(
       ({ server, name, network }) =>
         `  skip volume ${name} on ${server}, because it ${network === undefined ? "has no network ID" : `belongs to network ${network}`}`,
     ),
     "  unprotect and destroy all resources in the state, including keys and the genesis block",
-    "",
-  ].join("\n");
+  );
 }
 
 async function destroyProtectedResources({ stack, folder }: StackRef): Promise<void> {

@@ -1,17 +1,23 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { dial } from "../../runtime/ssh/index.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import { acceptStaleState, readCurrentState } from "../operations/current-state.js";
-import { listStackBridges, listStackContainers, removeLabelled } from "../operations/labelled.js";
+import { listLabelled, removeLabelled } from "../operations/labelled.js";
 import { type Orphans, orphans, stuckImageDeletes } from "../operations/orphans.js";
-import { attemptPulumi, runPulumi } from "../operations/pulumi.js";
+import { callBackend, runPulumi } from "../operations/pulumi.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { nameIn, networkOf, type StateExport } from "../operations/state.js";
-import { revealSecrets } from "../operations/state-secrets.js";
+import {
+  networkOf,
+  preparationsIn,
+  resourcesOf,
+  type StateExport,
+  withChanges,
+} from "../operations/state.js";
+import { joinLines, listText, logProgress } from "../output/output.js";
 
 const details = `
 If an update is killed, it can leave the Pulumi state locked. It can also leave orphaned containers, which are not in
@@ -59,19 +65,17 @@ export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
     const { servers } = plan;
     const state = await (options.acceptStaleState ? exportState(place) : readCurrentState(place, plan));
     const [containers, bridges] = await Promise.all([
-      listStackContainers(place.label, servers),
-      listStackBridges(place.label, servers),
+      listLabelled("container", place.label, servers),
+      listLabelled("network", place.label, servers),
     ]);
     const found: FoundOrphans = {
       container: orphans(state, "container", containers),
       network: orphans(state, "network", bridges),
     };
-    process.stderr.write(intentText(place, found));
     const { acceptStaleState: accepted = false } = options;
+    process.stderr.write(intentText(place, found));
     if (accepted)
-      process.stderr.write(
-        "  accept this state as current; keys that exist only in a newer state remain lost\n",
-      );
+      logProgress("  accept this state as current; keys that exist only in a newer state remain lost");
     const removed = [...found.container.remove, ...found.network.remove].map(
       ({ server, name }) => `${server}/${name}`,
     );
@@ -105,52 +109,37 @@ const kinds = ["container", "network"] as const;
 
 /** Formats the planned changes. */
 function intentText(place: Pick<StackRef, "stack">, found: FoundOrphans): string {
-  return [
+  return joinLines(
     `stack ${place.stack}:`,
     "  release the state lock",
-    ...kinds.flatMap((kind) =>
+    kinds.flatMap((kind) =>
       found[kind].remove.map(({ server, name }) => `  remove ${kindNames[kind]} ${name} on ${server}`),
     ),
-    ...(found.container.remove.length === 0 ? ["  no container to remove"] : []),
-    ...kinds.flatMap((kind) =>
+    found.container.remove.length === 0 && "  no container to remove",
+    kinds.flatMap((kind) =>
       found[kind].leave.map(
         ({ found: { server, name }, reason }) => `  skip ${kindNames[kind]} ${name} on ${server}: ${reason}`,
       ),
     ),
     "  rerun the server preparation script on every server",
     "  refresh the state and clear pending create operations",
-    "",
-  ].join("\n");
+  );
 }
 
-async function releaseLock({ stack, folder }: StackRef): Promise<void> {
-  const { code, stderr } = await attemptPulumi(["cancel", "--yes", "--non-interactive"], {
-    folder,
-    timeoutSeconds: 120,
-    stack,
-  });
+async function releaseLock(place: StackRef): Promise<void> {
+  const { code, stderr } = await callBackend(["cancel", "--yes"], place);
   if (code !== 0 && !/not (currently )?locked|no (active )?update|not being updated/i.test(stderr))
     throw new UsageError(`the state lock could not be released\n${stderr.trim()}`);
 }
 
-async function refresh({ stack, folder }: StackRef): Promise<void> {
-  await runPulumi(
-    ["refresh", "--yes", "--clear-pending-creates", "--non-interactive", "--suppress-outputs"],
-    {
-      stack,
-      folder,
-      onLine: (line) => process.stderr.write(`  ${line}\n`),
-    },
-  );
+async function refresh(place: StackRef): Promise<void> {
+  const args = ["refresh", "--yes", "--clear-pending-creates", "--non-interactive", "--suppress-outputs"];
+  await runPulumi(args, { ...place, onLine: (line) => logProgress(`  ${line}`) });
 }
 
 async function retainImagesInUse(place: StackRef): Promise<void> {
   const state = await exportState(place);
-  const stuck = stuckImageDeletes(state);
-  const resources = (state.deployment?.resources ?? []).map((one) =>
-    stuck.includes(one) ? { ...one, retainOnDelete: true } : one,
-  );
-  await importState(place, { ...state, deployment: { ...state.deployment, resources } });
+  await importState(place, withChanges(state, stuckImageDeletes(state), { retainOnDelete: true }));
 }
 
 function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {
@@ -176,22 +165,12 @@ function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) 
 /** Timeout of the preparation script when Docker is already installed. */
 const prepareSeconds = 180;
 
-/**
- * Returns each server's last applied preparation script. Omits scripts from older releases, which write no marker
- * file. The next `pulumi up` replaces those scripts.
- */
-export function preparationScripts({ deployment }: StateExport): ReadonlyMap<string, string> {
+/** Returns each server's last applied preparation script. Omits a script that writes no marker file. */
+export function preparationScripts(state: StateExport): ReadonlyMap<string, string> {
   return new Map(
-    (deployment?.resources ?? []).flatMap(({ urn, type, inputs }): [string, string][] => {
-      const name = nameIn(urn);
-      const stdin = revealSecrets(inputs?.stdin);
-      return type === "command:remote:Command" &&
-        name.endsWith("-prepare") &&
-        typeof stdin === "string" &&
-        markerHashOf(stdin, "prepare") !== undefined
-        ? [[name.slice(0, -"-prepare".length), stdin]]
-        : [];
-    }),
+    preparationsIn(resourcesOf(state)).flatMap(({ server, script }) =>
+      script !== undefined && markerHashOf(script, "prepare") !== undefined ? [[server, script]] : [],
+    ),
   );
 }
 
@@ -207,16 +186,11 @@ async function rerunPreparation(state: StateExport, servers: readonly SshHost[])
       const stdin = scripts.get(name);
       if (stdin === undefined) return;
       try {
-        const connection = await dial(ssh);
-        try {
-          const { code, stderr } = await connection.exec(rootShell(ssh.user), {
-            stdin,
-            timeoutSeconds: prepareSeconds,
-          });
-          if (code !== 0) failures.push(`${name}: exit status ${code}: ${stderr.trim()}`);
-        } finally {
-          await connection.close();
-        }
+        const { code, stderr } = await ConnectionPool.during(async (connections) => {
+          const connection = await connections.to({ name, ssh });
+          return connection.exec(rootShell(ssh.user), { stdin, timeoutSeconds: prepareSeconds });
+        });
+        if (code !== 0) failures.push(`${name}: exit status ${code}: ${stderr.trim()}`);
       } catch (error) {
         failures.push(`${name}: ${messageOf(error)}`);
       }
@@ -224,6 +198,6 @@ async function rerunPreparation(state: StateExport, servers: readonly SshHost[])
   );
   if (failures.length > 0)
     throw new UsageError(
-      `the preparation script failed; fix the cause and run the command again\n${failures.map((line) => `  ${line}`).join("\n")}`,
+      listText("the preparation script failed; fix the cause and run the command again", failures),
     );
 }

@@ -20,7 +20,7 @@ import { planReplacement, type Replacement } from "../operations/replacement.js"
 import { selectService } from "../operations/selection.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { networkOf } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
+import { joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -239,21 +239,17 @@ function refusalOf(gate: () => void): string[] {
 function intentText(stack: string, found: ReplaceAssessment): string {
   const { service, server, volumes, way, refill, refused, warnings } = found;
   if (refused.length > 0)
-    return [
-      `stack ${stack}: cannot replace ${service} on ${server}:`,
-      ...refused.map((one) => `  ${one}`),
-      "",
-    ].join("\n");
+    return joinLines(listText(`stack ${stack}: cannot replace ${service} on ${server}:`, refused));
   const data = way === "begin" ? "the data in these volumes is missing" : "delete the data in these volumes";
-  return [
+  return joinLines(
     `stack ${stack}: ${way === "go on" ? "finish replacing" : "replace"} ${service} on ${server}`,
-    ...(way === "go on"
-      ? []
-      : [`  ${data}: ${volumes.join(", ")}`, `  start ${service} with empty volumes; ${refill}`]),
+    way !== "go on" && [
+      `  ${data}: ${volumes.join(", ")}`,
+      `  start ${service} with empty volumes; ${refill}`,
+    ],
     "  run pulumi up --refresh",
-    ...warnings.map((warning) => `warning: ${warning}`),
-    "",
-  ].join("\n");
+    warnings.map((warning) => `warning: ${warning}`),
+  );
 }
 
 function resultText(stack: string, { service, alsoLost: [next] }: ReplaceAssessment): string {

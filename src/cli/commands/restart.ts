@@ -8,8 +8,8 @@ import { type CommandContext, queryContainerStates } from "../operations/command
 import type { ServiceResult } from "../operations/power.js";
 import { planRestart, type RestartPlan, rollingRestart } from "../operations/rolling-restart.js";
 import { selectionHelp, selectServices } from "../operations/selection.js";
-import { logProgress } from "../output/output.js";
-import { paintFor, table } from "../output/table.js";
+import { joinLines } from "../output/output.js";
+import { type Paint, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -56,27 +56,25 @@ export const restart: CliCommand<{ readonly rebuildState?: true }> = {
       .option("--rebuild-state", "rebuild each peer's state database from its blocks"),
   dryRun: "show the restart order and readiness conditions without restarting",
   json: "print the plan and result as JSON; progress goes to stderr",
-  async run({ place, context, options, show }, patterns: readonly string[]) {
+  async run({ place, context, options, show, paint }, patterns: readonly string[]) {
     const { plan } = context;
     const services = withMembers(selectServices(plan, patterns), plan.services);
     const waves = wavesOf(plan, services);
     const work = options.rebuildState ? stateRebuildTasks(services, context) : undefined;
-    const absent = [...(await queryContainerStates(services, context))]
-      .filter(([, { status }]) => status === "absent")
-      .map(([name]) => `the container of ${name} is missing; run pulumi up --refresh to recreate it`);
+    const absent = (await queryContainerStates(services, context)).absent.map(
+      ({ name }) => `the container of ${name} is missing; run pulumi up --refresh to recreate it`,
+    );
     const planned = await planRestart(waves, context);
     const refused = [...absent, ...planned.refused];
     const restarted: ServiceResult[] = [];
     const report: RestartReport = { stack: place.stack, ...planned, refused, restarted };
-    show(planText(place.stack, report));
+    show(planText(report, paint));
     if (refused.length > 0) return { report, status: 1 };
     const names = services.map(({ name }) => name);
     const change: Change = {
       audit: { services: names, ...(options.rebuildState ? { rebuildState: true } : {}) },
       async apply(withLease) {
-        await withLease(waves, () =>
-          rollingRestart(waves, context, logProgress, (done) => restarted.push(done), work),
-        );
+        await withLease(waves, () => rollingRestart(waves, context, (done) => restarted.push(done), work));
         show(`all ${restarted.length} restarted and ready\n`);
         return { report };
       },
@@ -114,7 +112,7 @@ function stateRebuildTasks(
 }
 
 /** Formats the restart order and its reasons. */
-function planText(stack: string, { order, warnings, refused }: RestartPlan): string {
+function planText({ stack, order, warnings, refused }: RestartReport, paint: Paint): string {
   const rows = order.map(({ service, server, quorum, reason, backWhen }, index) => [
     String(index + 1),
     service,
@@ -123,14 +121,11 @@ function planText(stack: string, { order, warnings, refused }: RestartPlan): str
     reason,
     backWhen,
   ]);
-  return [
+  const head = ["", "SERVICE", "SERVER", "QUORUM", "REASON", "READY WHEN"];
+  return joinLines(
     `stack ${stack}: rolling restart`,
-    ...table([["", "SERVICE", "SERVER", "QUORUM", "REASON", "READY WHEN"], ...rows], {
-      indent: "  ",
-      paint: paintFor(process.stdout),
-    }),
-    ...warnings.map((warning) => `warning: ${warning}`),
-    ...refused.map((reason) => `refused: ${reason}`),
-    "",
-  ].join("\n");
+    table([head, ...rows], { indent: "  ", paint }),
+    warnings.map((warning) => `warning: ${warning}`),
+    refused.map((reason) => `refused: ${reason}`),
+  );
 }

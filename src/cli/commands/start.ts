@@ -1,10 +1,10 @@
 import { withSidecars } from "../../topology/sidecars.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
-import { isActive, queryContainerStates } from "../operations/command-context.js";
+import { queryContainerStates } from "../operations/command-context.js";
 import { type ServiceResult, startWaves } from "../operations/power.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { logProgress } from "../output/output.js";
+import { joinLines } from "../output/output.js";
 
 const details = `
 Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
@@ -46,12 +46,8 @@ export const start: CliCommand = {
   json: "print the result as JSON; progress goes to stderr",
   async run({ place, context }, patterns: readonly string[]) {
     const services = withSidecars(selectServices(context.plan, patterns), context.plan.services);
-    const states = await queryContainerStates(services, context);
-    const absent = services.map(({ name }) => name).filter((name) => states.get(name)?.status === "absent");
-    const stopped = services.filter(({ name }) => {
-      const state = states.get(name);
-      return state !== undefined && state.status !== "absent" && !isActive(state);
-    });
+    const { stopped, absent: missing } = await queryContainerStates(services, context);
+    const absent = missing.map(({ name }) => name);
     const names = stopped.map(({ name }) => name);
     const started: ServiceResult[] = [];
     const outcome = (more: Pick<StartReport, "failed"> = {}): Outcome => {
@@ -65,9 +61,7 @@ export const start: CliCommand = {
       async apply(withLease) {
         const again = "run ./consortium start again to resume";
         const waves = wavesOf(context.plan, stopped);
-        await withLease(waves, () =>
-          startWaves(waves, context, logProgress, (done) => started.push(done), { again }),
-        );
+        await withLease(waves, () => startWaves(waves, context, (done) => started.push(done), { again }));
         return outcome();
       },
       onError: (failed) => outcome({ failed }),
@@ -80,13 +74,9 @@ export const start: CliCommand = {
 function startText({ stack, stopped, started, absent, failed }: StartReport): string {
   const waiting = stopped.length === 0 ? "nothing to start" : `to be started: ${stopped.join(", ")}`;
   const outcome = started.length === 0 ? waiting : `${started.length} started and ready`;
-  return [
+  return joinLines(
     failed ?? `stack ${stack}: ${outcome}`,
-    ...(absent.length === 0
-      ? []
-      : [
-          `cannot start missing containers: ${absent.join(", ")}. Run pulumi up --refresh to recreate them with their existing data`,
-        ]),
-    "",
-  ].join("\n");
+    absent.length > 0 &&
+      `cannot start missing containers: ${absent.join(", ")}. Run pulumi up --refresh to recreate them with their existing data`,
+  );
 }

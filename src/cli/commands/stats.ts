@@ -2,6 +2,7 @@ import type { CliCommand } from "../command.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
+import { joinLines } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { type Cell, type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
@@ -58,16 +59,11 @@ function statsText({ services, servers }: StatsReport, paint: Paint = plain): st
     `${sizeText(one.memoryBytes - one.memoryFreeBytes)} of ${sizeText(one.memoryBytes)}`,
     `${sizeText(one.networkInBytes)} / ${sizeText(one.networkOutBytes)}`,
   ]);
-  return [
-    ...table(
-      [["SERVICE", "SERVER", "CPU", "LIMIT", "MEMORY", "LIMIT", "DISK READ / WRITTEN", "PROCESSES"], ...rows],
-      { paint },
-    ),
-    ...(hosts.length === 0
-      ? []
-      : ["", ...table([["SERVER", "LOAD", "MEMORY", "NETWORK IN / OUT"], ...hosts], { paint })]),
-    "",
-  ].join("\n");
+  const head = ["SERVICE", "SERVER", "CPU", "LIMIT", "MEMORY", "LIMIT", "DISK READ / WRITTEN", "PROCESSES"];
+  return joinLines(
+    table([head, ...rows], { paint }),
+    hosts.length > 0 && ["", ...table([["SERVER", "LOAD", "MEMORY", "NETWORK IN / OUT"], ...hosts])],
+  );
 }
 
 function limited(text: string, used: number, limit: number): Cell {

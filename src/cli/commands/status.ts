@@ -18,7 +18,7 @@ import type { QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
 import { quorumWithClient } from "../operations/command-context.js";
-import { attemptPulumi } from "../operations/pulumi.js";
+import { callBackend } from "../operations/pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { statusText } from "../output/status-text.js";
@@ -139,13 +139,10 @@ function runs({ server, container }: PlannedService, { servers }: Pick<Observati
 }
 
 /** Reads the non-secret outputs of the last `pulumi up`. */
-async function publicOutputs({ stack, folder }: StackRef): Promise<Observation["outputs"] | undefined> {
+async function publicOutputs(place: StackRef): Promise<Observation["outputs"] | undefined> {
   try {
-    const { code, stdout } = await attemptPulumi(["stack", "output", "--json", "--non-interactive"], {
-      stack,
-      folder,
-      timeoutSeconds: outputSeconds,
-    });
+    const options = { ...place, timeoutSeconds: outputSeconds };
+    const { code, stdout } = await callBackend(["stack", "output", "--json"], options);
     return code === 0 ? (JSON.parse(stdout) as Observation["outputs"]) : undefined;
   } catch {
     // Pulumi or its output is unavailable. The report lists the skipped checks.
@@ -169,8 +166,12 @@ async function observeQuorums(
 ): Promise<Pick<Observation, "quorums" | "heights">> {
   const chosen = new Set(services.map(({ name }) => name));
   const quorums = plan.quorums.filter(({ members }) => members.some(({ name }) => chosen.has(name)));
-  const probe = () =>
-    Promise.all(quorums.map((quorum) => observePlannedQuorum(runtime, plan, quorum, clients)));
+  const observeOne = async (planned: PlannedQuorum): Promise<ObservedQuorum> => {
+    const health = await observe(quorumWithClient(planned, { plan, clients }), runtime);
+    // The result is printed and recorded, so it must not include the client key used for the probe.
+    return { name: planned.name, quorum: watchedQuorum(plan, planned), health };
+  };
+  const probe = () => Promise.all(quorums.map(observeOne));
   // Some consensus types need several probes to show that all members make progress.
   const first = await poll({ pauseMs: 1000 }, probe, (all, elapsedMs) =>
     all.every(({ quorum, health }) => elapsedMs >= (health.rules.probeTimeoutMs?.(quorum, health) ?? 0)),
@@ -180,17 +181,6 @@ async function observeQuorums(
   if (networkStatusRules.every(({ behind }) => !behind?.(plan, observed).length)) return observed;
   await sleep(catchUpMs);
   return { quorums: await probe(), heights };
-}
-
-async function observePlannedQuorum(
-  runtime: Runtime,
-  plan: Plan,
-  planned: PlannedQuorum,
-  clients: QuorumClients,
-): Promise<ObservedQuorum> {
-  // The result is printed and recorded, so it must not include the client key used for the probe.
-  const health = await observe(quorumWithClient(planned, { plan, clients }), runtime);
-  return { name: planned.name, quorum: watchedQuorum(plan, planned), health };
 }
 
 /** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */
@@ -204,10 +194,8 @@ async function probeStandaloneServices(
       const checks = readyChecksOf(service) ?? [];
       if (checks.length === 0) return [];
       const { name, container } = service;
-      const { unmet } = await probeService(
-        { name, container, server: serverOf(plan, service), checks },
-        runtime,
-      );
+      const server = serverOf(plan, service);
+      const { unmet } = await probeService({ name, container, server, checks }, runtime);
       return unmet.map(({ condition }): [string, string] => [name, condition]);
     }),
   );

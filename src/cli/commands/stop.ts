@@ -5,13 +5,12 @@ import { type Wave, wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand } from "../command.js";
 import {
   type CommandContext,
-  isActive,
   queryContainerStates,
   quorumWithClient,
 } from "../operations/command-context.js";
 import { type ServiceResult, stopWaves } from "../operations/power.js";
 import { selectionHelp, selectServices } from "../operations/selection.js";
-import { logProgress } from "../output/output.js";
+import { joinLines } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -60,18 +59,14 @@ export const stop: CliCommand<{ readonly force?: true }> = {
   json: "print the impact and result as JSON; progress goes to stderr",
   async run({ place, context, options, show }, patterns: readonly string[]) {
     const services = withMembers(selectServices(context.plan, patterns), context.plan.services);
-    const states = await queryContainerStates(services, context);
-    const running = services.filter(({ name }) => {
-      const state = states.get(name);
-      return state !== undefined && isActive(state);
-    });
+    const { running } = await queryContainerStates(services, context);
     await operationsOf(context.plan).requireDurableVolumes(running);
     const waves = wavesOf(context.plan, running);
     const losses = await evaluateStopImpact(waves, context);
     const names = running.map(({ name }) => name);
     const stopped: ServiceResult[] = [];
     const report: StopReport = { stack: place.stack, services: names, losses, stopped };
-    show(intentText(place.stack, names, losses, options.force));
+    show(intentText(report, options.force));
     if (losses.length > 0 && !options.force) return { report, status: 1 };
     if (running.length === 0) return { report };
     const change: Change = {
@@ -81,7 +76,7 @@ export const stop: CliCommand<{ readonly force?: true }> = {
           // Another operator may have stopped services during the confirmation prompt.
           const more = options.force ? [] : await evaluateStopImpact(waves, context);
           if (more.length > 0) throw new Error(`${more.join("\n")}\nnothing was changed`);
-          await stopWaves(waves, context, logProgress, (done) => stopped.push(done));
+          await stopWaves(waves, context, (done) => stopped.push(done));
           return { report };
         }),
       onError: (failed) => ({ report: { ...report, failed }, notice: `${failed}\n` }),
@@ -110,18 +105,11 @@ async function evaluateStopImpact(waves: readonly Wave[], context: CommandContex
 }
 
 /** Formats the planned changes. */
-function intentText(
-  stack: string,
-  names: readonly string[],
-  losses: readonly string[],
-  force: true | undefined,
-): string {
-  if (names.length === 0) return `stack ${stack}: none of the selected services is running\n`;
-  const word = force ? "warning" : "refused";
-  return [
-    `stack ${stack}: stop ${names.join(", ")}`,
-    ...losses.map((loss) => `${word}: ${loss}`),
-    ...(losses.length > 0 && !force ? ["nothing was changed; pass --force to stop them anyway"] : []),
-    "",
-  ].join("\n");
+function intentText({ stack, services, losses }: StopReport, force: true | undefined): string {
+  if (services.length === 0) return `stack ${stack}: none of the selected services is running\n`;
+  return joinLines(
+    `stack ${stack}: stop ${services.join(", ")}`,
+    losses.map((loss) => `${force ? "warning" : "refused"}: ${loss}`),
+    losses.length > 0 && !force && "nothing was changed; pass --force to stop them anyway",
+  );
 }

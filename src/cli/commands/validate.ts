@@ -11,6 +11,7 @@ import { sanitize } from "../../runtime/sanitize.js";
 import type { CheckedStack } from "../../topology/check.js";
 import type { ExitStatus } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
+import { joinLines } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -61,11 +62,11 @@ async function check(file: string): Promise<{ readonly checked: CheckedStack; re
 }
 
 function validationText(file: string, { findings, good }: CheckedStack): string {
-  const blocks: string[] = [];
-  if (findings.length > 0) blocks.push(renderFindings(findings));
-  if (good) blocks.push(`${operationsOf(good.plan).summary()}\n`);
-  blocks.push(`${sanitize(file)}: ${verdictOf(findings)}\n`);
-  return blocks.join("\n");
+  return joinLines(
+    findings.length > 0 && renderFindings(findings),
+    good !== undefined && [operationsOf(good.plan).summary(), ""],
+    `${sanitize(file)}: ${verdictOf(findings)}`,
+  );
 }
 
 function verdictOf(findings: readonly Finding[]): string {

@@ -6,9 +6,9 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand, WithLease } from "../command.js";
 import { type CommandContext, queryContainerStates } from "../operations/command-context.js";
-import { deleteHibernationRecord, queryHeights, readHibernationState } from "../operations/hibernation.js";
+import { queryHeights, readHibernationState, writeHibernationRecord } from "../operations/hibernation.js";
 import { type ServiceResult, startWaves } from "../operations/power.js";
-import { logProgress } from "../output/output.js";
+import { joinLines, logProgress } from "../output/output.js";
 import { type Paint, plain, table } from "../output/table.js";
 
 const details = `
@@ -75,9 +75,8 @@ export const wake: CliCommand<WakeOptions> = {
       const failed = `stack ${stack} is not hibernated: no server has a hibernation record. To start stopped services, run ./consortium start`;
       return { report: { ...baseReport, failed }, notice: `${failed}\n`, status: 1 };
     }
-    const states = await queryContainerStates(context.plan.services, context);
-    const existing = context.plan.services.filter(({ name }) => states.get(name)?.status !== "absent");
-    const absent = context.plan.services.filter((service) => !existing.includes(service));
+    const { absent } = await queryContainerStates(context.plan.services, context);
+    const existing = context.plan.services.filter((service) => !absent.includes(service));
     if (absent.length > 0) process.stderr.write(absentText(absent));
     const { since } = record;
     const change: Change = {
@@ -92,7 +91,7 @@ export const wake: CliCommand<WakeOptions> = {
           }),
         );
         // Keep the record if the lease was not acquired, because another operator may be hibernating the network.
-        if (report.awake || (options.force && leased)) await deleteHibernationRecord(context);
+        if (report.awake || (options.force && leased)) await writeHibernationRecord(context, undefined);
         return { report, text: wakeText(report, paint), status: report.awake ? 0 : 1 };
       },
     };
@@ -122,12 +121,8 @@ async function wakeUp(
   const again = "run ./consortium wake again to resume";
   const started: ServiceResult[] = [];
   try {
-    await withLease(waves, () =>
-      startWaves(waves, context, logProgress, (done) => started.push(done), {
-        heights: force ? {} : heights,
-        again,
-      }),
-    );
+    const options = { heights: force ? {} : heights, again };
+    await withLease(waves, () => startWaves(waves, context, (done) => started.push(done), options));
     let comparisons: HeightComparison[] = [];
     await waitUntil({
       deadlineSeconds: catchUpSeconds,
@@ -176,10 +171,9 @@ export function wakeText(report: WakeReport, paint: Paint = plain): string {
     now === undefined ? "not read" : String(now),
     kept ? ({ text: "ok", style: "good" } as const) : ({ text: "LOWER", style: "bad" } as const),
   ]);
-  return [
-    ...(report.failed === undefined ? [] : [report.failed]),
-    ...(rows.length === 0 ? [] : table([["LEDGER", "CHANNEL", "BEFORE", "NOW", ""], ...rows], { paint })),
+  return joinLines(
+    report.failed ?? false,
+    rows.length > 0 && table([["LEDGER", "CHANNEL", "BEFORE", "NOW", ""], ...rows], { paint }),
     `stack ${report.stack} ${verdictOf(report)}`,
-    "",
-  ].join("\n");
+  );
 }

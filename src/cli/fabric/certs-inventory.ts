@@ -15,8 +15,7 @@ import type { FabricPlan } from "../../topology/fabric/types.js";
 import { UsageError } from "../cli-command.js";
 import { runPulumi } from "../operations/pulumi.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { nameIn, type StateExport } from "../operations/state.js";
-import { revealSecrets } from "../operations/state-secrets.js";
+import { nameIn, revealSecrets, type StateExport } from "../operations/state.js";
 
 /** The certificates of a stack. */
 export interface CertificateInventory {

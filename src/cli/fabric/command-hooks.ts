@@ -19,8 +19,7 @@ import type { StatusFinding } from "../../topology/status/report.js";
 import type { CallResults, CommandHooks } from "../command-hooks.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { type StateExport, stepsOf } from "../operations/state.js";
-import { chainDrift } from "./drift-chain.js";
-import { hasFabricOperations, type StackOperations } from "./operations.js";
+import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
 
 /** Fabric's hooks for the generic commands. */
 export const fabricCommandHooks: CommandHooks = {
@@ -39,8 +38,6 @@ export const fabricCommandHooks: CommandHooks = {
   async clients(plan, place) {
     const consensus = plan.networks.fabric?.ordering.consensus;
     if (!consensus || !usesBrokers(consensus) || consensus.messagingTls === undefined) return undefined;
-    // Loaded on demand, because only a network with Kafka TLS needs the stack outputs here.
-    const { readOperations } = await import("./operations.js");
     return (await readOperations(place)).messaging;
   },
   call(plan, place, running) {
@@ -50,9 +47,11 @@ export const fabricCommandHooks: CommandHooks = {
   async examine(plan, services, runtime, open) {
     if (!hasFabric(plan)) return [];
     const { examineLedgers } = await import("./examine-ledgers.js");
+    const peers = services.filter(({ role }) => role === "peer");
     const selected = services.map(({ name }) => name);
     const found = [
-      examinePeers(plan, services, runtime),
+      // An unreachable peer already has a finding.
+      ...peers.map((peer) => examinePeer(plan, peer, runtime).catch(() => [])),
       examineLedgers(ledgerVolumes(plan), selected, { runtime, open }),
     ];
     return (await Promise.all(found)).flat();
@@ -62,26 +61,13 @@ export const fabricCommandHooks: CommandHooks = {
     if (fabric && running.length === 0)
       return { drift: [], notAsked: [], notShown: ["channels, because no service is running"] };
     const { operations } = outputs as { readonly operations?: StackOperations };
-    const found =
-      operations && hasFabricOperations(operations)
-        ? (
-            await Promise.all([
-              import("./drift-configuration.js").then((loaded) =>
-                loaded.configurationDrift(operations, state),
-              ),
-              chainDrift(operations, desiredChannels(state), running),
-            ])
-          ).flat()
-        : [];
-    const notShown =
-      fabric && !operations
-        ? ['channels: the stack output "operations" is missing; complete a pulumi up first']
-        : [];
-    return {
-      drift: found.flatMap(({ drift }) => drift),
-      notAsked: found.flatMap(({ notAsked }) => notAsked),
-      notShown,
-    };
+    if (!operations || !hasFabricOperations(operations)) {
+      const missing = 'channels: the stack output "operations" is missing; complete a pulumi up first';
+      return { drift: [], notAsked: [], notShown: fabric && !operations ? [missing] : [] };
+    }
+    // Loaded on demand, so that a stack without channels does not load Fabric's protobuf modules.
+    const { detectChannelDrift } = await import("./drift.js");
+    return detectChannelDrift(operations, state, desiredChannels(state), running);
   },
 };
 
@@ -123,19 +109,8 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
   });
 }
 
-/** Checks that each selected peer is connected to an orderer and to its state database. */
-async function examinePeers(
-  plan: PlanWithFabric,
-  services: readonly PlannedService[],
-  runtime: Runtime,
-): Promise<StatusFinding[]> {
-  const peers = services.filter(({ role }) => role === "peer");
-  // An unreachable peer already has a finding.
-  const found = await Promise.all(peers.map((peer) => examine(plan, peer, runtime).catch(() => [])));
-  return found.flat();
-}
-
-async function examine(
+/** Checks that a peer is connected to an orderer and to its state database. */
+async function examinePeer(
   plan: PlanWithFabric,
   peer: PlannedService,
   runtime: Runtime,
@@ -236,45 +211,33 @@ export async function probeChaincodes(
   running: Promise<readonly PlannedService[]>,
 ): Promise<CallResults> {
   // Loaded on demand, so that a stack without chaincodes does not load Fabric's protobuf modules.
-  const [{ readOperations }, { callChaincodes }] = await Promise.all([
-    import("./operations.js"),
-    import("../../steps/fabric/chaincode-probe.js"),
-  ]);
+  const { callChaincodes } = await import("../../steps/fabric/chaincode-probe.js");
   const [reported, services] = await Promise.all([
     readOperations(place, outputSeconds).catch(() => undefined),
     running,
   ]);
   const requested = chaincodes.filter(({ service }) => services.some(({ name }) => name === service));
   if (requested.length === 0) return { answered: [], unanswered: {}, notShown: [] };
+  const answered: string[] = [];
+  const unanswered: Record<string, string> = {};
   if (!reported)
     return {
-      answered: [],
-      unanswered: {},
+      answered,
+      unanswered,
       notShown: ["chaincode health: the stack's secret outputs could not be read"],
     };
-  const all = await Promise.all(
-    reported.organizations.map(async (organization) => {
-      const own = requested.filter(({ peer }) => organization.peers.some(({ name }) => name === peer));
-      const server = services.find(({ name }) => name === own[0]?.service);
-      if (!server) return { seen: new Map<string, string | undefined>(), notShown: [] };
-      try {
-        const observed = await callChaincodes(reported, organization, serverOf(plan, server), own);
-        return { seen: observed, notShown: [] };
-      } catch (error) {
-        const reason = messageOf(error).replaceAll(/\s*\n\s*/g, ": ");
-        return {
-          seen: new Map<string, string | undefined>(),
-          notShown: [`chaincode health of ${organization.name}: ${reason}`],
-        };
-      }
-    }),
-  );
-  const observed = all.flatMap((one) => [...one.seen]);
-  return {
-    answered: observed.flatMap(([service, problem]) => (problem === undefined ? [service] : [])),
-    unanswered: Object.fromEntries(
-      observed.flatMap(([service, problem]) => (problem === undefined ? [] : [[service, problem]])),
-    ),
-    notShown: all.flatMap(({ notShown }) => notShown),
-  };
+  const calls = reported.organizations.map(async (organization) => {
+    const own = requested.filter(({ peer }) => organization.peers.some(({ name }) => name === peer));
+    const server = services.find(({ name }) => name === own[0]?.service);
+    try {
+      return server ? await callChaincodes(reported, organization, serverOf(plan, server), own) : [];
+    } catch (error) {
+      return `chaincode health of ${organization.name}: ${messageOf(error).replaceAll(/\s*\n\s*/g, ": ")}`;
+    }
+  });
+  const results = await Promise.all(calls);
+  for (const [service, problem] of results.flatMap((one) => (typeof one === "string" ? [] : [...one])))
+    if (problem === undefined) answered.push(service);
+    else unanswered[service] = problem;
+  return { answered, unanswered, notShown: results.filter((one) => typeof one === "string") };
 }

@@ -33,13 +33,14 @@ export interface InitOptions {
 /** Prompts the user and returns the input. Empty input selects the default. */
 export type Prompt = (question: string) => Promise<string>;
 
+/** The options for which `init` can prompt. */
+type AnswerOption = "out" | "tier" | "data" | "domain" | "organizations" | "servers";
+
 /** One question of `init`. */
 interface Question<T> {
   readonly text: string;
-  readonly option: string;
-  readonly given: string | undefined;
-  /** The default for empty input and non-interactive use. Undefined if the answer is required. */
-  readonly assumed: string | undefined;
+  /** The default for empty input and non-interactive use. Omitted if the answer is required. */
+  readonly assumed?: string;
   /** Parses an answer. @throws AnswerError if the answer is invalid */
   read(response: string): T;
 }
@@ -58,49 +59,37 @@ export interface InitAnswers {
  * @throws UsageError for an invalid option, or for a missing one without a terminal
  */
 export async function collectAnswers(options: InitOptions, query: Prompt | undefined): Promise<InitAnswers> {
-  const settle = <T>(question: Question<T>) => resolveAnswer(question, query);
+  const settle = <T>(name: AnswerOption, question: Question<T>) =>
+    resolveAnswer(`--${name}`, options[name], question, query);
   const outQuestion: Question<string> = {
     text: "Output file (Pulumi.<stack>.yaml)",
-    option: "--out",
-    given: options.out,
-    assumed: undefined,
     read: (response) => requireNewFile(stackFile(response), options.force ? "replace" : "keep"),
   };
   // A dry run writes nothing, so it needs a file name only for the comments in its output.
-  const out = options.dryRun && options.out === undefined ? "Pulumi.new.yaml" : await settle(outQuestion);
-  const tier = await settle({
+  const out =
+    options.dryRun && options.out === undefined ? "Pulumi.new.yaml" : await settle("out", outQuestion);
+  const tier = await settle("tier", {
     text: `Tier (${tiers.join(", ")})`,
-    option: "--tier",
-    given: options.tier,
     assumed: "trial",
     read: oneOf(tiers),
   });
-  const data = await settle({
+  const data = await settle("data", {
     text: "Data on pulumi destroy (keep, delete)",
-    option: "--data",
-    given: options.data,
     assumed: tier === "trial" ? "delete" : "keep",
     read: oneOf(dataPolicies),
   });
-  const domain = await settle({
+  const domain = await settle("domain", {
     text: "Domain of the ordering service",
-    option: "--domain",
-    given: options.domain,
     assumed: "example.com",
     read: parseDomain,
   });
-  const organizations = await settle({
+  const organizations = await settle("organizations", {
     text: "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS)",
-    option: "--organizations",
-    given: options.organizations,
     assumed: "Org1,Org2",
     read: (response) => parseOrganizations(response, domain),
   });
-  const servers = await settle({
+  const servers = await settle("servers", {
     text: "Servers (a count, comma-separated addresses or an inventory file)",
-    option: "--servers",
-    given: options.servers,
-    assumed: undefined,
     read: (response) => readStarterServers(response, out),
   });
   const { topology = "raft", user } = options;
@@ -122,8 +111,12 @@ export function openTerminalPrompt(): { readonly query: Prompt; close(): void } 
   };
 }
 
-async function resolveAnswer<T>(question: Question<T>, query: Prompt | undefined): Promise<T> {
-  const { text, option, given, assumed, read } = question;
+async function resolveAnswer<T>(
+  option: string,
+  given: string | undefined,
+  { text, assumed, read }: Question<T>,
+  query: Prompt | undefined,
+): Promise<T> {
   if (given !== undefined) return parseOption(() => read(given), option);
   if (!query) {
     if (assumed === undefined)

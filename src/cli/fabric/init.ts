@@ -12,6 +12,7 @@ import { starterText } from "../../topology/fabric/starter/text.js";
 import { root } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
+import { joinLines } from "../output/output.js";
 import { table } from "../output/table.js";
 import { collectAnswers, type InitOptions, openTerminalPrompt } from "./init-answers.js";
 
@@ -76,12 +77,8 @@ export const init: CliCommand<InitOptions> = {
     const content = starterFile(scanned, out);
     const apply = async () => {
       writeStarter(scanned, out, options.force ? "replace" : "keep");
-      const { text, complete } = buildInitReport(
-        out,
-        answers,
-        observed,
-        options.scan ? "asked" : "not asked",
-      );
+      const keys = options.scan ? "asked" : "not asked";
+      const { text, complete } = buildInitReport(out, answers, observed, keys);
       show(text);
       return { report: { file: out, content, written: true }, status: complete ? 0 : 1 };
     };
@@ -155,28 +152,23 @@ export function buildInitReport(
     keys === "asked" && servers.kind === "listed"
       ? servers.servers.filter(({ address }) => !observed.some((one) => one.address === address))
       : [];
-  const lines = [
+  const fingerprints = observed.map(({ address, fingerprint }) => [address, fingerprint]);
+  const text = joinLines(
     `Created ${out}`,
     "",
-    ...(observed.length === 0
-      ? []
-      : [
-          "Compare each fingerprint with the server's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub):",
-          ...table(
-            observed.map(({ address, fingerprint }) => [address, fingerprint]),
-            { indent: "  " },
-          ),
-          "",
-        ]),
-    ...silent.map(({ address }) => `${address} returned no host key; add it to the stack file manually`),
-    ...(others.length > 0 ? [renderFindings(others)] : []),
-    ...(missing.length > 0 && keys === "not asked"
-      ? [`Add the host keys of ${missing.length} servers and replace any placeholder addresses`]
-      : []),
+    observed.length > 0 && [
+      "Compare each fingerprint with the server's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub):",
+      ...table(fingerprints, { indent: "  " }),
+      "",
+    ],
+    silent.map(({ address }) => `${address} returned no host key; add it to the stack file manually`),
+    others.length > 0 && renderFindings(others),
+    missing.length > 0 &&
+      keys === "not asked" &&
+      `Add the host keys of ${missing.length} servers and replace any placeholder addresses`,
     `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (currently ${countFindings(findings)})`}, then follow docs/guides/getting-started.md`,
-    "",
-  ];
-  return { text: lines.join("\n"), complete: silent.length === 0 && !hasErrors(others) };
+  );
+  return { text, complete: silent.length === 0 && !hasErrors(others) };
 }
 
 /** Timeout per server. */

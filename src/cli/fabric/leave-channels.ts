@@ -11,21 +11,15 @@ const deadlineSeconds = 120;
  * Removes an orderer from the channels that the remaining orderers serve, so that peers stop sending it transactions
  * that it would reject. `pulumi up` adds the orderer back after the rebuild.
  */
-export async function leaveChannels({
-  service: { name },
-  quorum,
-  ledgers,
-  plan,
-  runtime,
-  place,
-}: LeavingMember): Promise<void> {
+export async function leaveChannels(member: LeavingMember): Promise<void> {
+  const { service, quorum, ledgers, plan, runtime, place } = member;
   const { administrators, channels, orderers: known } = await readOperations(place);
   // Outputs of earlier releases have no admin identities. The orderer is then removed after it has started.
   if (!administrators) return;
   const all = ordererConnections(quorum, plan, known.tlsCaCertificate);
-  const orderers = all.filter((orderer) => orderer.name !== name);
-  const leaving = all.find((orderer) => orderer.name === name);
-  if (!leaving) throw new Error(`${name} is not an orderer`);
+  const orderers = all.filter((orderer) => orderer.name !== service.name);
+  const leaving = all.find((orderer) => orderer.name === service.name);
+  if (!leaving) throw new Error(`${service.name} is not an orderer`);
   const secrets = { ...administrators, clients: {} };
   for (const channel of ledgers) {
     const { genesisHash } = channels.find((one) => one.name === channel) ?? {};

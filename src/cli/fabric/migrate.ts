@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { Argument } from "commander";
 import { caller } from "../../runtime/caller.js";
+import { type MigrationRecord, migrationRecord } from "../../steps/fabric/migration-record.js";
 import {
   agreedRecord,
   type ForwardDirection,
@@ -19,17 +20,19 @@ import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import type { CommandContext } from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
+import { mergeNetworkRecords, readRecord, writeRecord } from "../operations/server-records.js";
 import {
   exportState,
   importState,
-  loadEditedPlan,
+  loadPlanAndSettings,
   type RawStackConfig,
   requireServerTarget,
   type StackRef,
 } from "../operations/stack-ref.js";
-import type { StateExport } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
+import { resourcesOf, type StateExport, withChanges } from "../operations/state.js";
+import { listText, logProgress } from "../output/output.js";
 import type { Migration } from "./migration/migration.js";
+import { readOperations } from "./operations.js";
 
 const details = `
 Migrates the ordering service from Kafka to Raft, or from Raft to BFT. Migration to BFT requires Fabric 3.1. Channels,
@@ -94,12 +97,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
     const target = targets[forward];
     const way = options.back ? "back" : forward;
     // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
-    const {
-      deleteProgress: forgetProgress,
-      readProgress,
-      writeProgress,
-    } = await import("./migration/record.js");
-    const { findMigrationObstacles: obstacles, phaseHandlers: work } = await import("./migration/run.js");
+    const { findMigrationObstacles, phaseHandlers, removeBackups } = await import("./migration/run.js");
     const { next, ...known } = await loadMigration(forward, place, context);
     const { restoreObstacles } = await import("./migration/channels.js");
     const { network, records } = await readProgress(context);
@@ -108,7 +106,8 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
     const migration: Migration = { ...known, network };
     const left = "refused" in agreed ? agreed : remainingPhases(way, record);
     const phases = "phases" in left ? left.phases : [];
-    const blockers = "refused" in left ? [left.refused] : record ? [] : await obstacles(migration);
+    const blockers =
+      "refused" in left ? [left.refused] : record ? [] : await findMigrationObstacles(migration);
     if (phases.includes("restore")) blockers.push(...(await restoreObstacles(migration)));
     const report: MigrateReport = {
       stack: place.stack,
@@ -122,7 +121,9 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
     if (blockers.length > 0) return { report, status: 1 };
     const done: Phase[] = [];
     const finish = async () => {
-      await cleanUpMigration(place, migration, way);
+      if (context.plan.data === "delete") await removeBackups(migration);
+      const state = way !== "back" ? unprotectKafka(await exportState(place)) : undefined;
+      if (state) await importState(place, state);
       return { report: { ...report, done }, text: resultText(target, report) };
     };
     // An earlier run may have been interrupted just before the cleanup.
@@ -136,6 +137,8 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
       auditName: target.command,
       audit: { way, phases },
       async apply(withLease) {
+        const writeProgress = (value: MigrationRecord | undefined) =>
+          writeRecord(context, migrationRecord, value);
         const { user, host } = caller();
         const begun = {
           network,
@@ -147,13 +150,13 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
           if (!isDeepStrictEqual((await readProgress(context)).records, records))
             throw new Error("the migration records on the servers were changed concurrently");
           // Sync the record first. Otherwise a second interruption could leave three different records on the servers.
-          if (record) await writeProgress(context, record);
+          if (record) await writeProgress(record);
           await runPhases(phases, way, {
-            record: (phase) => writeProgress(context, { ...begun, way, phase }),
-            forget: () => forgetProgress(context),
+            record: (phase) => writeProgress({ ...begun, way, phase }),
+            forget: () => writeProgress(undefined),
             async run(phase) {
-              migration.logProgress(`phase ${phase}`);
-              await work[phase](migration);
+              logProgress(`phase ${phase}`);
+              await phaseHandlers[phase](migration);
               done.push(phase);
             },
           });
@@ -168,21 +171,6 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
     return { report, change };
   },
 };
-
-/**
- * Unprotects ZooKeeper and Kafka in the state, so that `pulumi up` can delete them. Also removes the backups if the
- * stack's data policy is `delete`.
- */
-async function cleanUpMigration(
-  place: StackRef,
-  migration: Migration,
-  way: MigrationDirection,
-): Promise<void> {
-  const { removeBackups: removeCopies } = await import("./migration/run.js");
-  if (migration.context.plan.data === "delete") await removeCopies(migration);
-  const state = way !== "back" ? unprotectKafka(await exportState(place)) : undefined;
-  if (state) await importState(place, state);
-}
 
 /**
  * Loads the network's current plan and its plan after the migration.
@@ -200,9 +188,8 @@ async function loadMigration(
     throw new UsageError(
       `the stack file of ${place.stack} has no Fabric network on ${from}. To resume a migration, restore the stack file that you used to start it`,
     );
-  const target = await loadEditedPlan((written) => migratedStack(way, written), place);
+  const { plan: target } = await loadPlanAndSettings(place, (written) => migratedStack(way, written));
   if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");
-  const { readOperations } = await import("./operations.js");
   const { administrators, channels, orderers } = await readOperations(place);
   if (!administrators)
     throw new UsageError(
@@ -212,17 +199,7 @@ async function loadMigration(
   const { tlsCaCertificate } = orderers;
   const next = linesToChange(way, readFileSync(place.file, "utf8"));
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
-  return {
-    way,
-    context,
-    target,
-    genesisHashes,
-    systemChannel,
-    administrators,
-    tlsCaCertificate,
-    logProgress,
-    next,
-  };
+  return { way, context, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, next };
 }
 
 /** Returns the stack configuration after the migration. */
@@ -234,8 +211,7 @@ function migratedStack(way: ForwardDirection, written: RawStackConfig): RawStack
 /** Formats the planned phases, or the reasons for a refusal. */
 function intentText({ from, to }: Target, { stack, way, phases, obstacles }: MigrateReport): string {
   const where = way === "back" ? `back to ${from}` : `from ${from} to ${to}`;
-  if (obstacles.length > 0)
-    return [`stack ${stack} cannot migrate ${where}:`, ...obstacles.map((one) => `  ${one}`), ""].join("\n");
+  if (obstacles.length > 0) return `${listText(`stack ${stack} cannot migrate ${where}:`, obstacles)}\n`;
   return phases.length === 0
     ? `stack ${stack} already uses ${to}\n`
     : `stack ${stack}: migrate ${where}: ${phases.join(", ")}\n`;
@@ -244,7 +220,7 @@ function intentText({ from, to }: Target, { stack, way, phases, obstacles }: Mig
 /** Formats the result and the remaining manual steps. */
 function resultText({ from, to }: Target, { stack, way, next }: MigrateReport): string {
   if (way === "back") return `stack ${stack} was rolled back to ${from}\n`;
-  return `${[`stack ${stack} now uses ${to}. Edit the stack file as follows and run pulumi up:`, ...next].join("\n  ")}\n`;
+  return `${listText(`stack ${stack} now uses ${to}. Edit the stack file as follows and run pulumi up:`, next)}\n`;
 }
 
 /** Callbacks that run and record phases. */
@@ -277,15 +253,22 @@ const onlyKafka = /consortium:(fabric:(ZooKeeper|Kafka)|pki:MessagingPki)\$/;
  * Unprotects the ZooKeeper and Kafka resources, so that `pulumi up` can delete them. Returns undefined if none is
  * protected. Their volumes are retained on the servers.
  */
-export function unprotectKafka({ deployment, ...state }: StateExport): StateExport | undefined {
-  const resources = deployment?.resources ?? [];
-  const held = resources.filter(({ urn, protect }) => protect && onlyKafka.test(urn));
-  if (held.length === 0) return undefined;
-  return {
-    ...state,
-    deployment: {
-      ...deployment,
-      resources: resources.map((one) => (held.includes(one) ? { ...one, protect: false } : one)),
-    },
-  };
+export function unprotectKafka(state: StateExport): StateExport | undefined {
+  const held = resourcesOf(state).filter(({ urn, protect }) => protect && onlyKafka.test(urn));
+  return held.length === 0 ? undefined : withChanges(state, held, { protect: false });
+}
+
+/** Reads every server's record. @throws UsageError when the servers belong to no network, or to several */
+async function readProgress(context: CommandContext): Promise<{
+  readonly network: string;
+  readonly records: Readonly<Record<string, MigrationRecord | undefined>>;
+}> {
+  const { stack } = context.plan;
+  const parsed = await readRecord<MigrationRecord>(context, migrationRecord);
+  const { network } = mergeNetworkRecords(stack, parsed);
+  const records = context.plan.servers.map(({ name }, index) => {
+    const record = parsed[index]?.record;
+    return [name, record?.network === network ? record : undefined] as const;
+  });
+  return { network, records: Object.fromEntries(records) };
 }

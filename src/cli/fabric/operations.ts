@@ -1,24 +1,19 @@
 import { lastLines } from "../../runtime/process.js";
 import type { Operations } from "../../steps/fabric/specs.js";
 import { UsageError } from "../cli-command.js";
-import { attemptPulumi } from "../operations/pulumi.js";
+import { callBackend } from "../operations/pulumi.js";
 import type { StackRef } from "../operations/stack-ref.js";
 
 /**
  * Reads the secret stack output `operations`, which day-2 commands need to operate a Fabric network.
  * @throws UsageError when the stack cannot be read, was never deployed, or has no Fabric network.
  */
-export async function readOperations(
-  { stack, folder }: Pick<StackRef, "stack" | "folder">,
-  timeoutSeconds = 120,
-): Promise<Operations> {
-  const done = await attemptPulumi(
-    ["stack", "output", "operations", "--json", "--show-secrets", "--non-interactive"],
-    { stack, folder, timeoutSeconds },
-  );
+export async function readOperations(place: StackRef, timeoutSeconds = 120): Promise<Operations> {
+  const args = ["stack", "output", "operations", "--json", "--show-secrets"];
+  const done = await callBackend(args, { ...place, timeoutSeconds });
   if (done.code !== 0)
     throw new UsageError(
-      `cannot read the output "operations" of stack ${stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
+      `cannot read the output "operations" of stack ${place.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
     );
   return requireFabricOperations(JSON.parse(done.stdout) as StackOperations);
 }

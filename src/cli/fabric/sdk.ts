@@ -44,10 +44,10 @@ export const sdk: CliCommand<SdkOptions> = {
   json: "print the result as JSON {folder, organization, user, files}",
   async run({ place, options }, organization: string) {
     const operations = await readOperations(place);
-    const profiles = await runPulumi(["stack", "output", "connectionProfiles", "--json", "--show-secrets"], {
-      stack: place.stack,
-      folder: place.folder,
-    });
+    const profiles = await runPulumi(
+      ["stack", "output", "connectionProfiles", "--json", "--show-secrets"],
+      place,
+    );
     const application = applicationOf(operations, JSON.parse(profiles), organization, options.user);
     await requireEmpty(options.out);
     const { user } = application;

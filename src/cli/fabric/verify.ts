@@ -3,7 +3,9 @@ import type { Operations } from "../../steps/fabric/specs.js";
 import type { PeerReading, Verification } from "../../steps/fabric/verification.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
+import { joinLines } from "../output/output.js";
 import { table } from "../output/table.js";
+import { readOperations } from "./operations.js";
 
 const details = `
 Queries two account balances on each of the stack's peers in the channel and compares the results. The chaincode must
@@ -64,8 +66,6 @@ export const verify: CliCommand<VerifyOptions> = {
   dryRun: "with --write, show the transfer without submitting it",
   json: "print the report as JSON",
   async run({ place, options }) {
-    // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
-    const { readOperations } = await import("./operations.js");
     const operations = await readOperations(place);
     const apply = async () => {
       const report = await runVerify(operations, options).catch(asUsageError);
@@ -99,6 +99,7 @@ function parsePositiveInteger(text: string): number {
 
 /** Reads the balances. With `write`, transfers and reads them again. @throws UsageError if there is no chaincode */
 async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {
+  // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
   const { readEverywhere, transfer } = await import("../../steps/fabric/verification.js");
   const verification = verificationOf(operations, options);
   const { from, to, amount } = options;
@@ -112,31 +113,19 @@ async function runVerify(operations: Operations, options: VerifyOptions): Promis
   const expected = afterTransfer(before[0]?.values ?? {}, options);
   await transfer(verification, amount);
   const readings = await readEverywhere(verification, expected);
-  return {
-    ...subject,
-    transfer: { from, to, amount },
-    expected,
-    readings,
-    agree: peersAgree(readings, expected),
-  };
+  const agree = peersAgree(readings, expected);
+  return { ...subject, transfer: { from, to, amount }, expected, readings, agree };
 }
 
 /** Builds the verification from the options. */
 export function verificationOf(operations: Operations, options: VerifyOptions): Verification {
-  const channel = options.channel
-    ? operations.channels.find(({ name }) => name === options.channel)
-    : operations.channels[0];
-  if (!channel)
-    throw new UsageError(
-      `no channel${options.channel ? ` ${options.channel}` : ""}; the stack has: ${operations.channels.map(({ name }) => name).join(", ") || "none"}`,
-    );
-  const chaincode = options.chaincode
-    ? channel.chaincodes.find(({ name }) => name === options.chaincode)
-    : channel.chaincodes[0];
-  if (!chaincode)
-    throw new UsageError(
-      `no chaincode${options.chaincode ? ` ${options.chaincode}` : ""} in ${channel.name}; it has: ${channel.chaincodes.map(({ name }) => name).join(", ") || "none"}`,
-    );
+  const channel = selectNamed(operations.channels, "channel", options.channel, "; the stack has");
+  const chaincode = selectNamed(
+    channel.chaincodes,
+    "chaincode",
+    options.chaincode,
+    ` in ${channel.name}; it has`,
+  );
   return {
     operations,
     channel: channel.name,
@@ -144,6 +133,19 @@ export function verificationOf(operations: Operations, options: VerifyOptions): 
     accounts: [options.from, options.to],
     deadlineSeconds: options.deadline,
   };
+}
+
+/** Returns the item with this name, by default the first. @throws UsageError that lists the names after `intro` */
+function selectNamed<Item extends { readonly name: string }>(
+  items: readonly Item[],
+  kind: string,
+  name: string | undefined,
+  intro: string,
+): Item {
+  const found = name ? items.find((one) => one.name === name) : items[0];
+  if (found) return found;
+  const names = items.map((one) => one.name).join(", ") || "none";
+  throw new UsageError(`no ${kind}${name ? ` ${name}` : ""}${intro}: ${names}`);
 }
 
 /** Returns the expected values after a transfer. @throws UsageError when a balance is not a number */
@@ -187,11 +189,10 @@ export function verificationText(report: VerifyReport): string {
   const verdict = report.agree
     ? `all ${report.readings.length} peers agree`
     : `the peers do not agree${desired ? `, expected ${desired.join(" ")}` : ""}. On their servers, run: docker logs --tail 50 ${report.stack}-<peer>`;
-  return [
+  return joinLines(
     `${report.channel} / ${report.chaincode} of stack ${report.stack}`,
-    ...(sent ? [`sent ${sent.amount} from ${sent.from} to ${sent.to}`] : []),
-    ...table(rows),
+    sent !== undefined && `sent ${sent.amount} from ${sent.from} to ${sent.to}`,
+    table(rows),
     verdict,
-    "",
-  ].join("\n");
+  );
 }

@@ -11,8 +11,7 @@ import { changedPaths } from "../../topology/kubernetes/as-applied.js";
 import { podsOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { TargetDrift } from "../command-hooks.js";
-import type { StateExport } from "../operations/state.js";
-import { revealSecrets } from "../operations/state-secrets.js";
+import { revealSecrets, type StateExport } from "../operations/state.js";
 import { listStackObjects } from "./labelled.js";
 
 /** Compares a cluster with the objects in a state whose secrets are in plain text. @throws ClusterError */
@@ -34,10 +33,8 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
       "missing",
       'see "Lost records" in docs/networks/kubernetes.md',
     );
-  for (const { name, remedy } of await terminatingClaims(
-    target,
-    plan.cluster.pods.map((pod) => pod.name),
-  ))
+  const podNames = plan.cluster.pods.map(({ name }) => name);
+  for (const { name, remedy } of await terminatingClaims(target, podNames))
     differs(`PersistentVolumeClaim ${name}`, "bound", "being deleted", remedy);
   const hibernated = records?.hibernation !== undefined;
   await Promise.all([
@@ -70,12 +67,9 @@ export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExpor
         );
     }),
   ]);
+  const workloads = applied.filter(({ kind }) => kind === "StatefulSet" || kind === "Deployment");
   for (const { name } of await listStackObjects(plan, "StatefulSet", "Deployment"))
-    if (
-      !applied.some(
-        ({ kind, metadata }) => metadata.name === name && (kind === "StatefulSet" || kind === "Deployment"),
-      )
-    )
+    if (!workloads.some(({ metadata }) => metadata.name === name))
       differs(
         name,
         "absent",

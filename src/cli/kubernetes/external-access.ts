@@ -13,16 +13,9 @@ export async function externalAccessFindings(
   const found = running.map(async ({ name }): Promise<StatusFinding[]> => {
     const address = outside[name];
     const problem = address && (await probeExternalAddress(address, name));
-    return problem
-      ? [
-          {
-            level: "warn",
-            subject: name,
-            says: `unreachable at ${address}: ${problem}`,
-            alarm: "outside-address",
-          },
-        ]
-      : [];
+    if (!problem) return [];
+    const says = `unreachable at ${address}: ${problem}`;
+    return [{ level: "warn", subject: name, says, alarm: "outside-address" }];
   });
   return (await Promise.all(found)).flat();
 }

@@ -20,21 +20,23 @@ import { clusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
 import { acceptInCluster } from "../../steps/kubernetes/stored-state.js";
 import { escapeDollars } from "../../topology/kubernetes/containers.js";
 import { configuredPodImages } from "../../topology/kubernetes/images.js";
-import { podOf } from "../../topology/kubernetes/pods.js";
+import { podOf, podsOf, volumeMiB } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { describeDeploymentTarget } from "../../topology/placement/addresses.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import { UsageError } from "../cli-command.js";
 import type { ServerImages } from "../operations/images-read.js";
 import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
 import type { Replacement } from "../operations/replacement.js";
 import { networkOf, type StateExport } from "../operations/state.js";
+import { sizeText } from "../output/size.js";
+import { table } from "../output/table.js";
 import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";
 import { clusterDrift } from "./drift.js";
 import { inspectPods } from "./inspect.js";
 import { listStackObjects } from "./labelled.js";
 import { measurePods } from "./stats.js";
-import { podSummary } from "./summary.js";
 
 /** Returns the operations for a stack on a cluster. */
 export function clusterOperations(plan: ClusterPlan): TargetOperations {
@@ -43,23 +45,22 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
     preflight: async (_services, settings, network) => [
       await checkCluster(clusterCheckSpec(plan, configuredPodImages(settings.images), network)),
     ],
-    requireOwnership: () => requireOwnNamespace(plan),
-    requireDurableVolumes: (services) => requireClaims(plan, services),
+    async requireOwnership() {
+      const reason = await checkNamespaceOwner(plan);
+      if (reason !== undefined) throw new UsageError(reason);
+    },
+    requireDurableVolumes: (services) => refuseTerminatingClaims(plan.cluster.target, podNames(services)),
     findings: async (services) =>
       (await Promise.all([claimFindings(plan, services), namespaceFindings(plan)])).flat(),
     inspect: (_connections, services, subjects) => inspectPods(plan.cluster, services, subjects),
     measure: async (services) => ({ stack: plan.stack, servers: [], ...(await measurePods(plan, services)) }),
     async listImages(services) {
       const { servers, away } = await inspectPods(plan.cluster, services, []);
-      const held = new Map<string, ServerImages>();
-      for (const [pod, { containers }] of Object.entries(servers))
-        held.set(pod, {
-          containers: new Map(
-            containers.filter(({ image }) => image).map(({ name, image }) => [name, image]),
-          ),
-          images: new Map(),
-        });
-      return { held, away };
+      const held = Object.entries(servers).map(([pod, { containers }]): [string, ServerImages] => {
+        const ids = containers.filter(({ image }) => image).map(({ name, image }) => [name, image] as const);
+        return [pod, { containers: new Map(ids), images: new Map() }];
+      });
+      return { held: new Map(held), away };
     },
     async detectDrift({ state, missing }) {
       if (!state) throw new UsageError(`drift detection on a cluster requires the state, but ${missing}`);
@@ -68,7 +69,7 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
     findRetained: (_place, state) => findRetainedInCluster(plan, state),
     // The containers of a pod stop and start together.
     separateSidecars: () => [],
-    dropState: (service, { command }) => runOneOffPod(podOf(plan, service.server), command, dropSeconds),
+    dropState: (service, { command }) => runOneOffPod(podOf(plan, service.server), command),
     resetMember: ({ service, way }) => resetPodMember(plan, service.server, way),
   };
 }
@@ -90,12 +91,7 @@ async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Pro
   };
 }
 
-const podsOf = (services: readonly PlannedService[]) => [...new Set(services.map(({ server }) => server))];
-
-/** Checks the PVCs before a command terminates pods. @throws ClusterError when a service's PVC is being deleted */
-async function requireClaims({ cluster }: ClusterPlan, services: readonly PlannedService[]): Promise<void> {
-  await refuseTerminatingClaims(cluster.target, podsOf(services));
-}
+const podNames = (services: readonly PlannedService[]) => [...new Set(services.map(({ server }) => server))];
 
 /** Returns a `status` finding for each PVC that is being deleted. */
 async function claimFindings(
@@ -103,7 +99,7 @@ async function claimFindings(
   services: readonly PlannedService[],
 ): Promise<StatusFinding[]> {
   try {
-    const found = await terminatingClaims(cluster.target, podsOf(services));
+    const found = await terminatingClaims(cluster.target, podNames(services));
     return found.map((claim) => ({
       level: "bad",
       subject: claim.pod,
@@ -119,11 +115,7 @@ async function claimFindings(
  * Runs a command once, in a copy of a stopped pod with its volumes, files and sidecars.
  * @throws Error with the last log lines when it fails
  */
-async function runOneOffPod(
-  stopped: Pod,
-  command: readonly string[],
-  deadlineSeconds: number,
-): Promise<void> {
+async function runOneOffPod(stopped: Pod, command: readonly string[]): Promise<void> {
   const { cluster } = stopped;
   const api = await connectApi(cluster);
   const { workload } = await findPod(stopped);
@@ -150,7 +142,7 @@ async function runOneOffPod(
   });
   try {
     await waitUntil({
-      deadlineSeconds,
+      deadlineSeconds: dropSeconds,
       logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
       async probe() {
         const phase = (await api.get<V1Pod>(path))?.status?.phase;
@@ -180,12 +172,6 @@ async function checkNamespaceOwner({ stack, cluster }: ClusterPlan): Promise<str
     : `namespace ${cluster.target.namespace} belongs to stack ${holder}, not ${stack}. Correct cluster.namespace`;
 }
 
-/** Guards mutating commands. @throws UsageError if the namespace does not belong to this stack */
-async function requireOwnNamespace(plan: ClusterPlan): Promise<void> {
-  const reason = await checkNamespaceOwner(plan);
-  if (reason !== undefined) throw new UsageError(reason);
-}
-
 /** Reports a namespace that this stack does not own. An unreachable cluster is ignored: it already has a finding. */
 async function namespaceFindings(plan: ClusterPlan): Promise<StatusFinding[]> {
   const says = await checkNamespaceOwner(plan).catch(() => undefined);
@@ -212,5 +198,24 @@ async function resetPodMember(plan: ClusterPlan, name: string, way: Replacement[
     main.name,
     main.volumes.map((volume) => volume.name),
     cluster,
+  );
+}
+
+const MiB = 1024 ** 2;
+
+/** Formats the planned services and resource limits, one line per container. */
+function podSummary(plan: ClusterPlan): string {
+  const rows = podsOf(plan).flatMap(({ name, main, sidecars }) =>
+    [main, ...sidecars].map((service) => [
+      name,
+      String(service.limits.cpus),
+      sizeText(service.limits.memoryMiB * MiB),
+      service.volumes.map(() => sizeText(volumeMiB(plan, service) * MiB)).join(" + ") || "-",
+      service.name,
+    ]),
+  );
+  const title = `stack ${plan.stack}, tier ${plan.tier}, data ${plan.data}: ${plan.services.length} services in ${describeDeploymentTarget(plan)}`;
+  return [title, ...table([["pod", "cpus", "memory", "disk", "service"], ...rows], { indent: "  " })].join(
+    "\n",
   );
 }

@@ -19,16 +19,8 @@ export async function measurePods(plan: ClusterPlan, services: readonly PlannedS
     try {
       if (!(await livePod(pod))) return [];
       const { stdout } = await runInPod(pod, container, ["sh", "-c", script]);
-      return [
-        {
-          service,
-          server,
-          container,
-          cpusLimit: limits.cpus,
-          memoryLimitBytes: limits.memoryMiB * 1024 ** 2,
-          ...readCounters(stdout),
-        },
-      ];
+      const configured = { cpusLimit: limits.cpus, memoryLimitBytes: limits.memoryMiB * 1024 ** 2 };
+      return [{ service, server, container, ...configured, ...readCounters(stdout) }];
     } catch (error) {
       // An image may have no shell, as is usual for chaincodes.
       if (messageOf(error).includes("executable file not found"))

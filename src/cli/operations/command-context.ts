@@ -1,5 +1,4 @@
 import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
-import type { ContainerState } from "../../runtime/docker/container-state.js";
 import type { Action, Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { withClient } from "../../steps/gates/client-port.js";
@@ -13,6 +12,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { Wave } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
+import { listText } from "../output/output.js";
 
 /** A stack's plan and the connections to its servers, for commands that start and stop services. */
 export interface CommandContext {
@@ -72,38 +72,44 @@ export function secondsSince(begun: number): number {
   return Math.round((Date.now() - begun) / 100) / 10;
 }
 
+/** Services by the state of their containers, each in the given order. */
+export interface ServicesByState {
+  /** Includes containers that Docker or Kubernetes is trying to run. */
+  readonly running: readonly PlannedService[];
+  readonly stopped: readonly PlannedService[];
+  /** Services without a container. */
+  readonly absent: readonly PlannedService[];
+}
+
+const activeStatuses = ["running", "restarting", "paused", "waiting", "unknown"];
+
 /**
- * Queries the services' container states in parallel and returns them by service name.
+ * Queries the services' container states in parallel.
  * @throws UsageError that lists every unreachable server, because changes require the complete state.
  */
 export async function queryContainerStates(
   services: readonly PlannedService[],
   { plan, runtime }: CommandContext,
-): Promise<ReadonlyMap<string, ContainerState>> {
+): Promise<ServicesByState> {
   const problems = new Map<string, string>();
   const states = await Promise.all(
-    services.map(async (service): Promise<[string, ContainerState][]> => {
+    services.map(async (service): Promise<keyof ServicesByState | undefined> => {
       const server = serverOf(plan, service);
       try {
-        return [[service.name, await (await runtime.to({ ...service, server })).state()]];
+        const { status } = await (await runtime.to({ ...service, server })).state();
+        if (status === "absent") return status;
+        return activeStatuses.includes(status) ? "running" : "stopped";
       } catch (error) {
         if (plan.cluster) throw error;
-        problems.set(
-          server.name,
-          isUnreachable(error) ? messageOf(error) : `${server.name}: ${messageOf(error)}`,
-        );
-        return [];
+        problems.set(server.name, `${isUnreachable(error) ? "" : `${server.name}: `}${messageOf(error)}`);
+        return undefined;
       }
     }),
   );
   if (problems.size > 0)
     throw new UsageError(
-      ["not every server could be queried, so nothing was changed", ...problems.values()].join("\n  "),
+      listText("not every server could be queried, so nothing was changed", [...problems.values()]),
     );
-  return new Map(states.flat());
-}
-
-/** Checks whether the container is running, or whether Docker or Kubernetes is trying to run it. */
-export function isActive({ status }: ContainerState): boolean {
-  return ["running", "restarting", "paused", "waiting", "unknown"].includes(status);
+  const having = (state: keyof ServicesByState) => services.filter((_, index) => states[index] === state);
+  return { running: having("running"), stopped: having("stopped"), absent: having("absent") };
 }

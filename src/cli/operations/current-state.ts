@@ -18,11 +18,9 @@ import { networkOf, type StateExport } from "./state.js";
  */
 export async function readCurrentState(place: StackRef, plan: Plan): Promise<StateExport> {
   const state = await exportState(place);
-  const spec = revisionSpec(plan, state);
-  if (spec)
-    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
-      throw error instanceof StaleStateError ? error : new UsageError(messageOf(error));
-    });
+  await requireCurrentState(plan, state).catch((error: unknown) => {
+    throw error instanceof StaleStateError ? error : new UsageError(messageOf(error));
+  });
   return state;
 }
 
@@ -31,11 +29,14 @@ export async function readCurrentState(place: StackRef, plan: Plan): Promise<Sta
  * @throws UsageError if the state is stale, because every remedy would then undo a newer update
  */
 export async function refuseStaleComparison(plan: Plan, state: StateExport): Promise<void> {
+  await requireCurrentState(plan, state).catch((error: unknown) => {
+    if (error instanceof StaleStateError) throw new UsageError(error.message);
+  });
+}
+
+async function requireCurrentState(plan: Plan, state: StateExport): Promise<void> {
   const spec = revisionSpec(plan, state);
-  if (spec)
-    await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
-      if (error instanceof StaleStateError) throw new UsageError(error.message);
-    });
+  if (spec) await withRevisionStores(spec, (stores) => requireCurrent(spec, stores));
 }
 
 /** Deletes the revision record on the servers, so that this state counts as current. @throws Error if one is down */

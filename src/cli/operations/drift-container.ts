@@ -5,8 +5,7 @@ import { formatPrivileges } from "../../topology/drift/privileges.js";
 import type { ContainerSettings, DesiredContainer } from "../../topology/drift/types.js";
 import { knownRoles, traitsOf } from "../../topology/networks.js";
 import { sha256 } from "../../topology/sha256.js";
-import type { StateResource } from "./state.js";
-import { holdsSecret, revealSecrets } from "./state-secrets.js";
+import { holdsSecret, revealSecrets, type StateResource } from "./state.js";
 
 /** Inputs of a container, as `components/service` writes them to the state. */
 interface ContainerInputs {
@@ -76,34 +75,22 @@ function secretSettings(inputs: StateResource["inputs"] = {}): Pick<DesiredConta
 
 /** Builds the desired container from its inputs in the state. Secrets are in plain text and flagged. */
 export function containerFromState(server: string, { id, inputs }: StateResource): DesiredContainer {
-  const { uploads, ...rest } = inputs ?? {};
+  const given = revealSecrets(inputs ?? {}) as ContainerInputs;
   const {
-    name,
     image,
     entrypoints,
     command,
     user,
-    privileged,
-    capabilities,
-    devices,
-    securityOpts,
-    pidMode,
-    envs = [],
-    hosts = [],
     volumes = [],
     labels = [],
-    networkMode = "default",
     networksAdvanced = [],
     ports = [],
-    memory = 0,
-    cpus = "0",
-    restart = "no",
-  } = revealSecrets(rest) as ContainerInputs;
+  } = given;
   const label = (desired: string) => labels.find((one) => one.label === desired)?.value;
   const spec = label(labelKey.spec);
   return {
     server,
-    name,
+    name: given.name,
     ...(id === undefined ? {} : { id }),
     settings: {
       ...(image === undefined ? {} : { image }),
@@ -112,25 +99,25 @@ export function containerFromState(server: string, { id, inputs }: StateResource
       ...(command === undefined ? {} : { command }),
       ...(user === undefined ? {} : { user }),
       rights: formatPrivileges({
-        privileged,
-        added: capabilities?.adds,
-        dropped: capabilities?.drops,
-        devices: devices?.map(({ hostPath, containerPath, permissions }) => ({
+        privileged: given.privileged,
+        added: given.capabilities?.adds,
+        dropped: given.capabilities?.drops,
+        devices: given.devices?.map(({ hostPath, containerPath, permissions }) => ({
           from: hostPath,
           path: containerPath,
           permissions,
         })),
-        securityOptions: securityOpts,
-        pidMode,
+        securityOptions: given.securityOpts,
+        pidMode: given.pidMode,
       }),
-      env: parseKeyValuePairs(envs, "="),
-      hosts: Object.fromEntries(hosts.map(({ host, ip }) => [host, ip])),
+      env: parseKeyValuePairs(given.envs ?? [], "="),
+      hosts: Object.fromEntries((given.hosts ?? []).map(({ host, ip }) => [host, ip])),
       volumes: Object.fromEntries(
         volumes.flatMap(({ volumeName, containerPath }) =>
           volumeName === undefined ? [] : [[containerPath, volumeName]],
         ),
       ),
-      network: networkMode,
+      network: given.networkMode ?? "default",
       ...(networksAdvanced.length > 0
         ? {
             bridges: networksAdvanced.map((one) => one.name),
@@ -140,12 +127,12 @@ export function containerFromState(server: string, { id, inputs }: StateResource
           }
         : {}),
       ...bindsOf(volumes),
-      memoryMiB: memory,
-      cpus: Number(cpus),
-      restart,
+      memoryMiB: given.memory ?? 0,
+      cpus: Number(given.cpus ?? 0),
+      restart: given.restart ?? "no",
     },
     ...secretSettings(inputs),
-    files: filesOf(revealSecrets(uploads) as ContainerInputs["uploads"], label(labelKey.role) ?? ""),
+    files: filesOf(given.uploads, label(labelKey.role) ?? ""),
   };
 }
 

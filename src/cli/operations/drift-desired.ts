@@ -1,17 +1,23 @@
 import { markerHashOf } from "../../topology/drift/marker.js";
 import type { Desired, DesiredHost } from "../../topology/drift/types.js";
 import { containerFromState } from "./drift-container.js";
-import { nameIn, networkOf, type StateExport, type StateResource, serverOf, stepsOf } from "./state.js";
-import { revealSecrets } from "./state-secrets.js";
+import {
+  networkOf,
+  preparationsIn,
+  resourcesOf,
+  revealSecrets,
+  type StateExport,
+  type StateResource,
+  serverOf,
+  stepsOf,
+} from "./state.js";
 
 /**
  * Builds the desired server state from the Pulumi state: containers, images, volumes and host preparation. Files that
  * contain keys are compared only if the export has secrets in plain text.
  */
 export function desiredFromState(stack: string, state: StateExport): Desired {
-  const resources = (state.deployment?.resources ?? []).filter(
-    (one) => one.delete !== true && one.pendingReplacement !== true,
-  );
+  const resources = resourcesOf(state).filter((one) => !one.delete && !one.pendingReplacement);
   const network = networkOf(state);
   const ofType = (type: string) =>
     resources.flatMap((resource) => {
@@ -26,20 +32,16 @@ export function desiredFromState(stack: string, state: StateExport): Desired {
     ),
     images: ofType("docker:index/remoteImage:RemoteImage").map(({ server, resource }) => {
       const id = resource.outputs?.imageId;
-      return {
-        server,
-        reference: String(resource.inputs?.name),
-        ...(typeof id === "string" ? { id } : {}),
-      };
+      return { server, reference: String(resource.inputs?.name), ...(typeof id === "string" ? { id } : {}) };
     }),
     volumes: ofType("docker:index/volume:Volume").map(({ server, resource }) => ({
       server,
       name: String(resource.inputs?.name),
     })),
-    bridges: ofType("docker:index/network:Network").map(({ server, resource }) => ({
-      server,
-      ...bridgeOf(revealSecrets(resource.inputs) as BridgeInputs),
-    })),
+    bridges: ofType("docker:index/network:Network").map(({ server, resource }) => {
+      const { name, ipamConfigs = [] } = revealSecrets(resource.inputs) as BridgeInputs;
+      return { server, name, subnet: ipamConfigs[0]?.subnet ?? "" };
+    }),
     hosts: hostsOf(resources, state),
   };
 }
@@ -48,10 +50,6 @@ export function desiredFromState(stack: string, state: StateExport): Desired {
 interface BridgeInputs {
   readonly name: string;
   readonly ipamConfigs?: readonly { readonly subnet?: string }[];
-}
-
-function bridgeOf({ name, ipamConfigs = [] }: BridgeInputs) {
-  return { name, subnet: ipamConfigs[0]?.subnet ?? "" };
 }
 
 /** Returns each prepared server with the checksum of its preparation script and its bootstrapped quorums. */
@@ -65,18 +63,11 @@ function hostsOf(resources: readonly StateResource[], state: StateExport): Desir
       };
       return members.map(({ server }) => ({ quorum: name, server: server.name }));
     });
-  return resources.flatMap((resource) => {
-    const name = nameIn(resource.urn);
-    if (resource.type !== "command:remote:Command" || !name.endsWith("-prepare")) return [];
-    const server = name.slice(0, -"-prepare".length);
-    const stdin = revealSecrets(resource.inputs?.stdin);
-    const script = typeof stdin === "string" ? markerHashOf(stdin, "prepare") : undefined;
-    return [
-      {
-        server,
-        ...(script === undefined ? {} : { script }),
-        formed: [...new Set(bootstrapped.filter((one) => one.server === server).map(({ quorum }) => quorum))],
-      },
+  return preparationsIn(resources).map(({ server, script: text }) => {
+    const script = text === undefined ? undefined : markerHashOf(text, "prepare");
+    const formed = [
+      ...new Set(bootstrapped.filter((one) => one.server === server).map(({ quorum }) => quorum)),
     ];
+    return { server, ...(script === undefined ? {} : { script }), formed };
   });
 }

@@ -54,12 +54,10 @@ export function mergeHibernationRecords(stack: string, found: readonly Hibernati
   return { network, ...(latest ? { record: latest } : {}) };
 }
 
-/** Writes the record on every server, or into the namespace. */
-export function saveHibernationRecord(context: CommandContext, record: Hibernation): Promise<void> {
+/** Writes the record on every server or into the namespace, or removes it if `record` is undefined. */
+export function writeHibernationRecord(
+  context: CommandContext,
+  record: Hibernation | undefined,
+): Promise<void> {
   return writeRecord(context, hibernation, record);
-}
-
-/** Removes the record from every server, or from the namespace. */
-export function deleteHibernationRecord(context: CommandContext): Promise<void> {
-  return writeRecord(context, hibernation, undefined);
 }

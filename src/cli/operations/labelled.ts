@@ -4,6 +4,7 @@ import { dockerOf } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { UsageError } from "../cli-command.js";
+import { listText } from "../output/output.js";
 
 /** Kinds of a stack's Docker objects that can be left behind on a server. */
 export type LabelledKind = "container" | "network" | "volume";
@@ -17,43 +18,29 @@ export interface Labelled {
   readonly role: string | undefined;
 }
 
-const fields = `{{.Label "${labelKey.network}"}}|{{.Label "${labelKey.role}"}}`;
+/** The Docker commands for each kind of object, and the template field that holds its name. */
+const commands: Readonly<Record<LabelledKind, Record<"list" | "name" | "remove", string>>> = {
+  // `-v` also removes the anonymous volumes, which an image's VOLUME line creates. Named volumes stay.
+  container: { list: "ps -a", name: "Names", remove: "rm -f -v" },
+  network: { list: "network ls", name: "Name", remove: "network rm" },
+  volume: { list: "volume ls", name: "Name", remove: "volume rm" },
+};
 
-/** Lists all containers with the stack's label, running or not. @throws UsageError when a query fails */
-export function listStackContainers(stack: string, servers: readonly SshHost[]): Promise<Labelled[]> {
-  return listLabelled(stack, servers, (filter) => `ps -a ${filter} --format '{{.Names}}|${fields}'`);
-}
-
-/** Lists all volumes with the stack's label. @throws UsageError when a query fails */
-export function listStackVolumes(stack: string, servers: readonly SshHost[]): Promise<Labelled[]> {
-  return listLabelled(stack, servers, (filter) => `volume ls ${filter} --format '{{.Name}}|${fields}'`);
-}
-
-/** Lists all Docker networks with the stack's label. @throws UsageError when a query fails */
-export function listStackBridges(stack: string, servers: readonly SshHost[]): Promise<Labelled[]> {
-  return listLabelled(stack, servers, (filter) => `network ls ${filter} --format '{{.Name}}|${fields}'`);
-}
-
-async function listLabelled(
+/** Lists the objects with the stack's label, including stopped containers. @throws UsageError when a query fails */
+export async function listLabelled(
+  kind: LabelledKind,
   stack: string,
   servers: readonly SshHost[],
-  words: (filter: string) => string,
 ): Promise<Labelled[]> {
-  const filter = `--filter ${quote(`label=${labelKey.stack}=${stack}`)}`;
-  const responses = await runOnEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words(filter)}`);
+  const format = `{{.${commands[kind].name}}}|{{.Label "${labelKey.network}"}}|{{.Label "${labelKey.role}"}}`;
+  const words = `${commands[kind].list} --filter ${quote(`label=${labelKey.stack}=${stack}`)} --format '${format}'`;
+  const responses = await runOnEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words}`);
   refuseErrors("not every server could be queried, so nothing was changed", responses);
   return responses.lines.map(({ server, line }) => {
     const [name = "", network, role] = line.split("|");
     return { server, name, network: network || undefined, role: role || undefined };
   });
 }
-
-const removal: Readonly<Record<LabelledKind, string>> = {
-  // Also removes the anonymous volumes, which an image's VOLUME line creates. Named volumes stay.
-  container: "rm -f -v",
-  network: "network rm",
-  volume: "volume rm",
-};
 
 /**
  * Removes containers, Docker networks or volumes by name, on all servers in parallel.
@@ -67,7 +54,7 @@ export async function removeLabelled(
   const touched = servers.filter(({ name }) => found.some(({ server }) => server === name));
   const responses = await runOnEveryServer(touched, ({ name: server, ssh }) => {
     const names = found.filter((one) => one.server === server).map(({ name }) => quote(name));
-    return `${dockerOf(ssh.user)} ${removal[kind]} ${names.join(" ")}`;
+    return `${dockerOf(ssh.user)} ${commands[kind].remove} ${names.join(" ")}`;
   });
   refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, responses);
 }
@@ -80,5 +67,5 @@ function runOnEveryServer(
 }
 
 function refuseErrors(what: string, { errors }: ServerOutput): void {
-  if (errors.length > 0) throw new UsageError(`${what}\n${errors.map((line) => `  ${line}`).join("\n")}`);
+  if (errors.length > 0) throw new UsageError(listText(what, errors));
 }

@@ -1,12 +1,5 @@
 import type { Labelled } from "./labelled.js";
-import {
-  knownBridges,
-  knownContainers,
-  networkOf,
-  type StateExport,
-  type StateResource,
-  serverOf,
-} from "./state.js";
+import { networkOf, resourcesOf, type StateExport, type StateResource, serverOf } from "./state.js";
 
 /** The decision about containers or Docker networks that are not in the state. */
 export interface Orphans {
@@ -15,6 +8,11 @@ export interface Orphans {
   /** Orphans that must not be removed, each with the reason. */
   readonly leave: readonly { readonly found: Labelled; readonly reason: string }[];
 }
+
+const resourceTypes = {
+  container: "docker:index/container:Container",
+  network: "docker:index/network:Network",
+};
 
 /**
  * Decides which of a stack's containers or Docker networks are orphaned. Only those with the state's network ID are
@@ -25,15 +23,18 @@ export function orphans(
   kind: "container" | "network",
   found: readonly Labelled[],
 ): Orphans {
-  const containers = knownContainers(state);
-  const bridges = knownBridges(state);
-  const isKnown = ({ server, name }: Labelled) =>
-    kind === "container" ? containers.has(name) : bridges.has(`${server} ${name}`);
+  // The name of a Docker network is unique only on its server.
+  const keyOf = (server: string | undefined, name: unknown) =>
+    kind === "network" ? `${server} ${name}` : name;
+  // A resource whose replacement was interrupted counts as absent from the state.
+  const known = resourcesOf(state)
+    .filter(({ type, pendingReplacement }) => type === resourceTypes[kind] && !pendingReplacement)
+    .flatMap((one) => [one.inputs?.name, one.outputs?.name].map((name) => keyOf(serverOf(one), name)));
   const network = networkOf(state);
   const remove: Labelled[] = [];
   const leave: { found: Labelled; reason: string }[] = [];
   for (const one of found) {
-    if (isKnown(one)) continue;
+    if (known.includes(keyOf(one.server, one.name))) continue;
     const reason = reasonToLeave(one, network);
     if (reason === undefined) remove.push(one);
     else leave.push({ found: one, reason });
@@ -49,8 +50,8 @@ function reasonToLeave({ network, role }: Labelled, stateNetwork: string | undef
 }
 
 /** Finds pending deletions of images that are still in use. Docker rejects these deletions, so every update fails. */
-export function stuckImageDeletes({ deployment }: StateExport): StateResource[] {
-  const images = (deployment?.resources ?? []).filter(({ type }) => type.endsWith(":RemoteImage"));
+export function stuckImageDeletes(state: StateExport): StateResource[] {
+  const images = resourcesOf(state).filter(({ type }) => type.endsWith(":RemoteImage"));
   const key = (image: StateResource) => `${serverOf(image)} ${image.inputs?.name}`;
   const current = new Set(images.filter((image) => !image.delete).map(key));
   return images.filter((image) => image.delete && current.has(key(image)));

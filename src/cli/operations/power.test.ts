@@ -32,7 +32,7 @@ const commandedRoles = () => [
 
 test("services stop in reverse order, from chaincode to ZooKeeper, and stopped ones are skipped", async () => {
   servers.containers.set("kafka2", { status: "exited" });
-  await stopWaves(waves(), servers.context, () => {}, reported);
+  await stopWaves(waves(), servers.context, reported);
   expect(commandedRoles()).toEqual(["chaincode", "peer", "orderer", "kafka", "zookeeper"]);
   expect(servers.told).toHaveLength(15);
   expect(servers.told).not.toContain("stop kafka2");
@@ -41,7 +41,7 @@ test("services stop in reverse order, from chaincode to ZooKeeper, and stopped o
 
 test("if a service fails to stop, the command fails and does not stop the services of earlier phases", async () => {
   servers.refused.add("orderer0.example.com");
-  await expect(stopWaves(waves(), servers.context, () => {}, reported)).rejects.toThrow(
+  await expect(stopWaves(waves(), servers.context, reported)).rejects.toThrow(
     "stop of orderer0.example.com failed with exit status 1\n  engine is busy",
   );
   expect(commandedRoles()).toEqual(["chaincode", "peer", "orderer"]);
@@ -61,7 +61,7 @@ test("if a service fails to stop, the command fails and does not stop the servic
 test("a start waits until the started services are ready", async () => {
   servers.elect("LFF");
   servers.containers.set("zookeeper3", { status: "exited" });
-  await startWaves(waves("role:zookeeper"), servers.context, () => {}, reported, { again: "" });
+  await startWaves(waves("role:zookeeper"), servers.context, reported, { again: "" });
   expect(servers.told).toEqual(["start zookeeper3"]);
   expect(done).toMatchObject([{ service: "zookeeper3", server: "zk3" }]);
 });

@@ -6,18 +6,15 @@ import { checkStart, prepareStart } from "../../steps/networks.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import type { Wave } from "../../topology/waves.js";
+import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import {
   type CommandContext,
-  isActive,
   queryContainerStates,
   quorumWithClient,
   runServiceAction,
   secondsSince,
 } from "./command-context.js";
-
-/** Prints a progress line. */
-export type ProgressLogger = (line: string) => void;
 
 /** Exit status of a container that was killed after its stop timeout. */
 export const killedExitCode = 137;
@@ -39,12 +36,11 @@ export interface ServiceResult {
 export async function stopWaves(
   waves: readonly Wave[],
   context: CommandContext,
-  logProgress: ProgressLogger,
-  reported: (done: ServiceResult) => void,
+  reported: (done: ServiceResult) => void = () => {},
 ): Promise<void> {
   await operationsOf(context.plan).requireDurableVolumes(waves.flatMap(({ services }) => services));
   for (const wave of [...waves].reverse()) {
-    const running = await listRunningServices(wave.services, context);
+    const { running } = await queryContainerStates(wave.services, context);
     await awaitAll(
       running.map(async (service) => {
         const stopped = await stopOne(service, context);
@@ -84,21 +80,16 @@ export interface StartOptions {
 export async function startWaves(
   waves: readonly Wave[],
   context: CommandContext,
-  logProgress: ProgressLogger,
   reported: (done: ServiceResult) => void,
   { heights = {}, again }: StartOptions,
 ): Promise<void> {
   for (const wave of waves) {
-    const running = new Set(await listRunningServices(wave.services, context));
+    const running = new Set((await queryContainerStates(wave.services, context)).running);
     const stopped = wave.services.filter((service) => !running.has(service));
     await checkStart(context.plan, stopped, heights);
     await prepareStart(context.plan, stopped, heights);
     const begun = Date.now();
-    await awaitAll(
-      stopped.map(async (service) => {
-        await runServiceAction("start", service, context);
-      }),
-    );
+    await awaitAll(stopped.map((service) => runServiceAction("start", service, context)));
     const ready = async (services: readonly PlannedService[], wait: Promise<void>) => {
       await wait;
       const seconds = secondsSince(begun);
@@ -121,20 +112,8 @@ export async function startWaves(
   }
 }
 
-/** Returns the services whose containers are running. */
-export async function listRunningServices(
-  services: readonly PlannedService[],
-  context: CommandContext,
-): Promise<PlannedService[]> {
-  const states = await queryContainerStates(services, context);
-  return services.filter(({ name }) => {
-    const state = states.get(name);
-    return state !== undefined && isActive(state);
-  });
-}
-
 /** Waits until all promises have settled. @throws Error with every failure */
-async function awaitAll(works: readonly Promise<void>[]): Promise<void> {
+async function awaitAll(works: readonly Promise<unknown>[]): Promise<void> {
   const results = await Promise.allSettled(works);
   const failures = results.flatMap((result) =>
     result.status === "rejected" ? [messageOf(result.reason)] : [],

@@ -4,33 +4,25 @@ import { UsageError } from "../cli-command.js";
 import { toolEnvironment } from "../tool-environment.js";
 
 /** Options for running the Pulumi CLI. */
-export interface PulumiOptions {
+export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
   /** The project directory. Default: this checkout. */
   readonly folder?: string;
   /** The stack. Default: the selected one. */
   readonly stack?: string | undefined;
-  readonly timeoutSeconds?: number;
-  /** Additional environment variables. */
-  readonly env?: Readonly<Record<string, string>>;
-  readonly stdin?: string;
-  /** Called with each line of output. */
-  readonly onLine?: (line: string) => void;
 }
 
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export function attemptPulumi(
   args: readonly string[],
-  { folder = root, stack, timeoutSeconds, stdin, onLine, env }: PulumiOptions,
+  { folder = root, stack, env, ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
-  const chosen = stack === undefined ? [] : ["--stack", stack];
-  const options: RunOptions = {
-    cwd: folder,
-    env: { ...pulumiEnvironment(), ...env },
-    ...(timeoutSeconds === undefined ? {} : { timeoutSeconds }),
-    ...(stdin === undefined ? {} : { stdin }),
-    ...(onLine ? { onLine } : {}),
-  };
-  return tryRun(["pulumi", ...args, ...chosen], options);
+  const argv = ["pulumi", ...args, ...(stack === undefined ? [] : ["--stack", stack])] as const;
+  return tryRun(argv, { ...options, cwd: folder, env: { ...pulumiEnvironment(), ...env } });
+}
+
+/** Like {@link attemptPulumi}, for a short command that only accesses the backend, such as `stack export`. */
+export function callBackend(args: readonly string[], options: PulumiOptions): Promise<ProcessResult> {
+  return attemptPulumi([...args, "--non-interactive"], { timeoutSeconds: 120, ...options });
 }
 
 /** Like {@link attemptPulumi}, but returns standard output. @throws UsageError when the CLI fails */
@@ -45,9 +37,8 @@ export async function runPulumi(args: readonly string[], options: PulumiOptions)
 
 /** Returns the environment for the checkout's backend and tools. Variables set by the user take precedence. */
 function pulumiEnvironment(): Record<string, string> {
-  const { PATH = "", ...rest } = toolEnvironment();
-  const chosen = Object.keys(rest).filter((name) => process.env[name] === undefined);
-  return { PATH, ...Object.fromEntries(chosen.map((name) => [name, rest[name] ?? ""])) };
+  const variables = Object.entries(toolEnvironment());
+  return Object.fromEntries(variables.filter(([name]) => name === "PATH" || process.env[name] === undefined));
 }
 
 /** Matches Pulumi output that is not worth showing: refreshes and unchanged resources. */
@@ -55,16 +46,12 @@ const idle = /^@| (refresh|refreshing|unchanged) \(|^ *\S+:\S+:\S+ \S+ *$|^ *$/;
 
 /** Like {@link runPulumi}, with its progress on stderr. */
 export async function streamPulumi(
-  { stack, folder }: { readonly stack: string; readonly folder: string },
+  options: PulumiOptions,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): Promise<void> {
-  await runPulumi([...args, "--non-interactive", "--suppress-outputs"], {
-    stack,
-    folder,
-    env,
-    onLine(line) {
-      if (!idle.test(line)) process.stderr.write(`  ${line.trim()}\n`);
-    },
-  });
+  const onLine = (line: string) => {
+    if (!idle.test(line)) process.stderr.write(`  ${line.trim()}\n`);
+  };
+  await runPulumi([...args, "--non-interactive", "--suppress-outputs"], { ...options, env, onLine });
 }

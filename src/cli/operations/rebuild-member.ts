@@ -5,11 +5,12 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { heightsOfOthers } from "../../topology/quorum/heights.js";
 import { notInSync } from "../../topology/quorum/in-sync.js";
 import { commandHooks } from "../networks.js";
+import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
 import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";
 import { exportState, importState, type StackRef } from "./stack-ref.js";
-import { nameIn, type StateExport } from "./state.js";
+import { nameIn, resourcesOf, type StateExport, withChanges } from "./state.js";
 
 /** Prepares the update that rebuilds a member. Safe to repeat after an interruption. Requires the lease. */
 export async function prepareRebuild(
@@ -18,30 +19,21 @@ export async function prepareRebuild(
   { way, volumes }: Pick<Replacement, "way"> & { readonly volumes: readonly string[] },
   { context, place }: { readonly context: CommandContext; readonly place: StackRef },
 ): Promise<void> {
+  const { plan, runtime, connections } = context;
   const quorum = quorumWithClient(planned, context);
-  const health = await observe(quorum, context.runtime);
+  const health = await observe(quorum, runtime);
   if (health.rules.afterLoss === "let in by the others") {
     // Members with expired certificates reject channel updates, so leave the removal to `pulumi up`, after renewal.
     const ledgers = awaitsRenewal(health, service.name)
       ? []
       : Object.keys(heightsOfOthers(health, service.name));
-    for (const kind of commandHooks)
-      await kind.removeMember?.({
-        service,
-        quorum: planned,
-        ledgers,
-        plan: context.plan,
-        runtime: context.runtime,
-        place,
-      });
-    logProgress(`${service.name} gets new keys in the next update\n`);
+    const leaving = { service, quorum: planned, ledgers, plan, runtime, place };
+    for (const hooks of commandHooks) await hooks.removeMember?.(leaving);
+    logProgress(`${service.name} gets new keys in the next update`);
     await importState(place, withNewKeys(await exportState(place), service.name));
   }
-  logProgress(`recording the accepted data loss on ${service.server}\n`);
-  await operationsOf(context.plan).resetMember(
-    { service, quorum: quorum.name, way, volumes },
-    context.connections,
-  );
+  logProgress(`recording the accepted data loss on ${service.server}`);
+  await operationsOf(plan).resetMember({ service, quorum: quorum.name, way, volumes }, connections);
 }
 
 /** Waits until the member is in sync and has rejoined all its ledgers. @throws Error with the unmet conditions */
@@ -69,28 +61,16 @@ export async function waitUntilRebuilt(
   );
 }
 
-/** Progress goes to stderr, so that --json prints one document. */
-function logProgress(text: string): void {
-  process.stderr.write(text);
-}
-
 /**
  * Taints a service's keys in the state, so that the next `pulumi up` generates new keys and certificates. The taint
  * survives interrupted updates. Only the old keys are unprotected.
  */
 export function withNewKeys(state: StateExport, service: string): StateExport {
-  const { resources = [], ...deployment } = state.deployment ?? {};
-  return {
-    ...state,
-    deployment: {
-      ...deployment,
-      resources: resources.map((resource) =>
-        resource.type === "tls:index/privateKey:PrivateKey" &&
-        nameIn(resource.urn).startsWith(`${service}-`) &&
-        resource.delete !== true
-          ? { ...resource, protect: false, taint: true }
-          : resource,
-      ),
-    },
-  };
+  const keys = resourcesOf(state).filter(
+    (one) =>
+      one.type === "tls:index/privateKey:PrivateKey" &&
+      nameIn(one.urn).startsWith(`${service}-`) &&
+      !one.delete,
+  );
+  return withChanges(state, keys, { protect: false, taint: true });
 }

@@ -1,6 +1,6 @@
 import { appendFileSync } from "node:fs";
 import { caller } from "../../runtime/caller.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
+import { firstLine } from "../output/output.js";
 import { type EventArguments, type OperationEvent, openEventFile } from "./event-file.js";
 import type { StackRef } from "./stack-ref.js";
 
@@ -69,10 +69,4 @@ function onInterrupt(notify: (signal: string) => void): () => void {
     for (const { signal, listener } of listeners) process.off(signal, listener);
   };
   return forget;
-}
-
-/** Returns the first line of an error, which states what failed. Server output follows on later lines. */
-function firstLine(error: unknown): string {
-  const text = messageOf(error);
-  return text.split("\n", 1)[0] ?? "";
 }

@@ -24,12 +24,7 @@ const waves = (...patterns: string[]) =>
 async function restart(...patterns: string[]) {
   const back: ServiceResult[] = [];
   let ended: string | undefined;
-  rollingRestart(
-    waves(...patterns),
-    servers.context,
-    () => {},
-    (done) => back.push(done),
-  ).then(
+  rollingRestart(waves(...patterns), servers.context, (done) => back.push(done)).then(
     () => {
       ended = "done";
     },
@@ -93,13 +88,7 @@ test("a task runs while the peer is stopped, and the peer starts again even if t
       },
     ],
   ]);
-  const rolled = rollingRestart(
-    waves(peer),
-    servers.context,
-    () => {},
-    () => {},
-    work,
-  );
+  const rolled = rollingRestart(waves(peer), servers.context, () => {}, work);
   await Promise.all([expect(rolled).rejects.toThrow("the work failed"), vi.advanceTimersByTimeAsync(5000)]);
   expect(servers.told).toEqual([`stop ${peer}`, "work", `start ${peer}`]);
 });

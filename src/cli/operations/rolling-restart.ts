@@ -13,9 +13,10 @@ import { restartOrder } from "../../topology/quorum/restart-order.js";
 import type { Health } from "../../topology/quorum/rules.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
 import type { ChosenMembers, Wave } from "../../topology/waves.js";
+import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient, runServiceAction, secondsSince } from "./command-context.js";
-import type { ProgressLogger, ServiceResult } from "./power.js";
+import type { ServiceResult } from "./power.js";
 
 /** One service's step in a rolling restart. */
 export interface RestartStep {
@@ -43,59 +44,52 @@ const again = "run ./consortium restart again";
 /** Plans a rolling restart. Observes every affected quorum once and changes nothing. */
 export async function planRestart(waves: readonly Wave[], context: CommandContext): Promise<RestartPlan> {
   const chosen = waves.flatMap(({ services }) => services);
-  const plans = await Promise.all(
-    waves.map(async ({ services, quorums, singles }): Promise<RestartPlan> => {
-      const place = (
-        service: string,
-        why: Pick<RestartStep, "quorum" | "reason" | "backWhen">,
-      ): RestartStep => ({
-        service,
-        server: services.find(({ name }) => name === service)?.server ?? "",
-        ...why,
-      });
-      const standaloneSteps = withoutSidecars(singles, chosen).map((service) =>
-        place(service.name, { quorum: "-", reason: "standalone", backWhen: describeReadiness(service) }),
-      );
-      const quorumPlans = await Promise.all(
-        quorums.map(async ({ quorum, members }): Promise<RestartPlan> => {
-          const requested = quorumWithClient(quorum, context);
-          const health = await observe(requested, context.runtime);
-          const sequence = restartOrder(requested, health, members);
-          const permission = mayRestart(
-            requested,
-            health,
-            sequence.map(({ member }) => member),
-          );
-          return {
-            order: sequence.flatMap(({ member, reason }) => [
-              ...selectedSidecars(chosen, member).map((service) => ({
-                service: service.name,
-                server: service.server,
-                quorum: quorum.name,
-                reason: `while ${member} is stopped`,
-                backWhen: describeReadiness(service),
-              })),
-              place(member, { quorum: quorum.name, reason, backWhen: health.rules.backWhen }),
-            ]),
-            warnings: permission.ok ? permission.warnings : [],
-            refused: permission.ok ? [] : [`${quorum.name}: ${permission.refused}; ${permission.remedy}`],
-          };
-        }),
-      );
-      return merged([{ order: standaloneSteps, warnings: [], refused: [] }, ...quorumPlans]);
-    }),
+  const stepOf = (
+    service: PlannedService,
+    quorum: string,
+    reason: string,
+    backWhen = describeReadiness(service),
+  ) => ({
+    service: service.name,
+    server: service.server,
+    quorum,
+    reason,
+    backWhen,
+  });
+  const planQuorum = async ({ quorum: planned, members }: ChosenMembers): Promise<Partial<RestartPlan>> => {
+    const quorum = quorumWithClient(planned, context);
+    const health = await observe(quorum, context.runtime);
+    const sequence = restartOrder(quorum, health, members);
+    const names = sequence.map(({ member }) => member);
+    const permission = mayRestart(quorum, health, names);
+    const order = sequence.flatMap(({ member, reason }) =>
+      chosen
+        .filter(({ name }) => name === member)
+        .flatMap((service) => [
+          ...sidecarsOf(service, chosen).map((one) => stepOf(one, quorum.name, `while ${member} is stopped`)),
+          stepOf(service, quorum.name, reason, health.rules.backWhen),
+        ]),
+    );
+    return permission.ok
+      ? { order, warnings: permission.warnings }
+      : { order, refused: [`${quorum.name}: ${permission.refused}; ${permission.remedy}`] };
+  };
+  const plans: Partial<RestartPlan>[] = await Promise.all(
+    waves.flatMap(({ quorums, singles }) => [
+      { order: withoutSidecars(singles, chosen).map((service) => stepOf(service, "-", "standalone")) },
+      ...quorums.map(planQuorum),
+    ]),
   );
   const checks = await Promise.allSettled([
     operationsOf(context.plan).requireDurableVolumes(chosen),
     checkStart(context.plan, chosen),
   ]);
   const refused = checks.flatMap((check) => (check.status === "rejected" ? messageOf(check.reason) : []));
-  return merged([...plans, { order: [], warnings: [], refused }]);
-}
-
-/** Returns the selected sidecars of a member. */
-function selectedSidecars(chosen: readonly PlannedService[], member: string): PlannedService[] {
-  return chosen.filter(({ name }) => name === member).flatMap((service) => sidecarsOf(service, chosen));
+  return {
+    order: plans.flatMap(({ order = [] }) => order),
+    warnings: plans.flatMap(({ warnings = [] }) => warnings),
+    refused: [...plans.flatMap((one) => one.refused ?? []), ...refused],
+  };
 }
 
 /** Returns the services that restart independently, not as sidecars of a selected member. */
@@ -105,14 +99,6 @@ function withoutSidecars(
 ): PlannedService[] {
   const sidecars = chosen.flatMap((service) => sidecarsOf(service, chosen));
   return singles.filter((service) => !sidecars.includes(service));
-}
-
-function merged(plans: readonly RestartPlan[]): RestartPlan {
-  return {
-    order: plans.flatMap(({ order }) => order),
-    warnings: plans.flatMap(({ warnings }) => warnings),
-    refused: plans.flatMap(({ refused }) => refused),
-  };
 }
 
 /**
@@ -126,7 +112,6 @@ function merged(plans: readonly RestartPlan[]): RestartPlan {
 export async function rollingRestart(
   waves: readonly Wave[],
   context: CommandContext,
-  logProgress: ProgressLogger,
   reported: (done: ServiceResult) => void,
   whileStopped: ReadonlyMap<string, () => Promise<void>> = new Map(),
 ): Promise<void> {

@@ -50,24 +50,26 @@ export function selectService(plan: Plan, pattern: string): PlannedService {
 
 function matcherOf(plan: Plan, pattern: string): (service: PlannedService) => boolean {
   const { kind, glob } = parsed(pattern);
+  const { plural, namesOf } = selectors[kind];
   const desired = globPattern(glob);
-  const matches = (service: PlannedService) => namesOf(service, kind).some((name) => desired.test(name));
+  const matches = (service: PlannedService) => namesOf(service).some((name) => desired.test(name));
   if (!plan.services.some(matches)) {
-    const known = new Set(plan.services.flatMap((service) => namesOf(service, kind).slice(0, 1)));
+    const known = new Set(plan.services.flatMap((service) => namesOf(service).slice(0, 1)));
     throw new UsageError(
       `no ${kind === "org" ? "organisation's service" : kind} matches ${pattern}; ` +
-        `stack ${plan.stack} has ${plural[kind]}: ${[...known].sort(byName).join(", ")}` +
+        `stack ${plan.stack} has ${plural}: ${[...known].sort(byName).join(", ")}` +
         (kind === "service" ? `. Other selectors: ${kinds.map((one) => `${one}:…`).join(" ")}` : ""),
     );
   }
   return matches;
 }
 
-const plural: Readonly<Record<Kind, string>> = {
-  service: "services",
-  role: "roles",
-  server: "servers",
-  org: "organisations",
+/** For each kind of pattern: its plural, and the names that it is matched against. Messages show the first name. */
+const selectors: Readonly<Record<Kind, { plural: string; namesOf(service: PlannedService): string[] }>> = {
+  service: { plural: "services", namesOf: ({ name, container }) => [name, container] },
+  role: { plural: "roles", namesOf: ({ role }) => [role] },
+  server: { plural: "servers", namesOf: ({ server }) => [server] },
+  org: { plural: "organisations", namesOf: ({ owner }) => (owner === undefined ? [] : [owner]) },
 };
 
 function parsed(pattern: string): { readonly kind: Kind; readonly glob: string } {
@@ -80,20 +82,6 @@ function parsed(pattern: string): { readonly kind: Kind; readonly glob: string }
       `${pattern}: unknown selector ${word}: (use a service name or one of ${kinds.map((one) => `${one}:…`).join(", ")})`,
     );
   return { kind, glob: pattern.slice(at + 1) };
-}
-
-/** Returns the names that a pattern is matched against. Messages show the first one. */
-function namesOf(service: PlannedService, kind: Kind): readonly string[] {
-  switch (kind) {
-    case "service":
-      return [service.name, service.container];
-    case "role":
-      return [service.role];
-    case "server":
-      return [service.server];
-    case "org":
-      return service.owner === undefined ? [] : [service.owner];
-  }
 }
 
 function globPattern(glob: string): RegExp {

@@ -1,7 +1,6 @@
 import type { RecordFound } from "../../steps/gates/server-record.js";
 import { openRecordStore } from "../../steps/records/open.js";
-import type { RecordType } from "../../steps/records/record-store.js";
-import { recordLocationOf } from "../../steps/records/record-store.js";
+import { type RecordType, recordLocationOf } from "../../steps/records/record-store.js";
 import { UsageError } from "../cli-command.js";
 import type { CommandContext } from "./command-context.js";
 

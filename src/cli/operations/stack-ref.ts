@@ -5,14 +5,12 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
 import { type LoadedStack, loadStack, readStackFile, throwOnErrors } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
-import type { SshHost } from "../../runtime/host.js";
 import { lastLines } from "../../runtime/process.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { sshTarget } from "../../topology/plan.js";
 import { root } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
-import { attemptPulumi, runPulumi } from "./pulumi.js";
+import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
 import type { StateExport } from "./state.js";
 
 /** A stack, its stack file and the project directory in which Pulumi runs. */
@@ -61,32 +59,8 @@ async function selectedStack(): Promise<string> {
 export type RawStackConfig = Readonly<Record<string, unknown>>;
 
 /** Loads and plans a stack file. @throws ConfigurationError with all its errors */
-export function loadPlan(place: StackRef): Promise<Plan> {
-  return loadEditedPlan((written) => written, place);
-}
-
-/** Plans a stack file with an in-memory edit applied. @throws ConfigurationError with all its errors */
-export async function loadEditedPlan(
-  edit: (written: RawStackConfig) => RawStackConfig,
-  place: StackRef,
-): Promise<Plan> {
-  return (await loadEditedStack(edit, place)).plan;
-}
-
-/** Loads the servers of a stack file, split into those with and without services. @throws as {@link loadPlan} */
-export async function loadStackServers(
-  place: StackRef,
-): Promise<Record<"used" | "spare", readonly SshHost[]>> {
-  const { plan, settings } = await loadPlanAndSettings(place);
-  const spare = Object.keys(settings.servers ?? {}).filter(
-    (name) => !plan.servers.some((one) => one.name === name),
-  );
-  return { used: plan.servers, spare: spare.map((name) => ({ name, ssh: sshTarget(settings, name) })) };
-}
-
-/** Loads the settings and the plan of a stack file. @throws as {@link loadPlan} */
-export function loadPlanAndSettings(place: StackRef): ReturnType<typeof loadEditedStack> {
-  return loadEditedStack((written) => written, place);
+export async function loadPlan(place: StackRef): Promise<Plan> {
+  return (await loadPlanAndSettings(place)).plan;
 }
 
 /** Rejects a stack that runs on a cluster. @param instead the alternative to suggest @throws UsageError */
@@ -98,7 +72,12 @@ export function requireServerTarget(plan: Plan, instead: string): Plan {
   return plan;
 }
 
-async function loadEditedStack(edit: (written: RawStackConfig) => RawStackConfig, place: StackRef) {
+/**
+ * Loads the settings and the plan of a stack file.
+ * @param edit an in-memory edit that is applied first
+ * @throws ConfigurationError with all errors
+ */
+export async function loadPlanAndSettings(place: StackRef, edit = (written: RawStackConfig) => written) {
   const { label, file, folder } = place;
   const { raw, findings } = readStackFile(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
@@ -124,23 +103,15 @@ async function servingImageIds(place: StackRef, loaded: LoadedStack, directory: 
 }
 
 /** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */
-export async function exportState({ stack, folder }: StackRef, timeoutSeconds = 120): Promise<StateExport> {
-  const text = await runPulumi(["stack", "export", "--non-interactive"], {
-    stack,
-    folder,
-    timeoutSeconds,
-  });
+export async function exportState(place: StackRef, timeoutSeconds = 120): Promise<StateExport> {
+  const text = await runPulumi(["stack", "export", "--non-interactive"], { ...place, timeoutSeconds });
   return JSON.parse(text) as StateExport;
 }
 
 /** Replaces the stack's state. @throws UsageError when it cannot be written */
-export async function importState({ stack, folder }: StackRef, state: StateExport): Promise<void> {
-  const { code, stdout, stderr } = await attemptPulumi(["stack", "import", "--non-interactive"], {
-    stack,
-    folder,
-    timeoutSeconds: 120,
-    stdin: JSON.stringify(state),
-  });
+export async function importState(place: StackRef, state: StateExport): Promise<void> {
+  const stdin = JSON.stringify(state);
+  const { code, stdout, stderr } = await callBackend(["stack", "import"], { ...place, stdin });
   if (code !== 0) throw new UsageError(`the state could not be written and is unchanged\n${stdout}${stderr}`);
 }
 

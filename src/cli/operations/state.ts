@@ -1,5 +1,4 @@
 import { networkIdIn } from "../../topology/model/state.js";
-import { revealSecrets } from "./state-secrets.js";
 
 /** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
 export interface StateExport {
@@ -22,6 +21,7 @@ export interface StateResource {
   /** `<urn>::<id>` of its provider. */
   readonly provider?: string;
   readonly protect?: boolean;
+  readonly retainOnDelete?: boolean;
   /** Whether the next update replaces it. */
   readonly taint?: boolean;
   /** URNs of the resources it depends on. */
@@ -37,33 +37,24 @@ export interface StateResource {
   readonly outputs?: Readonly<Record<string, unknown>>;
 }
 
+/** Returns the resources of a state. */
+export function resourcesOf({ deployment }: StateExport): readonly StateResource[] {
+  return deployment?.resources ?? [];
+}
+
+/** Returns a copy of the state in which `changes` are applied to the selected resources. */
+export function withChanges(
+  state: StateExport,
+  selected: readonly StateResource[],
+  changes: Partial<StateResource>,
+): StateExport {
+  const resources = resourcesOf(state).map((one) => (selected.includes(one) ? { ...one, ...changes } : one));
+  return { ...state, deployment: { ...state.deployment, resources } };
+}
+
 /** Returns the random network ID in the state; undefined if none was created. */
 export function networkOf({ deployment }: StateExport): string | undefined {
   return networkIdIn(deployment?.resources ?? []);
-}
-
-/** Returns the names of the containers in the state, except those whose creation or replacement was interrupted. */
-export function knownContainers(state: StateExport): ReadonlySet<string> {
-  return new Set(known(state, "docker:index/container:Container").flatMap(namesOf));
-}
-
-/** Returns the Docker networks in the state as `<server> <name>`, because names are unique only per server. */
-export function knownBridges(state: StateExport): ReadonlySet<string> {
-  return new Set(
-    known(state, "docker:index/network:Network").flatMap((resource) =>
-      namesOf(resource).map((name) => `${serverOf(resource) ?? ""} ${name}`),
-    ),
-  );
-}
-
-function known({ deployment }: StateExport, desired: string): readonly StateResource[] {
-  return (deployment?.resources ?? []).filter(
-    ({ type, pendingReplacement }) => type === desired && !pendingReplacement,
-  );
-}
-
-function namesOf({ inputs, outputs }: StateResource): string[] {
-  return [inputs?.name, outputs?.name].filter((name) => typeof name === "string");
 }
 
 /** Returns the logical name at the end of a URN. */
@@ -76,6 +67,16 @@ export function serverOf({ provider }: Pick<StateResource, "provider">): string 
   if (provider === undefined || !provider.includes("pulumi:providers:docker::")) return undefined;
   const name = nameIn(provider.slice(0, provider.lastIndexOf("::")));
   return name.endsWith("-docker") ? name.slice(0, -"-docker".length) : undefined;
+}
+
+/** Returns each prepared server with its last applied preparation script; undefined if the script is encrypted. */
+export function preparationsIn(resources: readonly StateResource[]) {
+  return resources.flatMap(({ urn, type, inputs }) => {
+    const server = /^(.*)-prepare$/.exec(nameIn(urn))?.[1];
+    if (type !== "command:remote:Command" || server === undefined) return [];
+    const stdin = revealSecrets(inputs?.stdin);
+    return [{ server, script: typeof stdin === "string" ? stdin : undefined }];
+  });
 }
 
 /** A step in the state: its name in `src/steps/main.ts`, and its spec from `CONSORTIUM_STEP`. */
@@ -97,12 +98,32 @@ export function stepsOf({ deployment }: StateExport): StateStep[] {
     };
     const spec = environment?.CONSORTIUM_STEP;
     if (typeof create !== "string" || typeof spec !== "string") return [];
-    return [
-      {
-        name: nameIn(urn),
-        step: create.split(" ").at(-1) ?? "",
-        spec: JSON.parse(spec) as StateStep["spec"],
-      },
-    ];
+    const step = create.split(" ").at(-1) ?? "";
+    return [{ name: nameIn(urn), step, spec: JSON.parse(spec) as StateStep["spec"] }];
   });
+}
+
+/** The signature with which Pulumi marks a secret in the state (sdk/v3/go/common/resource/sig). */
+const signatureKey = "4dabf18193072939515e22adb298388d";
+const secretSignature = "1b47061264138c4ac30d75fd1eb44270";
+
+const isSecret = (value: Readonly<Record<string, unknown>>) => value[signatureKey] === secretSignature;
+
+/** Checks whether a value of an exported state is or contains a secret, encrypted or not. */
+export function holdsSecret(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return isSecret(value as Readonly<Record<string, unknown>>) || Object.values(value).some(holdsSecret);
+}
+
+/**
+ * Unwraps the plaintext secrets (`--show-secrets`) in a value of an exported state. An encrypted secret becomes
+ * undefined. Use the result only for comparison and never print it.
+ */
+export function revealSecrets(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(revealSecrets);
+  if (typeof value !== "object" || value === null) return value;
+  const marked = value as Readonly<Record<string, unknown>>;
+  if (isSecret(marked))
+    return typeof marked.plaintext === "string" ? revealSecrets(JSON.parse(marked.plaintext)) : undefined;
+  return Object.fromEntries(Object.entries(marked).map(([key, inner]) => [key, revealSecrets(inner)]));
 }

@@ -31,13 +31,7 @@ export interface LogRenderOptions {
 }
 
 /** Returns the prefix of a line: `server/service`. */
-export function logPrefix({
-  server,
-  service,
-}: {
-  readonly server: string;
-  readonly service: string;
-}): string {
+export function logPrefix({ server, service }: Pick<SourcedLine, "server" | "service">): string {
   return `${server}/${service}`;
 }
 

@@ -1,6 +1,7 @@
 import { writeSync } from "node:fs";
 import { Socket } from "node:net";
 import type { Writable } from "node:stream";
+import { messageOf } from "../../runtime/ssh/errors.js";
 
 /** The exit status of the process, and its last message on standard error. */
 export interface ExitResult {
@@ -66,4 +67,22 @@ export function quotedText(message: string): string {
 /** Writes a line to stderr, so that stdout holds only the result. */
 export function logProgress(line: string): void {
   process.stderr.write(`${line}\n`);
+}
+
+/** Joins lines and groups of lines, and ends each line with a newline. Skips `false`. */
+export function joinLines(...parts: readonly (string | false | readonly string[])[]): string {
+  return parts
+    .flatMap((part) => (part === false ? [] : part))
+    .map((line) => `${line}\n`)
+    .join("");
+}
+
+/** Formats a title with one indented line per item, without a final newline. */
+export function listText(title: string, items: readonly string[]): string {
+  return [title, ...items].join("\n  ");
+}
+
+/** Returns the first line of an error message, which states what failed. Server output follows on later lines. */
+export function firstLine(error: unknown): string {
+  return messageOf(error).split("\n", 1).join();
 }

@@ -31,21 +31,16 @@ export function statusText(report: StatusReport, paint: Paint = plain): string {
 }
 
 function services({ services: rows }: StatusReport, paint: Paint): string[] {
-  return table(
-    [
-      ["SERVICE", "SERVER", "STATE", "HEALTH", "UP", "RESTARTS", "IMAGE"],
-      ...rows.map(({ service, server, state, level, says, upSeconds, restarts, image }): Cell[] => [
-        service,
-        server,
-        state,
-        { text: says, style: level },
-        upSeconds === undefined ? "-" : formatDuration(upSeconds),
-        restarts === undefined ? "-" : String(restarts),
-        image,
-      ]),
-    ],
-    { paint },
-  );
+  const lines = rows.map(({ service, server, state, level, says, upSeconds, restarts, image }): Cell[] => [
+    service,
+    server,
+    state,
+    { text: says, style: level },
+    upSeconds === undefined ? "-" : formatDuration(upSeconds),
+    restarts === undefined ? "-" : String(restarts),
+    image,
+  ]);
+  return table([["SERVICE", "SERVER", "STATE", "HEALTH", "UP", "RESTARTS", "IMAGE"], ...lines], { paint });
 }
 
 function certificates([first, ...more]: readonly CertificateStatus[]): string[] {
@@ -59,33 +54,23 @@ function heights({ heights: byChannel }: StatusReport, paint: Paint): string[] {
   const channels = Object.keys(byChannel).sort(byName);
   if (channels.length === 0) return [];
   const ledgers = [...new Set(channels.flatMap((channel) => Object.keys(byChannel[channel] ?? {})))];
-  return table(
-    [
-      ["HEIGHT", ...channels],
-      ...ledgers.map((ledger) => [
-        ledger,
-        ...channels.map((channel) => String(byChannel[channel]?.[ledger] ?? "-")),
-      ]),
-    ],
-    { paint },
-  );
+  const lines = ledgers.map((ledger) => [
+    ledger,
+    ...channels.map((channel) => String(byChannel[channel]?.[ledger] ?? "-")),
+  ]);
+  return table([["HEIGHT", ...channels], ...lines], { paint });
 }
 
 function disks({ disks: rows }: StatusReport, paint: Paint): string[] {
   if (rows.length === 0) return [];
-  return table(
-    [
-      ["DISK", "MOUNT", "SIZE", "FREE", "USED"],
-      ...rows.map(({ server, path, sizeKiB, freeKiB, usedPercent, level }): Cell[] => [
-        server,
-        path,
-        sizeText(sizeKiB * 1024),
-        sizeText(freeKiB * 1024),
-        { text: `${usedPercent} %`, style: level },
-      ]),
-    ],
-    { paint },
-  );
+  const lines = rows.map(({ server, path, sizeKiB, freeKiB, usedPercent, level }): Cell[] => [
+    server,
+    path,
+    sizeText(sizeKiB * 1024),
+    sizeText(freeKiB * 1024),
+    { text: `${usedPercent} %`, style: level },
+  ]);
+  return table([["DISK", "MOUNT", "SIZE", "FREE", "USED"], ...lines], { paint });
 }
 
 function findings({ findings: rows }: StatusReport, paint: Paint): string[] {

@@ -1,21 +1,35 @@
+import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
+import type { SshHost } from "../../runtime/host.js";
+import { rootShell } from "../../runtime/shell.js";
+import { dial } from "../../runtime/ssh/index.js";
+import { parseProbe, probeScript } from "../../steps/drift/probe.js";
 import { serverDrift } from "../../topology/drift/compare.js";
 import { desiredByPlan } from "../../topology/drift/from-plan.js";
-import type { ActualServers, Desired } from "../../topology/drift/types.js";
+import type { ActualServer, ActualServers, Desired } from "../../topology/drift/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
-import type { TargetDrift } from "../command-hooks.js";
+import type { FailedQuery, TargetDrift } from "../command-hooks.js";
 import { desiredFromState } from "../operations/drift-desired.js";
-import { observeServers } from "../operations/drift-read.js";
 import type { StateExport } from "../operations/state.js";
+import { firstLine } from "../output/output.js";
 
 /** Compares the servers with the state, or with the plan if the state cannot be read. */
 export async function detectServerDrift(plan: Plan, state: StateExport | undefined): Promise<TargetDrift> {
   const desired = state ? desiredFromState(plan.stack, state) : desiredByPlan(plan);
   const known = new Map(plan.servers.map((server) => [server.name, server]));
   const expected = serversOf(desired);
-  const { seen, notAsked } = await observeServers(
-    desired,
-    expected.flatMap((name) => known.get(name) ?? []),
+  const seen: Record<string, ActualServer> = {};
+  const notAsked: FailedQuery[] = [];
+  await Promise.all(
+    expected
+      .flatMap((name) => known.get(name) ?? [])
+      .map(async (server) => {
+        try {
+          seen[server.name] = await observeServer(desired, server);
+        } catch (error) {
+          notAsked.push({ what: `server ${server.name}`, reason: firstLine(error) });
+        }
+      }),
   );
   const forgotten = expected
     .filter((name) => !known.has(name))
@@ -51,4 +65,18 @@ function intentionalStops(observed: ActualServers): string[] {
 function serversOf({ containers, images, volumes, hosts }: Desired): string[] {
   const names = [...containers, ...images, ...volumes, ...hosts].map(({ server }) => server);
   return [...new Set(names)].sort(byName);
+}
+
+/** Inspects a server with one script. */
+async function observeServer(desired: Desired, { name, ssh }: SshHost): Promise<ActualServer> {
+  const connection = await dial(ssh, interactiveDialPolicy);
+  try {
+    const { code, stdout, stderr } = await connection.exec(rootShell(ssh.user), {
+      stdin: probeScript(desired, name),
+    });
+    if (code !== 0) throw new Error(`exit status ${code}: ${stderr.trim().split("\n").slice(-3).join("; ")}`);
+    return parseProbe(stdout);
+  } finally {
+    await connection.close();
+  }
 }

@@ -9,18 +9,14 @@ import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { sshTarget } from "../../topology/plan.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
 import { imagesScript, parseImages } from "../operations/images-read.js";
-import {
-  listStackBridges,
-  listStackContainers,
-  listStackVolumes,
-  removeLabelled,
-} from "../operations/labelled.js";
+import { listLabelled, removeLabelled } from "../operations/labelled.js";
 import { orphans } from "../operations/orphans.js";
 import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
 import { inspectServer } from "../operations/server-inspection.js";
-import { loadStackServers, type StackRef } from "../operations/stack-ref.js";
+import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
 import { parseStats, statsScript } from "../operations/stats-read.js";
 import { serverSummary } from "../output/summary.js";
@@ -93,12 +89,8 @@ export function serverOperations(plan: Plan): TargetOperations {
     findRetained: findRetainedOnServers,
     separateSidecars: sidecarsOf,
     async dropState(service, { script }, connections) {
-      await connections.runAsRoot(
-        hostOf(service),
-        `dropping the state database of ${service.name}`,
-        script,
-        dropSeconds,
-      );
+      const what = `dropping the state database of ${service.name}`;
+      await connections.runAsRoot(hostOf(service), what, script, dropSeconds);
     },
     async resetMember({ service, quorum, way, volumes }, connections) {
       const emptying = [
@@ -136,12 +128,15 @@ async function queryEach<T>(servers: readonly PlannedServer[], query: (server: P
 
 /** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */
 async function findRetainedOnServers(place: StackRef, state: StateExport): Promise<RetainedData> {
-  const { used, spare } = await loadStackServers(place);
-  const servers = [...used, ...(await serversWithVolumes(place.label, spare))];
+  const { plan, settings } = await loadPlanAndSettings(place);
+  const spare = Object.keys(settings.servers ?? {})
+    .filter((name) => !plan.servers.some((one) => one.name === name))
+    .map((name) => ({ name, ssh: sshTarget(settings, name) }));
+  const servers = [...plan.servers, ...(await serversWithVolumes(place.label, spare))];
   const [containers, volumes, bridges] = await Promise.all([
-    listStackContainers(place.label, servers),
-    listStackVolumes(place.label, servers),
-    listStackBridges(place.label, servers),
+    listLabelled("container", place.label, servers),
+    listLabelled("volume", place.label, servers),
+    listLabelled("network", place.label, servers),
   ]);
   return {
     // Skip the Docker networks that are still in the state, because `pulumi destroy` removes them.
@@ -162,7 +157,7 @@ async function findRetainedOnServers(place: StackRef, state: StateExport): Promi
 /** Returns the unused servers that still have volumes of the stack. Skips unreachable servers with a warning. */
 async function serversWithVolumes(stack: string, spare: readonly SshHost[]): Promise<SshHost[]> {
   const found = spare.map(async (server) => {
-    const volumes = await listStackVolumes(stack, [server]).catch(() => undefined);
+    const volumes = await listLabelled("volume", stack, [server]).catch(() => undefined);
     if (!volumes)
       process.stderr.write(
         `warning: unused server ${server.name} could not be queried; its volumes are not removed\n`,

@@ -1,8 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
-import { nameIn, type StateExport } from "../../../src/cli/operations/state.js";
-import { revealSecrets } from "../../../src/cli/operations/state-secrets.js";
+import { nameIn, revealSecrets, type StateExport } from "../../../src/cli/operations/state.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { editMsp } from "../../../src/topology/fabric/blocks/testing/edits.js";

@@ -1,7 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { nameIn, type StateExport } from "../../../src/cli/operations/state.js";
-import { revealSecrets } from "../../../src/cli/operations/state-secrets.js";
+import { nameIn, revealSecrets, type StateExport } from "../../../src/cli/operations/state.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import { changedContainers } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";

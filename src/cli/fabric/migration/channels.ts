@@ -19,6 +19,7 @@ import {
   stateChange,
 } from "../../../topology/fabric/migration/changes.js";
 import { notSettled, type ObservedOrdererChannel } from "../../../topology/fabric/migration/settled.js";
+import { logProgress } from "../../output/output.js";
 import { type Migration, orderersOf } from "./migration.js";
 
 /** Timeout for a channel update to be committed, and for every orderer to receive the block. */
@@ -40,7 +41,7 @@ export async function changeChannels(
     const { config, root } = configOf(await requested.configBlock());
     const change = edit(root);
     if (change) {
-      migration.logProgress(`${channel}: ${change.what}`);
+      logProgress(`${channel}: ${change.what}`);
       await requested.change(config, change);
     }
     await pollUntil(
@@ -63,16 +64,9 @@ export async function changeChannels(
 
 function channelOrderers(migration: Migration, channel: string, seconds: number): ChannelOrderers {
   const { administrators, genesisHashes, context } = migration;
-  return new ChannelOrderers(
-    {
-      channel,
-      genesisHash: genesisHashes?.get(channel),
-      orderers: orderersOf(migration),
-      deadlineSeconds: seconds,
-    },
-    { ...administrators, clients: {} },
-    context.runtime,
-  );
+  const genesisHash = genesisHashes?.get(channel);
+  const spec = { channel, genesisHash, orderers: orderersOf(migration), deadlineSeconds: seconds };
+  return new ChannelOrderers(spec, { ...administrators, clients: {} }, context.runtime);
 }
 
 /** Reads a channel's state from one orderer. @throws Error when the orderer does not return the blocks */

@@ -59,7 +59,6 @@ function changeWith(shownBy: (orderer: string) => string) {
     systemChannel: undefined,
     administrators: { sender: { mspId: "", certificate: "", privateKey: "" }, admins: [] },
     tlsCaCertificate,
-    logProgress: () => {},
   });
 }
 

@@ -6,7 +6,6 @@ import type { PlanWithFabric } from "../../../topology/fabric/types.js";
 import type { PlannedQuorum } from "../../../topology/model/quorum.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 import { type CommandContext, quorumWithClient } from "../../operations/command-context.js";
-import type { ProgressLogger } from "../../operations/power.js";
 import { ordererConnections } from "../orderer-connections.js";
 
 /** The context of a consensus migration. */
@@ -26,7 +25,6 @@ export interface Migration {
   readonly tlsCaCertificate: string;
   /** Hashes of block 0 by channel, for the stack's own channels. */
   readonly genesisHashes?: ReadonlyMap<string, string | undefined>;
-  readonly logProgress: ProgressLogger;
 }
 
 /** Returns the consensus types before and after the migration, as named in the channel configuration. */
@@ -52,10 +50,7 @@ export function orderersOf(migration: Migration): ChannelOrderer[] {
 }
 
 /** Queries the block heights of each orderer. @throws Error when one does not respond */
-export async function ordererHeights({
-  context,
-  target,
-}: Pick<Migration, "context" | "target">): Promise<ReadonlyMap<string, Heights>> {
+export async function ordererHeights({ context, target }: Migration): Promise<ReadonlyMap<string, Heights>> {
   const quorum = ordererQuorumOf({ target });
   const { members } = await observe(quorumWithClient(quorum, { ...context, plan: target }), context.runtime);
   return new Map(

@@ -8,7 +8,7 @@ import type { PlannedService } from "../../../topology/model/service.js";
 import { highest } from "../../../topology/quorum/heights.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 import { wavesOf } from "../../../topology/waves.js";
-import { isActive, queryContainerStates } from "../../operations/command-context.js";
+import { queryContainerStates } from "../../operations/command-context.js";
 import { queryHeights } from "../../operations/hibernation.js";
 import { killedExitCode, startWaves, stopWaves } from "../../operations/power.js";
 import { rollingRestart } from "../../operations/rolling-restart.js";
@@ -32,17 +32,15 @@ function orderingServices({ context }: Pick<Migration, "context">): PlannedServi
 
 /** Starts the original ordering service: any stopped ZooKeeper servers, brokers and orderers, in that order. */
 async function startSourceOrdering(migration: Migration): Promise<void> {
-  const { context, logProgress } = migration;
-  await startWaves(wavesOf(context.plan, orderingServices(migration)), context, logProgress, () => {}, {
-    again,
-  });
+  const { context } = migration;
+  await startWaves(wavesOf(context.plan, orderingServices(migration)), context, () => {}, { again });
 }
 
 /** Starts only the orderers, and waits until every channel has a leader that is connected to all of them. */
 async function startTargetOrdering(migration: Migration): Promise<void> {
-  const { context, target, logProgress } = migration;
+  const { context, target } = migration;
   const waves = wavesOf(target, ordererQuorumOf(migration).members);
-  await startWaves(waves, { ...context, plan: target }, logProgress, () => {}, { again });
+  await startWaves(waves, { ...context, plan: target }, () => {}, { again });
 }
 
 /**
@@ -50,12 +48,11 @@ async function startTargetOrdering(migration: Migration): Promise<void> {
  * @returns the services that were killed after their stop timeout
  */
 async function stopOrdering(migration: Migration): Promise<string[]> {
-  const { context, logProgress } = migration;
+  const { context } = migration;
   const ended: string[] = [];
   await stopWaves(
     wavesOf(context.plan, orderingServices(migration)),
     context,
-    logProgress,
     ({ service, exitCode }) => void (exitCode === killedExitCode && ended.push(service)),
   );
   return ended;
@@ -80,10 +77,13 @@ async function runOnOrderingVolumes(
         const volumes = services
           .filter((service) => service.server === server.name)
           .flatMap((service) => service.volumes.map(({ name }) => name));
-        return [
-          server.name,
-          await context.connections.runAsRoot(server, what, script(volumes), limits.transferSeconds),
-        ] as const;
+        const printed = await context.connections.runAsRoot(
+          server,
+          what,
+          script(volumes),
+          limits.transferSeconds,
+        );
+        return [server.name, printed] as const;
       }),
   );
 }
@@ -93,13 +93,7 @@ const deliverSeconds = 300;
 
 /** The implementation of each phase. Every phase can be repeated after an interruption. */
 export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Promise<void>>> = {
-  async maintenance(migration) {
-    const edit = (present: Parameters<typeof stateChange>[0]) => stateChange(present, "maintenance");
-    await changeChannels(migration, await listOrdererChannels(migration), edit, {
-      type: consensusTypes(migration).before,
-      state: "maintenance",
-    });
-  },
+  maintenance: (migration) => setChannelState(migration, "before", "maintenance"),
 
   async copy(migration) {
     // Start the services first, so that a broker that was killed repairs its log before the backup.
@@ -132,12 +126,10 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
 
   async try(migration) {
     const [first] = await listOrdererChannels(migration);
-    if (first !== undefined) await openMigratedChannels(migration, [first]);
+    if (first !== undefined) await setChannelState(migration, "after", "normal", [first]);
   },
 
-  async open(migration) {
-    await openMigratedChannels(migration, await listOrdererChannels(migration));
-  },
+  open: (migration) => setChannelState(migration, "after", "normal"),
 
   async deliver(migration) {
     const { context, target } = migration;
@@ -160,9 +152,9 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
   },
 
   async peers(migration) {
-    const { context, target, logProgress } = migration;
+    const { context, target } = migration;
     const peers = target.services.filter(({ role }) => role === "peer");
-    await rollingRestart(wavesOf(target, peers), { ...context, plan: target }, logProgress, () => {});
+    await rollingRestart(wavesOf(target, peers), { ...context, plan: target }, () => {});
   },
 
   async restore(migration) {
@@ -172,14 +164,7 @@ export const phaseHandlers: Readonly<Record<Phase, (migration: Migration) => Pro
     );
   },
 
-  async reopen(migration) {
-    await changeChannels(
-      migration,
-      await listOrdererChannels(migration),
-      (present) => stateChange(present, "normal"),
-      { type: consensusTypes(migration).before, state: "normal" },
-    );
-  },
+  reopen: (migration) => setChannelState(migration, "before", "normal"),
 };
 
 /** Removes the backups, which are not needed after the migration. */
@@ -189,21 +174,27 @@ export async function removeBackups(migration: Migration): Promise<void> {
   );
 }
 
-function openMigratedChannels(migration: Migration, channels: readonly string[]): Promise<void> {
-  return changeChannels(migration, channels, (present) => stateChange(present, "normal"), {
-    type: consensusTypes(migration).after,
-    state: "normal",
-  });
+/**
+ * Moves channels into or out of maintenance mode.
+ * @param consensus which consensus type the channels must report
+ * @param channels default: all channels on the orderers
+ */
+async function setChannelState(
+  migration: Migration,
+  consensus: "before" | "after",
+  state: "normal" | "maintenance",
+  channels?: readonly string[],
+): Promise<void> {
+  const chosen = channels ?? (await listOrdererChannels(migration));
+  const type = consensusTypes(migration)[consensus];
+  await changeChannels(migration, chosen, (present) => stateChange(present, state), { type, state });
 }
 
 /** Returns the obstacles to starting a migration. */
 export async function findMigrationObstacles(migration: Migration): Promise<string[]> {
   const { context, target } = migration;
-  const states = await queryContainerStates(context.plan.services, context);
-  const down = context.plan.services.filter(({ name }) => {
-    const state = states.get(name);
-    return !state || !isActive(state);
-  });
+  const { running } = await queryContainerStates(context.plan.services, context);
+  const down = context.plan.services.filter((service) => !running.includes(service));
   if (down.length > 0) return [`not running: ${down.map(({ name }) => name).join(", ")}`];
   // `pulumi up` cannot renew certificates during a migration.
   const renewBeforeMs = target.networks.fabric.certificates.renewBeforeHours * 3_600_000;

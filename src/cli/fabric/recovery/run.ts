@@ -66,7 +66,7 @@ export async function recover(
   if (rebuilt.length > 0) {
     await createVolumes(run);
     await withLease(waves, async () => {
-      await stopWaves(waves, context, logProgress, () => {});
+      await stopWaves(waves, context);
       await copySurvivor(run);
       // Remove the containers, because `pulumi up` does not wait for a leader between the members that it creates.
       await Promise.all(

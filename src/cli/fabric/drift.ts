@@ -1,0 +1,105 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { Deadline } from "../../runtime/poll.js";
+import { ChannelReader } from "../../steps/fabric/channel-reader.js";
+import { OrdererClient } from "../../steps/fabric/orderer-client.js";
+import { readChannels } from "../../steps/fabric/read-channels.js";
+import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
+import { channelRoot, configOf } from "../../topology/fabric/blocks/index.js";
+import {
+  channelDrift,
+  type DesiredChannel,
+  type ObservedChannel,
+} from "../../topology/fabric/drift/channel.js";
+import { configDrift } from "../../topology/fabric/drift/configuration.js";
+import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
+import { type StateExport, stepsOf } from "../operations/state.js";
+import { firstLine } from "../output/output.js";
+
+/** Channel drift, and the organisations or channels that could not be queried. */
+type ChainDrift = Omit<NetworkDrift, "notShown">;
+
+/** Compares the channels' configurations, members and chaincodes with the last applied ones. */
+export async function detectChannelDrift(
+  operations: Operations,
+  state: StateExport,
+  channels: readonly DesiredChannel[],
+  running: readonly string[],
+): Promise<NetworkDrift> {
+  const queries = [configurationDrift(operations, state), chainDrift(operations, channels, running)];
+  const found = (await Promise.all(queries)).flat();
+  return {
+    drift: found.flatMap((one) => one.drift),
+    notAsked: found.flatMap((one) => one.notAsked),
+    notShown: [],
+  };
+}
+
+/**
+ * Queries the channels of every organisation whose keys this stack holds, in parallel. Stopped peers are skipped,
+ * because the report already lists them.
+ */
+async function chainDrift(
+  operations: Operations,
+  channels: readonly DesiredChannel[],
+  running: readonly string[],
+): Promise<ChainDrift> {
+  const notAsked: FailedQuery[] = [];
+  const byOrganization: Record<string, Readonly<Record<string, ObservedChannel>>> = {};
+  await Promise.all(
+    operations.organizations.map(async (organization) => {
+      const own = channels.filter(({ members }) => members[organization.name]);
+      const peers = organization.peers.filter(({ name }) => running.includes(name)).map(({ name }) => name);
+      if (own.length === 0) return;
+      try {
+        byOrganization[organization.name] = await readChannels(
+          operations,
+          organization,
+          own.map(({ name, chaincodes }) => ({ name, chaincodes: chaincodes.map((one) => one.name) })),
+          peers,
+        );
+      } catch (error) {
+        notAsked.push({ what: `organisation ${organization.name}`, reason: firstLine(error) });
+      }
+    }),
+  );
+  const drift = channels.flatMap((channel) => {
+    const observed = Object.entries(byOrganization).flatMap(([organization, { [channel.name]: one }]) =>
+      one ? [[organization, one] as const] : [],
+    );
+    return channelDrift(channel, Object.fromEntries(observed));
+  });
+  return { drift, notAsked };
+}
+
+/** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
+function configurationDrift({ administrators }: Operations, state: StateExport): Promise<ChainDrift[]> {
+  const specs = stepsOf(state).flatMap(({ step, spec }) =>
+    step === "configure-channel" ? [spec as unknown as ConfigureChannelSpec] : [],
+  );
+  return ConnectionPool.during((connections) =>
+    Promise.all(
+      specs.map(async (spec): Promise<ChainDrift> => {
+        const { channel, kind, wanted, managed, orderers } = spec;
+        try {
+          if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
+          const clients = orderers.map(
+            (one) => new OrdererClient(one, administrators.sender, createRuntime(connections)),
+          );
+          const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
+          // A missing application channel is not reported here, because the peer queries report it.
+          if (!block && kind === "system") throw new Error("not found on the orderers");
+          const found = block
+            ? configDrift(channel, configOf(block).root, channelRoot(wanted, kind), managed)
+            : [];
+          return {
+            drift: found.map((one) => ({ server: orderers[0]?.server.name ?? "", ...one })),
+            notAsked: [],
+          };
+        } catch (error) {
+          return { drift: [], notAsked: [{ what: `channel ${channel}`, reason: firstLine(error) }] };
+        }
+      }),
+    ),
+  );
+}
