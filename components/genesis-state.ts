@@ -1,7 +1,7 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { Finding } from "../src/config/findings.js";
-import { ConfigurationError, throwOnErrors } from "../src/config/load.js";
+import { type Finding, hasErrors } from "../src/config/findings.js";
+import { ConfigurationError } from "../src/config/load.js";
 import {
   currentGenesisSettings,
   type GenesisHistory,
@@ -91,7 +91,7 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
     });
     this.taken = history.apply(({ foreseen }) => foreseen.map(({ kind }) => kind));
     this.#accepted = history
-      .apply((known) => recordedGenesis<Values>(known))
+      .apply(({ firstDay, foreseen, taken }) => recordedGenesis<Values>(firstDay, foreseen, taken))
       .apply((recorded) => {
         // Compare the planned values first, because `desired` is unknown during preview if a node was added.
         rejectGenesisConflicts(plan.stack, kind.compare(recorded, planned));
@@ -131,15 +131,11 @@ function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<
 }
 
 /** Returns the genesis record and the transitions that the steps printed. A preview uses the expected transitions. */
-function recordedGenesis<Values>({
-  firstDay,
-  foreseen,
-  taken,
-}: {
-  readonly firstDay: Values;
-  readonly foreseen: readonly Transition<Values>[];
-  readonly taken: readonly command.local.Command[];
-}): pulumi.Output<GenesisHistory<Values>> {
+function recordedGenesis<Values>(
+  firstDay: Values,
+  foreseen: readonly Transition<Values>[],
+  taken: readonly command.local.Command[],
+): pulumi.Output<GenesisHistory<Values>> {
   const printed = pulumi.runtime.isDryRun() ? [] : taken.map(({ stdout }) => stdout);
   return pulumi.all(printed).apply((texts) => ({
     firstDay,
@@ -149,10 +145,6 @@ function recordedGenesis<Values>({
 
 /** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */
 export function rejectGenesisConflicts(stack: string, findings: readonly Finding[]): void {
-  try {
-    throwOnErrors(stack, findings);
-  } catch (error) {
-    // The engine prints a RunError without a stack trace.
-    throw error instanceof ConfigurationError ? new pulumi.RunError(error.message) : error;
-  }
+  // The engine prints a RunError without a stack trace.
+  if (hasErrors(findings)) throw new pulumi.RunError(new ConfigurationError(stack, findings).message);
 }

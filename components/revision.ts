@@ -1,6 +1,5 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import { messageOf } from "../src/runtime/ssh/errors.js";
 import { stepServer } from "../src/steps/gates/member.js";
 import { type RecordLocation, recordLocationOf } from "../src/steps/records/record-store.js";
 import { containerSpecV1 } from "../src/topology/container-spec.js";
@@ -10,7 +9,7 @@ import type { Plan } from "../src/topology/model/plan.js";
 import { networkIdIn, storedSteps } from "../src/topology/model/state.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { sha256 } from "../src/topology/sha256.js";
-import { runStep } from "./quorum/run-step.js";
+import { failRun, runStep } from "./quorum/run-step.js";
 import { setStateCheck, step } from "./step.js";
 
 /** Only three servers store the revision, so that a small change does not connect to all of them. */
@@ -60,9 +59,7 @@ export async function refuseStaleState(
   state: readonly StoredResource[],
 ): Promise<void> {
   if (pulumi.runtime.isDryRun() || defersCheck(plan, digest, state)) return;
-  await checkRevision(plan, state).catch((error: unknown) => {
-    throw new pulumi.RunError(messageOf(error));
-  });
+  await checkRevision(plan, state).catch(failRun);
 }
 
 export interface RevisionArgs {

@@ -162,14 +162,9 @@ async function loadImageCatalogue(settings: LoadedSettings, plan: Plan, packages
   return { images, findings: [...findings, ...checkArchivedImages(settings, found)] };
 }
 
-async function lookUpVendorImage({
-  name,
-  architecture,
-  archive,
-  id,
-}: VendorImage): Promise<ArchitectureLookup> {
-  const image = await readImageById(archive, id);
-  const path = archive;
+async function lookUpVendorImage(vendor: VendorImage): Promise<ArchitectureLookup> {
+  const { name, architecture, archive: path, id } = vendor;
+  const image = await readImageById(path, id);
   return { name, architecture, lookup: image ? { kind: "image", path, image } : { kind: "missing", path } };
 }
 

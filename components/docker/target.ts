@@ -2,6 +2,7 @@ import type * as command from "@pulumi/command";
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { preflightSpec } from "../../src/steps/preflight/specs.js";
 import { registryAddress } from "../../src/topology/images/registry.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
@@ -19,22 +20,21 @@ import { Images } from "../images/images.js";
 import { RegistryAccess } from "../images/registry.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { refuseReplacement } from "../previous-state.js";
-import type { Workload } from "../quorum/member.js";
+import type { DescribeMember, Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
-import type { Sidecar } from "../quorum/sidecar.js";
+import { stopMemberHooks, withSidecarLabels } from "../quorum/sidecar.js";
 import { onlyAfterAll } from "../revision.js";
 import { bridge, changesSubnet } from "../server/bridge.js";
-import { preflight } from "../server/preflight.js";
 import { type RegistryLogin, Server } from "../server/server.js";
 import { teardown } from "../server/teardown.js";
 import type { Material } from "../service/material.js";
 import {
   createContainer,
   type DescribedContainer,
-  dataVolume,
+  dataVolumes,
   describeContainer,
 } from "../service/service.js";
-import { containerMembers } from "./member.js";
+import { step } from "../step.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
@@ -69,9 +69,13 @@ export class DockerTarget implements DeploymentTarget {
     };
     const { network } = this;
 
-    const checked = preflight(
-      plan,
-      { ...network, id: founded(network.id) },
+    // The preflight records which servers passed, so after a change to one server, only that server is checked again.
+    const spec = founded(network.id).apply((known) => ({
+      servers: plan.servers.map((server) => preflightSpec(plan, server, known)),
+    }));
+    const checked = step(
+      "preflight",
+      { step: "preflight", spec, previousResult: "in PULUMI_COMMAND_STDOUT" },
       stackResourceOptions(stateParent, "preflight"),
     );
 
@@ -80,14 +84,11 @@ export class DockerTarget implements DeploymentTarget {
       registryService &&
       new RegistryAccess(
         "registry",
-        {
-          service: registryService,
-          address: registryService.ports[0]?.address ?? "",
-          lifetime: leafLifetime(plan),
-        },
+        { service: registryService, lifetime: leafLifetime(plan) },
         stackResourceOptions(stateParent, "registry"),
       );
-    const ownRegistry = registryService && access && { address: registryAddress(registryService), access };
+    const ownRegistry = registryService &&
+      access && { address: registryAddress(registryService), caPem: access.caPem };
     const logins: RegistryLogin[] = [
       ...(ownRegistry
         ? [{ address: ownRegistry.address, username: access.username, password: access.password }]
@@ -109,14 +110,7 @@ export class DockerTarget implements DeploymentTarget {
         server.name,
         new Server(
           server.name,
-          {
-            server,
-            network,
-            registries: logins,
-            ...(ownRegistry
-              ? { ownRegistry: { address: ownRegistry.address, caPem: ownRegistry.access.caPem } }
-              : {}),
-          },
+          { server, network, registries: logins, ownRegistry },
           { ...stackResourceOptions(stateParent, server.name), dependsOn: [checked, this.end] },
         ),
       ]),
@@ -133,9 +127,7 @@ export class DockerTarget implements DeploymentTarget {
         images: stack.images,
         server: this.server.bind(this),
         network,
-        ...(registryService && access
-          ? { registry: { service: registryService, access, after: [this.end] } }
-          : {}),
+        registry: registryService && access && { service: registryService, access, after: [this.end] },
       },
       stackResourceOptions(stateParent, "images"),
     );
@@ -161,39 +153,64 @@ export class DockerTarget implements DeploymentTarget {
   }
 
   quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
-    const { material, parent, after, client, sidecars = [] } = options;
-    return new Quorum(
-      type,
-      quorum.name,
-      {
-        quorum,
-        network: this.network,
-        previous: this.#previous,
-        after,
-        ...(client ? { client } : {}),
-        startCheck: options.startCheck,
-        describe: containerMembers({
-          network: this.network,
-          serverOf: (service) => this.server(service.server),
-          imageId: (service) => this.imageOf(service),
-          material,
-          keep: this.#keep,
-          volumesAfter: [this.end],
-          sidecars: sidecars.map(({ service, prove }): Sidecar => {
-            const described = this.#describe(service, material);
-            return {
-              service,
-              spec: described.spec,
-              create: (overrides) => {
-                const container = this.#create(service, described, { ...options, ...overrides });
-                return { container, proof: prove({ resource: container, id: container.id }) };
+    const describe = this.#members(options);
+    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
+    return new Quorum(type, quorum.name, args, { parent: options.parent });
+  }
+
+  /** Describes quorum members as containers. */
+  #members(options: QuorumOptions): DescribeMember {
+    const { network } = this;
+    const { material, sidecars = [] } = options;
+    return (service, parent, hooks) => {
+      const server = this.server(service.server);
+      const own = sidecars
+        .filter((one) => one.service.belongsTo === service.name)
+        .map((one) => ({ ...one, described: this.#describe(one.service, material) }));
+      const described = describeContainer({
+        service,
+        network,
+        imageId: this.imageOf(service),
+        material,
+        sidecars: own.map((one) => one.described.spec),
+      });
+      const volumes = dataVolumes(service, network, server, {
+        parent,
+        protect: this.#keep,
+        hooks,
+        dependsOn: [this.end],
+      });
+      return {
+        server: server.forSteps,
+        spec: described.spec,
+        volumes,
+        create: ({ isNew, after, held, guard, updates }) => {
+          const createdSidecars = own.map((one) => {
+            const container = this.#create(one.service, one.described, {
+              parent: options.parent,
+              after: isNew.then((created) => (created ? [] : after)),
+              hooks: {
+                ...updates.hooks,
+                ...stopMemberHooks(one.service, service, server, () => guard.checkCreation(), isNew),
               },
-            };
-          }),
-        }),
-      },
-      { parent },
-    );
+            });
+            return { container, proof: one.prove({ resource: container, id: container.id }) };
+          });
+          const dependsOn: Promise<pulumi.Input<pulumi.Resource>[]> = after.then((gates) => [
+            ...volumes,
+            ...gates,
+            ...createdSidecars.map(({ proof }) => proof),
+          ]);
+          const resource = createContainer(service, withSidecarLabels(createdSidecars, described), server, {
+            parent,
+            hooks: { ...updates.hooks, ...guard.memberHooks },
+            dependsOn,
+            ...(held ? { ignoreChanges: Object.keys(described.args) } : {}),
+          });
+          return { resource, id: resource.id };
+        },
+      };
+    };
   }
 
   #describe(service: PlannedService, material: Material): DescribedContainer {
@@ -214,14 +231,11 @@ export class DockerTarget implements DeploymentTarget {
     { parent, after, hooks }: Omit<ServiceOptions, "material">,
   ): docker.Container {
     const server = this.server(service.server);
-    const volumes = service.volumes.map((volume) =>
-      dataVolume(service, volume, this.network, {
-        parent,
-        provider: server.provider,
-        keep: this.#keep,
-        dependsOn: [this.end],
-      }),
-    );
+    const volumes = dataVolumes(service, this.network, server, {
+      parent,
+      protect: this.#keep,
+      dependsOn: [this.end],
+    });
     const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.resolve(after).then((gates) => [
       this.end,
       ...volumes,

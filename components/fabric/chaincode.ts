@@ -21,7 +21,7 @@ export interface ChaincodeServerGate {
   /** The organisation of the peer that calls this chaincode. */
   readonly owner: string | undefined;
   /** The chaincode server's readiness gate. */
-  readonly ready: pulumi.Resource;
+  readonly ready: command.local.Command;
 }
 
 /**

@@ -12,14 +12,13 @@ import {
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import type { PlannedService } from "../../src/topology/model/service.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { runStep } from "../quorum/run-step.js";
 import { step } from "../step.js";
 import { channelPreview } from "./channel-preview.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
-import { adminDeadlineSeconds } from "./locations.js";
+import { adminDeadlineSeconds, endpointOf } from "./locations.js";
 import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
@@ -229,11 +228,19 @@ export function ordererInputs(
   organizations: readonly Organization[],
   target: DeploymentTarget,
 ): OrdererInput[] {
-  const ports = hasSystemChannel(plan.networks.fabric.ordering.consensus) ? "grpc" : "grpc and admin";
-  return organizations.flatMap((organization) =>
+  const hasAdminPort = !hasSystemChannel(plan.networks.fabric.ordering.consensus);
+  return organizations.flatMap(({ planned, pki }) =>
     plan.services
-      .filter(({ name }) => organization.planned.orderers.includes(name))
-      .map((orderer) => ordererInput(orderer, organization, target, ports)),
+      .filter(({ name }) => planned.orderers.includes(name))
+      .map((orderer) => ({
+        name: orderer.name,
+        organization: planned.name,
+        container: orderer.container,
+        server: target.server(orderer.server).forSteps,
+        ...endpointOf(orderer, "grpc"),
+        tlsCaCertificate: pki.tlsCaPem,
+        ...(hasAdminPort ? { admin: endpointOf(orderer, "admin") } : {}),
+      })),
   );
 }
 
@@ -242,28 +249,6 @@ export function ordererAdmins(organizations: readonly Organization[]) {
   return Object.fromEntries(
     organizations.flatMap(({ planned, pki }) => (pki.ordererAdmin ? [[planned.name, pki.ordererAdmin]] : [])),
   );
-}
-
-function ordererInput(
-  orderer: PlannedService,
-  { planned, pki }: Organization,
-  target: DeploymentTarget,
-  ports: "grpc" | "grpc and admin",
-): OrdererInput {
-  const portOf = (port: string) => {
-    const found = orderer.ports.find(({ name }) => name === port);
-    if (!found) throw new Error(`${orderer.name} has no ${port} port`);
-    return { host: found.address, port: found.port };
-  };
-  return {
-    name: orderer.name,
-    organization: planned.name,
-    container: orderer.container,
-    server: target.server(orderer.server).forSteps,
-    ...portOf("grpc"),
-    tlsCaCertificate: pki.tlsCaPem,
-    ...(ports === "grpc" ? {} : { admin: portOf("admin") }),
-  };
 }
 
 /**

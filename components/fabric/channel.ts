@@ -145,7 +145,7 @@ function chaincodeContainers(
   { plan, target, ordering: { previous } }: ChannelArgs,
   parent: pulumi.Resource,
 ): ChaincodeServerGate[] {
-  const deployed: { readonly owner: string | undefined; readonly ready: command.local.Command }[] = [];
+  const deployed: ChaincodeServerGate[] = [];
   return plan.services
     .filter(({ name }) => chaincode.services.includes(name))
     .sort((a, b) => byName(a.server, b.server))

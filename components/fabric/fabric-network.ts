@@ -19,8 +19,7 @@ import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
-import { kafkaAclStep } from "./kafka-acls.js";
-import { kafkaPartitions } from "./kafka-partitions.js";
+import { kafkaAclStep, kafkaPartitions } from "./kafka.js";
 import { adminLocation, peerServices } from "./locations.js";
 import { couchdbMaterial, messagingPki } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
@@ -129,7 +128,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         parent: this,
         after: gates.before(...quorum.members),
         startCheck,
-        ...(client ? { client } : {}),
+        client,
       });
       const limited =
         name === kafkaQuorum && client

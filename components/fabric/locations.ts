@@ -21,11 +21,17 @@ type WithInputs<T> = {
 /** The server, image and orderers that an admin operation uses. The certificates are Pulumi inputs. */
 export type AdminLocationInput = WithInputs<AdminContext>;
 
+/** Returns the address and number of a service's named port. @throws Error if the service has no such port */
+export function endpointOf(service: PlannedService, port: string): { host: string; port: number } {
+  const found = service.ports.find(({ name }) => name === port);
+  if (!found) throw new Error(`${service.name} has no ${port} port`);
+  return { host: found.address, port: found.port };
+}
+
 /** Returns the connection details of a peer or an orderer. */
 export function fabricNode(service: PlannedService): FabricNode {
-  const grpc = service.ports.find((port) => port.name === "grpc");
-  if (!grpc) throw new Error(`${service.name} has no grpc port`);
-  return { name: service.name, port: grpc.port, address: grpc.address, server: service.server };
+  const { host, port } = endpointOf(service, "grpc");
+  return { name: service.name, port, address: host, server: service.server };
 }
 
 /** Returns the connection details of all orderers. */

@@ -20,10 +20,7 @@ import type { Organization } from "./organization.js";
 /** Returns the possible consensus migrations. `./consortium migrate` performs them before the update. */
 export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenesisSettings>[] {
   const { stack, servers } = plan;
-  const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } as const satisfies Record<
-    ForwardDirection,
-    unknown
-  >;
+  const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } satisfies Record<ForwardDirection, unknown>;
   return Object.entries(ways).map(([way, changed]) => ({
     // The migration time is left empty, because the step fills it in.
     foreseen: (now, desired) => changed(now, desired, ""),

@@ -7,7 +7,7 @@ import { deliveryName, imageResourceName } from "../../src/topology/images/deliv
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
-import { createContainer, dataVolume, describeContainer } from "../service/service.js";
+import { createContainer, dataVolumes, describeContainer } from "../service/service.js";
 import { step } from "../step.js";
 import type { RegistryAccess } from "./registry.js";
 
@@ -24,7 +24,7 @@ export interface ImagesArgs {
   /** Server by name. */
   readonly server: (name: string) => Server;
   readonly network: NetworkIdentity;
-  readonly registry?: OwnRegistry;
+  readonly registry?: OwnRegistry | undefined;
 }
 
 /** Timeout for the registry to respond. It normally starts in under a second. */
@@ -45,26 +45,18 @@ export class Images extends pulumi.ComponentResource {
     const { images } = args;
 
     const loads = new Map<string, command.local.Command>();
-    for (const server of new Set(images.flatMap((image) => image.servers)))
-      for (const spec of [loadImageSpec(images, args.server(server).forSteps)])
-        if (spec)
-          loads.set(
-            server,
-            step(
-              `${server}-load-images`,
-              { step: "load-image", spec },
-              { parent: this, dependsOn: [args.server(server).prepared] },
-            ),
-          );
-
+    for (const server of new Set(images.flatMap((image) => image.servers))) {
+      const { forSteps, prepared } = args.server(server);
+      const spec = loadImageSpec(images, forSteps);
+      const options = { parent: this, dependsOn: [prepared] };
+      if (spec) loads.set(server, step(`${server}-load-images`, { step: "load-image", spec }, options));
+    }
     for (const image of images) {
-      if (image.kind === "reference") this.#deliver(image, () => []);
-      if (image.kind === "loaded")
-        this.#deliver(image, (server) => [loads.get(server)].filter((l) => l !== undefined));
+      if (image.kind === "reference") this.#deliver(image, () => undefined);
+      if (image.kind === "loaded") this.#deliver(image, (server) => loads.get(server));
     }
     const filled = args.registry && this.#fillRegistry(name, args.registry);
-    for (const image of images)
-      if (image.kind === "registry") this.#deliver(image, () => (filled ? [filled] : []));
+    for (const image of images) if (image.kind === "registry") this.#deliver(image, () => filled);
     this.registerOutputs({});
   }
 
@@ -75,7 +67,7 @@ export class Images extends pulumi.ComponentResource {
     return image.imageId;
   }
 
-  #deliver(image: ResolvedImage, dependsOn: (server: string) => pulumi.Resource[]): void {
+  #deliver(image: ResolvedImage, upload: (server: string) => pulumi.Resource | undefined): void {
     for (const server of image.servers) {
       const onServer = this.#args.images.filter(({ servers }) => servers.includes(server));
       const names = onServer.map(({ name }) => name);
@@ -88,7 +80,7 @@ export class Images extends pulumi.ComponentResource {
         {
           parent: this,
           provider: this.#args.server(server).provider,
-          dependsOn: dependsOn(server),
+          dependsOn: upload(server) ?? [],
           ...(owns ? { aliases: [{ name: byName }] } : { retainOnDelete: true }),
         },
       );
@@ -107,14 +99,11 @@ export class Images extends pulumi.ComponentResource {
     };
     const push = pushImagesSpec(this.#args.images, registry);
     // The registry's volume is not protected, because it holds only images and no network data.
-    const volumes = service.volumes.map((volume) =>
-      dataVolume(service, volume, network, {
-        parent: this,
-        provider: server.provider,
-        keep: false,
-        dependsOn: [...after],
-      }),
-    );
+    const volumes = dataVolumes(service, network, server, {
+      parent: this,
+      protect: false,
+      dependsOn: [...after],
+    });
     const described = describeContainer({
       service,
       network,
@@ -142,18 +131,9 @@ export class Images extends pulumi.ComponentResource {
       },
       { parent: this, dependsOn: [container] },
     );
-    return (
-      push &&
-      step(
-        `${name}-push`,
-        {
-          step: "push-images",
-          // The volume ids are inputs, so that the images are pushed again when a volume is replaced.
-          spec: { ...push, volumes: volumes.map((volume) => volume.id) },
-          secrets,
-        },
-        { parent: this, dependsOn: [ready] },
-      )
-    );
+    if (!push) return undefined;
+    // The volume ids are inputs, so that the images are pushed again when a volume is replaced.
+    const spec = { ...push, volumes: volumes.map((volume) => volume.id) };
+    return step(`${name}-push`, { step: "push-images", spec, secrets }, { parent: this, dependsOn: [ready] });
   }
 }

@@ -8,10 +8,9 @@ import { profiles } from "../pki/profiles.js";
 import type { Material } from "../service/material.js";
 
 export interface RegistryAccessArgs {
-  /** The planned registry. */
+  /** The planned registry. Its address is included in its certificate. */
   readonly service: PlannedService;
-  /** The address of the registry's server, which is included in the registry's certificate. */
-  readonly address: string;
+
   /** Validity of the leaf certificates. */
   readonly lifetime: Lifetime;
 }
@@ -37,7 +36,7 @@ export class RegistryAccess extends pulumi.ComponentResource {
       organization: "consortium",
       profile: profiles.tls,
       dnsNames: [args.service.name],
-      ipAddresses: [args.address],
+      ipAddresses: [args.service.ports[0]?.address ?? ""],
     });
     const password = new random.RandomPassword(
       `${name}-password`,

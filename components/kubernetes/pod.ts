@@ -81,28 +81,15 @@ export function describePod(
   return {
     claims,
     hash,
-    createDependencies: (after) => [
-      ...login,
-      ...claims,
-      new k8s.networking.v1.NetworkPolicy(
-        pod.name,
-        { metadata, spec: policySpec(pod) },
-        namespace.options({ parent, dependsOn: after }),
-      ),
-      new k8s.core.v1.Service(
-        pod.name,
-        { metadata, spec: serviceSpec(pod) },
-        namespace.options({ parent, dependsOn: after }),
-      ),
-      ...(files.length > 0
-        ? [
-            new k8s.core.v1.Secret(
-              pod.name,
-              { metadata, data },
-              namespace.options({ parent, dependsOn: after }),
-            ),
-          ]
-        : []),
-    ],
+    createDependencies(after) {
+      const opts = namespace.options({ parent, dependsOn: after });
+      return [
+        ...login,
+        ...claims,
+        new k8s.networking.v1.NetworkPolicy(pod.name, { metadata, spec: policySpec(pod) }, opts),
+        new k8s.core.v1.Service(pod.name, { metadata, spec: serviceSpec(pod) }, opts),
+        ...(files.length > 0 ? [new k8s.core.v1.Secret(pod.name, { metadata, data }, opts)] : []),
+      ];
+    },
   };
 }

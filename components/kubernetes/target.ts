@@ -134,22 +134,9 @@ export class KubernetesTarget implements DeploymentTarget {
 
   quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
     const { namespace } = this.#context;
-    const { parent, after, client } = options;
     const describe = podMembers(this.#context, options);
-    const created = new Quorum(
-      type,
-      quorum.name,
-      {
-        quorum,
-        network: this.network,
-        previous: this.#previous,
-        describe,
-        after,
-        startCheck: options.startCheck,
-        ...(client ? { client } : {}),
-      },
-      { parent },
-    );
+    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
+    const created = new Quorum(type, quorum.name, args, { parent: options.parent });
     for (const { name } of quorum.members) this.#formed.set(name, created.formed);
     // A PodDisruptionBudget for a single pod would block every node drain.
     if (quorum.members.length > 1)

@@ -10,7 +10,7 @@ import type { GateMember } from "../../src/steps/specs.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { stepCommand } from "../step.js";
 import type { MemberUpdate, Workload } from "./member.js";
-import { resolvedValue } from "./run-step.js";
+import { failRun, resolvedValue } from "./run-step.js";
 
 /** Throws unless the quorum member can be deleted now. Receives the member's last applied settings. */
 type Check = (member: GateMember) => Promise<void>;
@@ -66,9 +66,7 @@ export class DeletionGuard {
         await resolvedValue(
           pulumi.all([this.#network, ...gates.map((gate) => pulumi.output(gate).apply(({ urn }) => urn))]),
         );
-        await args.firstCheck?.().catch((error: unknown) => {
-          throw new pulumi.RunError(messageOf(error));
-        });
+        await args.firstCheck?.().catch(failRun);
         this.#phases.set(member.name, "updating");
         return gates;
       }),

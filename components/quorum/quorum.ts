@@ -1,37 +1,27 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
-import type { TlsClient } from "../../src/steps/tls-over.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { quorumRulesOf } from "../../src/topology/networks.js";
 import { unavoidableOutage } from "../../src/topology/quorum/may-restart.js";
 import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
-import type { RebuildDates } from "../deployment-target.js";
+import type { QuorumOptions, RebuildDates } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { requireCurrentState, type StepArgs, step } from "../step.js";
+import { requireCurrentState, step } from "../step.js";
 import { CreationGuard } from "./creation-guard.js";
 import { DeletionGuard } from "./deletion-guard.js";
 import type { DescribeMember, MemberUpdate, Workload } from "./member.js";
 import { resolvedValue, runStep, stepOutput } from "./run-step.js";
 import { InPlaceUpdates } from "./updates.js";
 
-export interface QuorumArgs {
+export interface QuorumArgs extends Pick<QuorumOptions, "after" | "client" | "startCheck"> {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
   /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
   readonly describe: DescribeMember;
-  /**
-   * Gates that must pass before a member starts. Volumes do not depend on them, because volumes that hold data must not
-   * depend on containers.
-   */
-  readonly after: readonly pulumi.Resource[];
-  /** Certificate and key that the gates present to members that require a client certificate. Secret. */
-  readonly client?: pulumi.Input<TlsClient>;
-  /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
-  readonly startCheck?: StepArgs | undefined;
 }
 
 /**
@@ -214,9 +204,7 @@ class CreationTracker {
 
   /** Checks whether all these resources were created in this run. Never waits for values unknown during preview. */
   async allCreated(resources: readonly pulumi.Resource[]): Promise<boolean> {
-    const urns = await Promise.all(
-      resources.map((resource) => new Promise<string>((resolve) => resource.urn.apply(resolve))),
-    );
+    const urns = await Promise.all(resources.map(({ urn }) => resolvedValue(urn)));
     return urns.every((urn) => this.#created.has(urn));
   }
 }

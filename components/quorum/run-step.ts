@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import * as pulumi from "@pulumi/pulumi";
+import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { type StepArgs, stepCommand } from "../step.js";
 
 /**
@@ -51,4 +52,9 @@ export function resolvedValue<T>(output: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => {
     output.apply((value) => resolve(value as T));
   });
+}
+
+/** Rethrows an error as a `RunError`, which the engine prints without a stack trace. */
+export function failRun(error: unknown): never {
+  throw new pulumi.RunError(messageOf(error));
 }

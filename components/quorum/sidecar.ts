@@ -1,19 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
-import type { ServiceOptions } from "../deployment-target.js";
 import type { Server } from "../server/server.js";
 import type { DescribedContainer } from "../service/service.js";
 import { runStep } from "./run-step.js";
-
-/** A quorum member's sidecar. It is created or replaced during that member's turn in the rolling update. */
-export interface Sidecar {
-  readonly service: PlannedService;
-  /** Hash of its container's specification. */
-  readonly spec: pulumi.Input<string>;
-  /** Creates the sidecar with its volumes and readiness gate. */
-  create(options: Pick<ServiceOptions, "after" | "hooks">): CreatedSidecar;
-}
 
 /** A sidecar's container and readiness gate. */
 export interface CreatedSidecar {
@@ -43,13 +33,13 @@ export function withSidecarLabels(
  * @param isNew whether the quorum is created in this run, in which case the hooks do nothing
  */
 export function stopMemberHooks(
-  sidecar: Sidecar,
+  sidecar: PlannedService,
   { name, container, stopSeconds }: PlannedService,
   { forSteps }: Pick<Server, "forSteps">,
   checkCreation: () => Promise<void>,
   isNew: Promise<boolean>,
 ): pulumi.ResourceHookBinding {
-  const stop = new pulumi.ResourceHook(`${sidecar.service.name}-may-be-made`, async () => {
+  const stop = new pulumi.ResourceHook(`${sidecar.name}-may-be-made`, async () => {
     if (await isNew) return;
     await checkCreation();
     const spec = { step: "stop-member", name, container, stopSeconds, server: forSteps };

@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { messageOf } from "../../src/runtime/ssh/errors.js";
+import { failRun, resolvedValue } from "./run-step.js";
 
 /**
  * Records whether a run updates containers in place, e.g. restarts a stopped one. Such an update changes neither the id
@@ -26,10 +26,8 @@ export class InPlaceUpdates {
    * @throws RunError with the check's message; dependent resources are then not created
    */
   async verify(containers: readonly pulumi.Resource[], check: () => Promise<void>): Promise<void> {
-    await Promise.all(containers.map(({ urn }) => new Promise((resolve) => urn.apply(resolve))));
+    await Promise.all(containers.map(({ urn }) => resolvedValue(urn)));
     if (!this.#updated) return;
-    await check().catch((error: unknown) => {
-      throw new pulumi.RunError(messageOf(error));
-    });
+    await check().catch(failRun);
   }
 }

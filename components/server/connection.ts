@@ -8,22 +8,11 @@ const dialAttempts = 10;
 
 /** Returns the command provider's connection to a server. The key comes from the SSH agent and is never an input. */
 export function connection(target: SshTarget): command.types.input.remote.ConnectionArgs {
+  const login = ({ host, port, user, hostKey }: SshTarget) => ({ host, port, user, hostKey });
   return {
-    host: target.host,
-    port: target.port,
-    user: target.user,
-    hostKey: target.hostKey,
+    ...login(target),
     dialErrorLimit: dialAttempts,
-    ...(target.jump
-      ? {
-          proxy: {
-            host: target.jump.host,
-            port: target.jump.port,
-            user: target.jump.user,
-            hostKey: target.jump.hostKey,
-          },
-        }
-      : {}),
+    ...(target.jump ? { proxy: login(target.jump) } : {}),
   };
 }
 

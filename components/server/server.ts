@@ -23,13 +23,13 @@ export interface ServerArgs {
   readonly network: NetworkIdentity;
   readonly registries: readonly RegistryLogin[];
   /** The stack's own registry, whose certificate Docker on this server must trust. */
-  readonly ownRegistry?: { readonly address: string; readonly caPem: pulumi.Input<string> };
+  readonly ownRegistry?: { readonly address: string; readonly caPem: pulumi.Input<string> } | undefined;
 }
 
 /** A server that is prepared for containers, with a Docker provider that connects over SSH. */
 export class Server extends pulumi.ComponentResource {
   readonly provider: docker.Provider;
-  readonly plan: PlannedServer;
+
   /** The server, with the addresses and login that steps use. */
   readonly forSteps: Host;
   readonly prepared: command.remote.Command;
@@ -37,7 +37,7 @@ export class Server extends pulumi.ComponentResource {
   constructor(name: string, args: ServerArgs, opts: pulumi.ComponentResourceOptions) {
     super("consortium:server:Server", name, {}, opts);
     const { server, network, ownRegistry } = args;
-    this.plan = server;
+
     this.forSteps = stepServer(server);
 
     const scriptArgs = {

@@ -1,16 +1,10 @@
-import { createHash } from "node:crypto";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
 import { containerDefaults } from "../../src/topology/container.js";
 import { containerSpecV1 } from "../../src/topology/container-spec.js";
 import { cpusText } from "../../src/topology/docker-format.js";
-import type {
-  Healthcheck,
-  PlannedFile,
-  PlannedService,
-  PlannedVolume,
-} from "../../src/topology/model/service.js";
+import type { PlannedFile, PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
 import { sha256 } from "../../src/topology/sha256.js";
 import type { NetworkIdentity } from "../network-identity.js";
@@ -47,34 +41,39 @@ function labels(network: NetworkIdentity, service: PlannedService): docker.types
 }
 
 /** Returns the content of a planned file. Keys are secret. */
-export function contentOf(file: PlannedFile, material: Material): pulumi.Output<string> {
-  if (file.source.kind === "text") return pulumi.output(file.source.text);
-  const content = material.get(file.source.name);
-  if (!content) throw new Error(`${file.path}: no material named ${file.source.name}`);
+export function contentOf({ path, source }: PlannedFile, material: Material): pulumi.Output<string> {
+  return source.kind === "text" ? pulumi.output(source.text) : requireMaterial(material, source.name, path);
+}
+
+/** @param user the file or service that needs the material, for the error message */
+function requireMaterial(material: Material, name: string, user: string): pulumi.Output<string> {
+  const content = material.get(name);
+  if (!content) throw new Error(`${user}: no material named ${name}`);
   return content;
 }
 
 /**
- * Creates a data volume that is retained when its resource is deleted. Removing a service from the configuration or
- * replacing a resource keeps the data. Only an explicit teardown or purge deletes it.
+ * Creates a service's data volumes, which are retained when their resources are deleted. Removing a service from the
+ * configuration or replacing a resource keeps the data. Only an explicit teardown or purge deletes it.
  */
-export function dataVolume(
+export function dataVolumes(
   service: PlannedService,
-  volume: PlannedVolume,
   network: NetworkIdentity,
-  opts: pulumi.CustomResourceOptions & { readonly keep: boolean },
-): docker.Volume {
-  const { keep, ...rest } = opts;
-  const frozen = Object.entries(volume.frozen).map(([key, value]) => ({
-    label: `consortium.frozen.${key}`,
-    value,
-  }));
-  return new docker.Volume(
-    volume.name,
-    { name: volume.name, driver: "local", labels: [...frozen, ...labels(network, service)] },
-    // Docker cannot change a volume's labels. The preflight and the genesis record detect changes to `frozen` values.
-    { ...rest, protect: keep, retainOnDelete: true, ignoreChanges: ["labels"] },
-  );
+  { provider }: Server,
+  opts: pulumi.CustomResourceOptions & { readonly protect: boolean },
+): docker.Volume[] {
+  return service.volumes.map(({ name, frozen }) => {
+    const settings = Object.entries(frozen).map(([key, value]) => ({
+      label: `consortium.frozen.${key}`,
+      value,
+    }));
+    return new docker.Volume(
+      name,
+      { name, driver: "local", labels: [...settings, ...labels(network, service)] },
+      // Docker cannot change a volume's labels. The preflight and the genesis record detect changes to `frozen` values.
+      { ...opts, provider, retainOnDelete: true, ignoreChanges: ["labels"] },
+    );
+  });
 }
 
 /** Fields that Docker cannot change in place, although the provider plans an in-place update. */
@@ -114,12 +113,7 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
   const spec = pulumi.unsecret(
     pulumi
       .all([args.imageId, uploads, network.id, ...(service.placedMaterial ? [placed] : []), ...sidecars])
-      .apply((parts) =>
-        createHash("sha256")
-          .update(JSON.stringify([plan, ...parts]))
-          .digest("hex")
-          .slice(0, 16),
-      ),
+      .apply((parts) => sha256(JSON.stringify([plan, ...parts])).slice(0, 16)),
   );
   return {
     spec,
@@ -171,11 +165,7 @@ function uploadDigest(
   material: Material,
 ): pulumi.Input<string> | undefined {
   if (placed === undefined || placedMaterial === undefined) return placed;
-  const contents = placedMaterial.map((one) => {
-    const content = material.get(one);
-    if (!content) throw new Error(`${name}: no material named ${one}`);
-    return content;
-  });
+  const contents = placedMaterial.map((one) => requireMaterial(material, one, name));
   // A digest of certificates and high-entropy keys is not secret.
   return pulumi.unsecret(
     pulumi.all(contents).apply((known) => sha256(JSON.stringify([placed, ...known])).slice(0, 16)),
@@ -208,11 +198,7 @@ const secretFields = ["envs", "command", "entrypoints", "healthcheck"] as const;
 function secretArgs(service: PlannedService, material: Material): Partial<docker.ContainerArgs> {
   const { secrets, env, healthcheck } = service;
   if (!secrets) return {};
-  const content = (name: string): pulumi.Output<string> => {
-    const found = material.get(name);
-    if (!found) throw new Error(`${service.name}: no material named ${name}`);
-    return pulumi.secret(found);
-  };
+  const content = (name: string) => pulumi.secret(requireMaterial(material, name, service.name));
   const words = (name: string) => content(name).apply((text) => JSON.parse(text) as string[]);
   const hidden = Object.entries(secrets.env);
   return {
@@ -227,12 +213,10 @@ function secretArgs(service: PlannedService, material: Material): Partial<docker
     ...(secrets.entrypoint === undefined ? {} : { entrypoints: words(secrets.entrypoint) }),
     ...(secrets.healthcheck === undefined || !healthcheck
       ? {}
-      : { healthcheck: words(secrets.healthcheck).apply((test) => checkOf(healthcheck, test)) }),
+      : {
+          healthcheck: words(secrets.healthcheck).apply((test) => healthcheckArgs({ ...healthcheck, test })),
+        }),
   };
-}
-
-function checkOf(healthcheck: Healthcheck, test: readonly string[]) {
-  return healthcheckArgs({ ...healthcheck, test });
 }
 
 /** Formats each variable as `KEY=value`. */

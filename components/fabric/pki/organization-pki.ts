@@ -56,24 +56,18 @@ export interface OrganizationPki extends PublicBundle {
 /** Creates an organisation's identities as children of its component. */
 export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resource): OrganizationPki {
   const { organization, mspId, domain, protect, lifetime } = args;
-  const ca = new CertificateAuthority(
-    `${organization}-ca`,
-    { commonName: `ca.${domain}`, organization: domain, protect, lifetime },
-    { parent },
-  );
-  const tlsCa = new CertificateAuthority(
-    `${organization}-tlsca`,
-    { commonName: `tlsca.${domain}`, organization: domain, protect, lifetime },
-    { parent },
-  );
-  const found = new Map<string, pulumi.Output<string>>([
-    [material.ca(organization), ca.certificatePem],
-    [material.tlsCa(organization), tlsCa.certificatePem],
-  ]);
-  const expiry = new Map<string, pulumi.Output<string>>([
-    [`ca.${domain}`, ca.notAfter],
-    [`tlsca.${domain}`, tlsCa.notAfter],
-  ]);
+  const found = new Map<string, pulumi.Output<string>>();
+  const expiry = new Map<string, pulumi.Output<string>>();
+  const createCa = (kind: "ca" | "tlsca" | "adminca", materialName: string) => {
+    const commonName = `${kind}.${domain}`;
+    const settings = { commonName, organization: domain, protect, lifetime };
+    const created = new CertificateAuthority(`${organization}-${kind}`, settings, { parent });
+    found.set(materialName, created.certificatePem);
+    expiry.set(commonName, created.notAfter);
+    return created;
+  };
+  const ca = createCa("ca", material.ca(organization));
+  const tlsCa = createCa("tlsca", material.tlsCa(organization));
   const users = new Map<string, KeyPair>();
   const identities: pulumi.Output<string>[] = [];
 
@@ -121,14 +115,21 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     expiry.set(`${person}@${domain}`, identity.notAfter);
   }
 
-  const ordererAdmin = args.ordererAdmin
-    ? createOrdererAdmin(
-        { organization, domain, protect, lifetime, tlsCaPem: tlsCa.certificatePem },
-        parent,
-        found,
-        expiry,
-      )
-    : undefined;
+  let ordererAdmin: pulumi.Output<TlsClient> | undefined;
+  if (args.ordererAdmin) {
+    // A dedicated CA signs this certificate, so that the admin port rejects the organisation's other certificates.
+    const client = createCa("adminca", material.adminCa(organization)).issue(`${organization}-operator`, {
+      commonName: `operator.${domain}`,
+      organization: domain,
+      profile: profiles.tlsClient,
+    });
+    expiry.set(`operator.${domain}`, client.notAfter);
+    ordererAdmin = pulumi.secret(
+      pulumi
+        .all([tlsCa.certificatePem, client.certificatePem, client.keyPem])
+        .apply(([ca, certificate, key]) => ({ ca, certificate, key })),
+    );
+  }
 
   return {
     ...(ordererAdmin ? { ordererAdmin } : {}),
@@ -141,42 +142,4 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     caPem: ca.certificatePem,
     tlsCaPem: tlsCa.certificatePem,
   };
-}
-
-/**
- * Issues the client certificate for the admin port of an organisation's orderers. A dedicated CA signs it, so that the
- * port rejects the organisation's other certificates, such as a peer's.
- */
-function createOrdererAdmin(
-  {
-    organization,
-    domain,
-    protect,
-    lifetime,
-    tlsCaPem,
-  }: Pick<OrganizationPkiArgs, "organization" | "domain" | "protect" | "lifetime"> & {
-    readonly tlsCaPem: pulumi.Output<string>;
-  },
-  parent: pulumi.Resource,
-  found: Map<string, pulumi.Output<string>>,
-  expiry: Map<string, pulumi.Output<string>>,
-): pulumi.Output<TlsClient> {
-  const authority = new CertificateAuthority(
-    `${organization}-adminca`,
-    { commonName: `adminca.${domain}`, organization: domain, protect, lifetime },
-    { parent },
-  );
-  const client = authority.issue(`${organization}-operator`, {
-    commonName: `operator.${domain}`,
-    organization: domain,
-    profile: profiles.tlsClient,
-  });
-  found.set(material.adminCa(organization), authority.certificatePem);
-  expiry.set(`adminca.${domain}`, authority.notAfter);
-  expiry.set(`operator.${domain}`, client.notAfter);
-  return pulumi.secret(
-    pulumi
-      .all([tlsCaPem, client.certificatePem, client.keyPem])
-      .apply(([ca, certificate, key]) => ({ ca, certificate, key })),
-  );
 }

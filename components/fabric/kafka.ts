@@ -1,9 +1,11 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { watchedQuorum } from "../../src/steps/gates/member.js";
+import { gateMember, watchedQuorum } from "../../src/steps/gates/member.js";
 import type { TlsClient } from "../../src/steps/tls-over.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
 import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
 import type { Plan } from "../../src/topology/model/plan.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
 
 /**
@@ -26,10 +28,23 @@ export function kafkaPartitions(
       zone: plan.servers.find(({ name }) => name === server)?.zone ?? server,
     }));
     const spec = { quorum: watchedQuorum(plan, quorum), brokers };
-    step(
-      "kafka-partitions",
-      { step: "kafka-partitions", spec, ...(client ? { secrets: { client } } : {}) },
-      opts,
-    );
+    step("kafka-partitions", { step: "kafka-partitions", spec, secrets: client && { client } }, opts);
   });
+}
+
+/**
+ * Sets the Kafka ACLs for clients that authenticate with a certificate. The orderers depend on this step.
+ * @param client the operator's certificate. Secret
+ */
+export function kafkaAclStep(
+  quorum: PlannedQuorum,
+  target: DeploymentTarget,
+  client: pulumi.Input<TlsClient>,
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Resource {
+  const members = quorum.members.map((service) =>
+    gateMember(service, target.server(service.server).forSteps),
+  );
+  const spec = { step: "kafka-rights", members };
+  return step("kafka-rights", { step: "kafka-rights", spec, secrets: { client } }, opts);
 }
