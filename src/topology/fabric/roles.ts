@@ -1,6 +1,6 @@
 import type { RoleTraits } from "../model/role-traits.js";
 
-/** The default ports of each role, used unless another service on the server already uses them. */
+/** The default ports of each role, main port first. They apply unless another service on the server uses them. */
 export const rolePorts = {
   zookeeper: { client: 2181, quorum: 2888, election: 3888 },
   kafka: { client: 9092 },

@@ -1,4 +1,5 @@
 import { common, orderer, peer } from "@hyperledger/fabric-protos";
+import { hasSystemChannel } from "../ordering/traits.js";
 import { type Batch, batchValues } from "./batch.js";
 import { type ConsensusContent, consensusPart } from "./consensus.js";
 import { group } from "./group.js";
@@ -37,11 +38,20 @@ export interface PolicyOverrides {
   readonly acls?: Readonly<Record<string, string>>;
 }
 
+/** The genesis settings of a channel. All of them are public. */
+export interface Genesis {
+  readonly version: FabricVersion;
+  /** The channel's name. On Kafka, this is the system channel, in which the orderers record all other channels. */
+  readonly channel: string;
+  readonly ordering: Ordering;
+  /** The channel's organisations. In a system channel: those that may create channels. */
+  readonly organizations: readonly PublicOrganization[];
+  /** Policy and ACL overrides. Default: Fabric's sample configuration. */
+  readonly agreement?: PolicyOverrides;
+}
+
 /** The only consortium of the system channel. */
 export const consortiumName = "SampleConsortium";
-
-/** Path of the orderer admins policy. */
-const ordererAdmins = "/Channel/Orderer/Admins";
 
 /** Capabilities by version (Fabric's version matrix). Every node must run at least that version. */
 const capabilitiesOf: Record<FabricVersion, { channel: string; orderer: string; application: string }> = {
@@ -50,39 +60,20 @@ const capabilitiesOf: Record<FabricVersion, { channel: string; orderer: string; 
   "3.1": { channel: "V3_0", orderer: "V2_0", application: "V2_5" },
 };
 
-/** Builds the root group of the system channel. */
-export function systemChannelGroup(
-  version: FabricVersion,
-  ordering: Ordering,
-  organizations: readonly PublicOrganization[],
+/**
+ * Builds the configuration of a channel's genesis block, with all elements at version 0.
+ * @param kind the channel type. The default is `system` on Kafka and `application` otherwise
+ */
+export function channelRoot(
+  { version, ordering, organizations, agreement }: Genesis,
+  kind: "system" | "application" = hasSystemChannel(ordering.consensus) ? "system" : "application",
 ): common.ConfigGroup {
-  return channelGroup(version, {
-    Orderer: ordererGroup(version, ordering),
-    Consortiums: group({
-      policies: { Admins: { policy: acceptAll(), modPolicy: ordererAdmins } },
-      groups: { [consortiumName]: consortiumGroup(organizations) },
-      modPolicy: ordererAdmins,
-    }),
-  });
-}
-
-/** Builds the root group of an application channel that is created without a system channel. */
-export function applicationChannelGroup(
-  version: FabricVersion,
-  ordering: Ordering,
-  organizations: readonly PublicOrganization[],
-  agreement?: PolicyOverrides,
-): common.ConfigGroup {
-  return channelGroup(version, {
-    Orderer: ordererGroup(version, ordering),
-    Application: applicationGroup(version, peerOrganizationGroups(organizations), agreement),
-  });
-}
-
-function channelGroup(
-  version: FabricVersion,
-  groups: Readonly<Record<string, common.ConfigGroup>>,
-): common.ConfigGroup {
+  const Orderer = ordererGroup(version, ordering);
+  const members = peerOrganizationGroups(organizations);
+  const groups =
+    kind === "system"
+      ? { Orderer, Consortiums: consortiumsGroup(members) }
+      : { Orderer, Application: applicationGroup(version, members, agreement) };
   return group({
     values: {
       HashingAlgorithm: create(common.HashingAlgorithm, { name: "SHA256" }),
@@ -157,13 +148,18 @@ function ordererOrganizationGroup(
   });
 }
 
-function consortiumGroup(organizations: readonly PublicOrganization[]): common.ConfigGroup {
+/** Builds the group of the system channel that lists the organisations that may create channels. */
+function consortiumsGroup(members: Readonly<Record<string, common.ConfigGroup>>): common.ConfigGroup {
+  const modPolicy = "/Channel/Orderer/Admins";
+  const consortium = group({
+    values: { ChannelCreationPolicy: { message: implicitMeta("ANY", "Admins"), modPolicy } },
+    groups: members,
+    modPolicy,
+  });
   return group({
-    values: {
-      ChannelCreationPolicy: { message: implicitMeta("ANY", "Admins"), modPolicy: ordererAdmins },
-    },
-    groups: peerOrganizationGroups(organizations),
-    modPolicy: ordererAdmins,
+    policies: { Admins: { policy: acceptAll(), modPolicy } },
+    groups: { [consortiumName]: consortium },
+    modPolicy,
   });
 }
 

@@ -1,28 +1,8 @@
 import { createHash } from "node:crypto";
 import { common } from "@hyperledger/fabric-protos";
-import { hasSystemChannel } from "../ordering/traits.js";
-import {
-  applicationChannelGroup,
-  type FabricVersion,
-  type Ordering,
-  type PolicyOverrides,
-  systemChannelGroup,
-} from "./channel-groups.js";
+import { channelRoot, type Genesis } from "./channel-groups.js";
 import { configEnvelope, type Origin } from "./envelope.js";
 import { create, encode } from "./message.js";
-import type { PublicOrganization } from "./msp.js";
-
-/** The genesis settings of a channel. All of them are public. */
-export interface Genesis {
-  readonly version: FabricVersion;
-  /** The channel's name. On Kafka, this is the system channel, in which the orderers record all other channels. */
-  readonly channel: string;
-  readonly ordering: Ordering;
-  /** The channel's organisations. In a system channel: those that may create channels. */
-  readonly organizations: readonly PublicOrganization[];
-  /** Policy and ACL overrides. Default: Fabric's sample configuration. */
-  readonly agreement?: PolicyOverrides;
-}
 
 /** The timestamp and nonce that distinguish two networks whose genesis blocks have the same content. */
 export interface GenesisOrigin extends Origin {
@@ -47,19 +27,6 @@ export function genesisBlock(genesis: Genesis, origin: GenesisOrigin): Uint8Arra
     data: create(common.BlockData, { dataList: [envelope] }),
     metadata: genesisMetadata(),
   });
-}
-
-/**
- * Builds the configuration of a channel's genesis block, with all elements at version 0.
- * @param kind the channel type. The default is `system` on Kafka and `application` otherwise
- */
-export function channelRoot(
-  { version, ordering, organizations, agreement }: Genesis,
-  kind: "system" | "application" = hasSystemChannel(ordering.consensus) ? "system" : "application",
-): common.ConfigGroup {
-  return kind === "system"
-    ? systemChannelGroup(version, ordering, organizations)
-    : applicationChannelGroup(version, ordering, organizations, agreement);
 }
 
 /** Marks the block as the last configuration block, in both metadata entries that Fabric reads. */

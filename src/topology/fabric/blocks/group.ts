@@ -22,6 +22,9 @@ export interface GroupPolicy {
   readonly modPolicy: string;
 }
 
+/** An element of a channel configuration. Each has a version and a modification policy. */
+export type ConfigElement = common.ConfigGroup | common.ConfigValue | common.ConfigPolicy;
+
 /** The default modification policy. */
 export const admins = "Admins";
 

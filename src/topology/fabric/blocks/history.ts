@@ -2,6 +2,7 @@ import { common, msp } from "@hyperledger/fabric-protos";
 import type { Map as Members } from "google-protobuf";
 import { validateAll } from "./authorize.js";
 import { configOf } from "./block.js";
+import type { ConfigElement } from "./group.js";
 import { keyFingerprint, verifySignature } from "./identity.js";
 import { isSatisfied } from "./satisfied.js";
 import { signersOf } from "./signers.js";
@@ -47,12 +48,8 @@ export function verifySuccessor(trusted: Uint8Array, block: Uint8Array): void {
     if (!isSatisfied(policy, signers)) throw invalid(`its signatures do not satisfy ${path}`);
 }
 
-interface Versioned {
-  getVersion(): number;
-}
-
 /** Returns the element after an update. An element whose read and write versions are equal is unchanged. */
-function applyElement<T extends Versioned>(present: T | undefined, read: T | undefined, write: T): T {
+function applyElement<T extends ConfigElement>(present: T | undefined, read: T | undefined, write: T): T {
   if (!read || read.getVersion() === present?.getVersion()) {
     if (present && read?.getVersion() === write.getVersion()) return present;
     if (write.getVersion() === (present ? present.getVersion() + 1 : 0)) return write;

@@ -3,12 +3,12 @@ export { authorizeUpdate } from "./authorize.js";
 export type { Batch } from "./batch.js";
 
 export { configOf, hasValidDataHash, lastConfigIn, readBlock } from "./block.js";
-export type { FabricVersion, PolicyOverrides } from "./channel-groups.js";
+export { channelRoot, type FabricVersion, type Genesis, type PolicyOverrides } from "./channel-groups.js";
 export { type ConsensusContent, consensusPart } from "./consensus.js";
 export type { Consenter } from "./consenter.js";
 export { channelCreation } from "./creation.js";
 
-export { channelRoot, type Genesis, genesisBlock } from "./genesis.js";
+export { genesisBlock } from "./genesis.js";
 export { group } from "./group.js";
 export { verifySuccessor } from "./history.js";
 export { commonName, crlsSignedBy, type Identity, unknownCertificate, unknownKey } from "./identity.js";

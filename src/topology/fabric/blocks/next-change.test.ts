@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Managed, nextRevisions, updateScope } from "../managed.js";
-import { channelRoot, type Genesis } from "./genesis.js";
+import { channelRoot, type Genesis } from "./channel-groups.js";
 import { planChanges } from "./next-change.js";
 import { settingsOf } from "./settings.js";
 import { genesis, organization, raftChannel } from "./testing/network.js";

@@ -1,6 +1,6 @@
 import { common, orderer, peer } from "@hyperledger/fabric-protos";
 import { sha256 } from "../../sha256.js";
-import { admins } from "./group.js";
+import { admins, type ConfigElement } from "./group.js";
 import { consensusTypeIn, membershipIn } from "./membership.js";
 import { mergeFields, mergeList, type Scope } from "./merge.js";
 import { encode } from "./message.js";
@@ -80,7 +80,7 @@ export function mergeValue(
 }
 
 function groupSettings(group: common.ConfigGroup, path: readonly string[]): Entries {
-  const modPolicy = (name: string, element: { getModPolicy(): string }): Entries =>
+  const modPolicy = (name: string, element: ConfigElement): Entries =>
     element.getModPolicy() === admins ? [] : [[`${name}/mod_policy`, element.getModPolicy()]];
   return [
     ...(group.getValuesMap().has("MSP") ? [[path.join("/"), "member"] as const] : []),

@@ -1,6 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
-import { systemChannelGroup } from "./channel-groups.js";
+import { channelRoot } from "./channel-groups.js";
 import { configValue, group } from "./group.js";
 import { implicitMeta } from "./policies.js";
 import { signersOf } from "./signers.js";
@@ -10,7 +10,7 @@ import { configUpdate } from "./update.js";
 
 /** Returns a channel with two organisations and its orderers. */
 function channel(): common.ConfigGroup {
-  const root = systemChannelGroup(genesis.version, genesis.ordering, []);
+  const root = channelRoot({ ...genesis, organizations: [] }, "system");
   root.getGroupsMap().del("Consortiums");
   const members = channelConfig({ Org1MSP: [], Org5MSP: [] }).getChannelGroup();
   root.getGroupsMap().set("Application", at(members, "Application"));

@@ -1,6 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 import type { Map as Members } from "google-protobuf";
-import { children } from "./group.js";
+import { type ConfigElement, children } from "./group.js";
 import { readStoredPolicy } from "./policies.js";
 import type { SignatureTree } from "./policy-text.js";
 import { implicitGate } from "./satisfied.js";
@@ -28,12 +28,12 @@ export function policyAt(config: common.ConfigGroup, path: string): SignatureTre
  * is governed by its current policy. A new element counts as a change to its parent group.
  */
 function modPolicyPaths(write: common.ConfigGroup, present: common.ConfigGroup, path: string): string[] {
-  const changed = <T extends Guarded>(members: (group: common.ConfigGroup) => Members<string, T>) =>
+  const changed = <T extends ConfigElement>(members: (group: common.ConfigGroup) => Members<string, T>) =>
     [...members(write).entries()].flatMap(([name, member]) => {
       const existing = members(present).get(name);
       return existing && existing.getVersion() !== member.getVersion() ? [existing] : [];
     });
-  const guarded: Guarded[] = [
+  const guarded: ConfigElement[] = [
     ...(write.getVersion() === present.getVersion() ? [] : [present]),
     ...changed((group) => group.getValuesMap()),
     ...changed((group) => group.getPoliciesMap()),
@@ -46,11 +46,6 @@ function modPolicyPaths(write: common.ConfigGroup, present: common.ConfigGroup, 
       return existing ? modPolicyPaths(group, existing, `${path}/${name}`) : [];
     }),
   ];
-}
-
-interface Guarded {
-  getVersion(): number;
-  getModPolicy(): string;
 }
 
 const unsatisfiable: SignatureTree = { outOf: 1, of: [] };

@@ -1,6 +1,6 @@
 import { common } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
-import { channelRoot } from "./genesis.js";
+import { channelRoot } from "./channel-groups.js";
 import { membershipIn } from "./membership.js";
 import { nextChange } from "./next-change.js";
 import { raftChannel } from "./testing/network.js";

@@ -1,3 +1,4 @@
+import { PortPlan } from "../../ports.js";
 import { type Rule, repeated } from "../../rules/rule.js";
 import { placementsOf, type ServiceOnServer } from "../placements.js";
 import { rolePorts } from "../roles.js";
@@ -24,11 +25,12 @@ export const explicitPortRequired: Rule<FabricStack> = {
   check({ tier, fabric }, at) {
     if (tier === "trial") return [];
     return repeated(placementsOf(fabric), ({ role, server }) => `${role} ${server}`).flatMap((group) => {
-      const taken = new Set(group.flatMap(({ port }) => port ?? []));
+      const ports = new PortPlan();
+      for (const { server, port } of group) if (port !== undefined) ports.claim(server, port);
       return group
         .filter(({ port }) => port === undefined)
         .map(({ name, server, role, path }) => {
-          const free = nextFree(mainPort[role], taken);
+          const free = ports.allocate(server, mainPort[role]);
           return at([...path, "port"], {
             message: `${name} has an automatically assigned port, which can change if you add another ${role} to ${server}`,
             found: "nothing",
@@ -39,13 +41,6 @@ export const explicitPortRequired: Rule<FabricStack> = {
     });
   },
 };
-
-function nextFree(first: number, taken: Set<number>): number {
-  let port = first;
-  while (taken.has(port)) port += 1000;
-  taken.add(port);
-  return port;
-}
 
 /** Quorum members must run on separate servers, so that a server failure stops only one of them. */
 export const sharedServer: Rule<FabricStack> = {
