@@ -3,8 +3,7 @@ import * as random from "@pulumi/random";
 import { registryMaterial, registryUsername } from "../../src/topology/images/registry.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
-import { CertificateAuthority } from "../pki/certificate-authority.js";
-import { profiles } from "../pki/profiles.js";
+import { CertificateAuthority, profiles } from "../pki/certificate-authority.js";
 import type { Material } from "../service/material.js";
 
 export interface RegistryAccessArgs {

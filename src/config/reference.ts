@@ -2,7 +2,7 @@ import { z } from "zod";
 import { type Tier, tier } from "./enums.js";
 import { defaultOf, isOptional, metaOf, type Schema, unionVariants, unwrap } from "./schema-walk.js";
 import { limitsFor, reserveFor, roles } from "./tiers.js";
-import { formatSize, sizePattern, timePattern } from "./units.js";
+import { formatMiB, sizePattern, timePattern } from "./units.js";
 
 /** Renders the configuration reference as Markdown: one table per schema section, followed by the tiers. */
 export function configurationReference(schema: Schema): string {
@@ -112,16 +112,15 @@ function tierTable(name: Tier): string {
   const reserve = reserveFor(name);
   const rows = roles.map((role) => {
     const { cpus, memoryMiB, heapMiB, diskMiB, source } = limitsFor(name, role);
-    return `| ${role} | ${cpus} | ${size(memoryMiB)} | ${heapMiB === undefined ? "" : size(heapMiB)} | ${size(diskMiB)} | ${cell(source)} |`;
+    return `| ${role} | ${cpus} | ${formatMiB(memoryMiB)} | ${heapMiB === undefined ? "" : formatMiB(heapMiB)} | ${formatMiB(diskMiB)} | ${cell(source)} |`;
   });
   return [
     "| Role | CPUs | Memory | Heap | Disk | Source |",
     "|-|-|-|-|-|-|",
     ...rows,
-    `| (system) | | ${size(reserve.memoryMiB)} | | | ${cell(reserve.source)} |`,
+    `| (system) | | ${formatMiB(reserve.memoryMiB)} | | | ${cell(reserve.source)} |`,
   ].join("\n");
 }
 
-const size = (mebibytes: number) => formatSize(mebibytes * 1024 ** 2);
 const code = (text: string) => `\`${text.replaceAll("|", "\\|")}\``;
 const cell = (text: string) => text.replaceAll("|", "\\|").replaceAll("\n", " ");

@@ -33,3 +33,8 @@ export function formatSize(bytes: number): string {
   const [unit, factor] = units.find(([, size]) => bytes >= size && bytes % size === 0) ?? ["B", 1];
   return `${bytes / factor}${unit}`;
 }
+
+/** Formats a size in MiB like {@link formatSize}. */
+export function formatMiB(mebibytes: number): string {
+  return formatSize(mebibytes * sizeFactors.MiB);
+}

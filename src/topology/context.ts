@@ -45,26 +45,17 @@ export interface StackContext {
 }
 
 /**
- * Open file limit by tier. Kafka's operations guide recommends 100000 for a broker. A trial network uses a few hundred,
- * and its hosts (containers, small VMs) often cannot raise the limit that far.
+ * Returns the open file limit. Kafka's operations guide recommends 100000 for a broker. A trial network uses a few
+ * hundred, and its hosts (containers, small VMs) often cannot raise the limit that far.
  */
-export const openFiles: Readonly<Record<Tier, number>> = {
-  trial: 16_384,
-  economy: 100_000,
-  production: 100_000,
-  professional: 100_000,
-  enterprise: 100_000,
-};
+export function openFilesFor(tier: Tier): number {
+  return tier === "trial" ? 16_384 : 100_000;
+}
 
 /** Returns the limits of a role in the stack's tier. */
 export function limitsOf({ tier }: Pick<StackContext, "tier">, role: string): Limits {
   const { memoryMiB, cpus, heapMiB } = limitsFor(tier, role);
-  return {
-    memoryMiB,
-    cpus,
-    openFiles: openFiles[tier],
-    ...(heapMiB === undefined ? {} : { heapMiB }),
-  };
+  return { memoryMiB, cpus, openFiles: openFilesFor(tier), ...(heapMiB === undefined ? {} : { heapMiB }) };
 }
 
 /** Returns a service's data volume with its immutable settings. */

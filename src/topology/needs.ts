@@ -1,6 +1,6 @@
 import { hasRow, limitsFor, rowName } from "../config/tiers.js";
 import type { Plan } from "./model/plan.js";
-import type { NeedRow } from "./need.js";
+import type { NeedRow } from "./network-type.js";
 import { networkTypes } from "./networks.js";
 import { groupedBy, servicesOn } from "./services-on.js";
 

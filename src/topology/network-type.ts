@@ -14,9 +14,7 @@ import type { RoleTraits } from "./model/role-traits.js";
 import type { PlannedBridge } from "./model/server.js";
 import type { Limits, PlannedService } from "./model/service.js";
 import type { StoredResource } from "./model/stored-resource.js";
-import type { OwnNeeds } from "./need.js";
 import type { PackageSecrets } from "./package-secrets.js";
-import type { NetworkText } from "./plan-text/text.js";
 import type { QuorumRules } from "./quorum/rules.js";
 import type { Named, RequiredImage, RuleGroup } from "./rules/rule.js";
 import type { NetworkStatusRules } from "./status/network-status.js";
@@ -130,4 +128,33 @@ export interface KnownReason {
   readonly said: RegExp;
   /** The explanation, as a sentence without a full stop. */
   readonly means: string;
+}
+
+/** A resource requirement on a server. */
+export interface NeedRow {
+  /** Display name, e.g. `production/kafka`. */
+  readonly name: string;
+  /** Number of instances. The values below are per instance. */
+  readonly count: number;
+  readonly cpus: number;
+  readonly memoryMiB: number;
+  readonly diskMiB: number;
+}
+
+/** A network's total requirements for one server. Used if the tier tables do not size its services individually. */
+export interface OwnNeeds {
+  readonly rows: readonly NeedRow[];
+  /** Roles of other networks whose requirements the rows already include. */
+  readonly covers: readonly string[];
+  /** Default Docker data-root. */
+  readonly dataRoot: string;
+}
+
+/** The type-specific content of the network page. */
+export interface NetworkText {
+  /** Network type and version, e.g. `Fabric 2.5`. */
+  readonly title: string;
+  readonly sections: readonly (readonly [title: string, text: string])[];
+  /** Steps that follow the start of its services, one paragraph each. */
+  readonly afterPhases: readonly string[];
 }

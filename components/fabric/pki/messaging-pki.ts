@@ -4,8 +4,7 @@ import { material } from "../../../src/topology/fabric/material.js";
 import { operator } from "../../../src/topology/fabric/ordering/kafka/messaging.js";
 import type { MessagingCluster, PlannedCertificate } from "../../../src/topology/fabric/types.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
-import { CertificateAuthority } from "../../pki/certificate-authority.js";
-import { profiles } from "../../pki/profiles.js";
+import { CertificateAuthority, profiles } from "../../pki/certificate-authority.js";
 
 export interface MessagingPkiArgs {
   /** Domain of the ordering organisation, which owns these clusters. */

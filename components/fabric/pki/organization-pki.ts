@@ -6,8 +6,7 @@ import { material } from "../../../src/topology/fabric/material.js";
 import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
 import { type IdentityKey, latestKey } from "../../../src/topology/fabric/pki/issued.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
-import { CertificateAuthority, type KeyPair } from "../../pki/certificate-authority.js";
-import { profiles } from "../../pki/profiles.js";
+import { CertificateAuthority, type KeyPair, profiles } from "../../pki/certificate-authority.js";
 import type { PublicBundle } from "./public-bundle.js";
 
 /** A node that needs an identity and a TLS key pair. */

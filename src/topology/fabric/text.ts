@@ -1,6 +1,6 @@
 import { formatSize } from "../../config/units.js";
+import type { NetworkText } from "../network-type.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
-import type { NetworkText } from "../plan-text/text.js";
 import { hasSystemChannel, isByzantine, usesBrokers } from "./ordering/traits.js";
 import type {
   BftPlan,

@@ -1,9 +1,8 @@
 import { memberIdentity, type PlannedIdentity } from "../identities.js";
 import type { Plan } from "../model/plan.js";
-import type { NetworkType } from "../network-type.js";
+import type { NetworkText, NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { markdownTable } from "../plan-text/markdown.js";
-import type { NetworkText } from "../plan-text/text.js";
 import { referenced, runRules } from "../rules/rule.js";
 import { groupedBy } from "../services-on.js";
 import { faultTolerance } from "./fault-tolerance.js";

@@ -3,12 +3,12 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedBridge } from "../model/server.js";
 import type { PlannedService } from "../model/service.js";
 import { byName } from "../names.js";
+import type { NetworkText } from "../network-type.js";
 import { knownRoles, networkTypes, phases, traitsOf } from "../networks.js";
 import { gateOf } from "./gates.js";
 import { code, markdownTable } from "./markdown.js";
 import type { PlanSource } from "./server-file.js";
 import { targetText } from "./target-text.js";
-import type { NetworkText } from "./text.js";
 
 /** The prefix that identifies the network page. */
 export const networkPageMark = "# Network of stack ";

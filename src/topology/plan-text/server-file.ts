@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import type { ImageSettings } from "../../config/schema.js";
-import { formatSize } from "../../config/units.js";
+import { formatMiB } from "../../config/units.js";
 import { endpoint } from "../../runtime/endpoint.js";
 import { containerDefaults } from "../container.js";
 import { bindText } from "../drift/bind-text.js";
@@ -28,8 +28,6 @@ export interface PlanSource {
   /** The stack file, and the inventory file if the servers are in one. Relative to the project. */
   readonly files: readonly string[];
 }
-
-const mebibyte = 1024 ** 2;
 
 /** The prefix that identifies a generated server file. */
 export const serverFileMark = "# Plan of server ";
@@ -72,7 +70,7 @@ function login({ user, host, port }: PlannedServer["ssh"]): string {
 }
 
 function capacity({ cpus, memoryMiB, diskMiB }: PlannedServer["needs"]) {
-  return { cpus, memory: formatSize(memoryMiB * mebibyte), disk: formatSize(diskMiB * mebibyte) };
+  return { cpus, memory: formatMiB(memoryMiB), disk: formatMiB(diskMiB) };
 }
 
 function serviceText(plan: Plan, images: ImageSettings, service: PlannedService): Record<string, unknown> {
@@ -96,17 +94,7 @@ function serviceText(plan: Plan, images: ImageSettings, service: PlannedService)
     ...section("hosts", service.hosts),
     ...section("env", envText(service)),
     ...section("properties", service.properties ?? {}),
-    ...section(
-      "volumes",
-      Object.fromEntries(
-        service.volumes.map(({ name, path, access, alsoAt = [] }) => [
-          name,
-          [{ path, access }, ...alsoAt]
-            .map((mount) => bindText(mount.path, mount.access ?? "write"))
-            .join(", "),
-        ]),
-      ),
-    ),
+    ...section("volumes", Object.fromEntries(service.volumes.map((one) => [one.name, mountsText(one)]))),
     ...section("frozen", Object.fromEntries(service.volumes.flatMap(({ frozen }) => Object.entries(frozen)))),
     ...section(
       "binds",
@@ -155,8 +143,8 @@ export function imageText(images: ImageSettings, image: string): string {
 function limitsText({ cpus, cpuWeight, memoryMiB, heapMiB, openFiles }: Limits): Record<string, unknown> {
   return {
     ...(cpuWeight === undefined ? { cpus } : { cpuWeight }),
-    memory: formatSize(memoryMiB * mebibyte),
-    ...(heapMiB === undefined ? {} : { heap: formatSize(heapMiB * mebibyte) }),
+    memory: formatMiB(memoryMiB),
+    ...(heapMiB === undefined ? {} : { heap: formatMiB(heapMiB) }),
     openFiles,
   };
 }
@@ -175,6 +163,12 @@ function readyText(check: ReadyCheck): string {
     case "command":
       return `${check.command.join(" ")} prints a line that matches ${check.matches}`;
   }
+}
+
+function mountsText(volume: PlannedService["volumes"][number]): string {
+  return [volume, ...(volume.alsoAt ?? [])]
+    .map(({ path, access }) => bindText(path, access ?? "write"))
+    .join(", ");
 }
 
 function portText({ address, port, exposure, target }: PlannedPort): string {

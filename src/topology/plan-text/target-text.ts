@@ -52,25 +52,26 @@ function servers(plan: Plan): string {
       `[${name}](${name}.yaml)`,
       address,
       zone,
-      plan.services
-        .filter((service) => service.server === name)
-        .map((service) => service.name)
-        .join(", "),
+      serviceNames(plan, name),
     ]),
   );
 }
 
-function pods({ cluster, services }: ClusterPlan): string {
+function pods(plan: ClusterPlan): string {
   return markdownTable(
     ["pod", "workload", "services"],
-    cluster.pods.map(({ name, workload }) => [
+    plan.cluster.pods.map(({ name, workload }) => [
       `[${name}](${name}.yaml)`,
       workload,
-      servicesOn(services, name)
-        .map((service) => service.name)
-        .join(", "),
+      serviceNames(plan, name),
     ]),
   );
+}
+
+function serviceNames({ services }: Plan, server: string): string {
+  return servicesOn(services, server)
+    .map(({ name }) => name)
+    .join(", ");
 }
 
 function firewalls(plan: Plan): string {

@@ -54,7 +54,11 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
   check(stack, at) {
     const { images, servers } = stack;
     if (images.archives === undefined) return [];
-    const served = serversOfArchives(stack).flatMap((name) => servers[name] ?? []);
+    // Vendor services have their own archives.
+    const names = hasOwnArchives(stack)
+      ? serverReferences(stack).map(({ server }) => server)
+      : Object.keys(servers);
+    const served = names.flatMap((name) => servers[name] ?? []);
     const architectures = [...new Set(served.map(({ arch }) => parseCpuType(arch).arch))].sort();
     if (architectures.length < 2) return [];
     return [
@@ -70,13 +74,6 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
 
 function hasOwnArchives(stack: LoadedSettings): boolean {
   return networkTypes.some((kind) => kind.hasOwnArchives?.(stack));
-}
-
-/** Returns the servers that receive images from the archive directory. Vendor services have their own archives. */
-function serversOfArchives(stack: LoadedSettings): string[] {
-  return hasOwnArchives(stack)
-    ? serverReferences(stack).map(({ server }) => server)
-    : Object.keys(stack.servers);
 }
 
 /** Returns the required images, excluding those of vendor services, which are listed with the package. */

@@ -1,10 +1,9 @@
 import type { LoadedSettings } from "../../config/load.js";
 import { reserveFor } from "../../config/tiers.js";
-import { formatSize } from "../../config/units.js";
+import { formatMiB } from "../../config/units.js";
 import type { Plan } from "../model/plan.js";
-import type { NeedRow } from "../need.js";
 import { needsOf } from "../needs.js";
-import type { ServerReference } from "../network-type.js";
+import type { NeedRow, ServerReference } from "../network-type.js";
 import { networkTypes } from "../networks.js";
 import { unknownServerViolation } from "./not-known.js";
 import { type Rule, repeated } from "./rule.js";
@@ -56,12 +55,10 @@ export const loginTwice: Rule<LoadedSettings> = {
   },
 };
 
-const MiB = 1024 ** 2;
-
 const figures = [
   { key: "cpus", of: "cpus", show: (amount: number) => `${amount} CPUs`, what: "CPUs" },
-  { key: "memory", of: "memoryMiB", show: (amount: number) => formatSize(amount * MiB), what: "memory" },
-  { key: "disk", of: "diskMiB", show: (amount: number) => formatSize(amount * MiB), what: "disk" },
+  { key: "memory", of: "memoryMiB", show: formatMiB, what: "memory" },
+  { key: "disk", of: "diskMiB", show: formatMiB, what: "disk" },
 ] as const;
 
 /** Compares the total tier sizes of a server's services with the server's declared capacity. */

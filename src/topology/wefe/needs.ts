@@ -1,6 +1,6 @@
 import { unionSpareMemoryMiB, type WefeSide, wefeNeeds } from "../../config/wefe/tiers.js";
 import type { PlannedService } from "../model/service.js";
-import type { NeedRow, OwnNeeds } from "../need.js";
+import type { NeedRow, OwnNeeds } from "../network-type.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
 
 /** Docker's data root in the vendor's package (WeFe deployment manual, 2.2; `.archives/docker.daemon.json`). */

@@ -1,7 +1,7 @@
 import type { Finding } from "../../config/findings.js";
 import { wefeLimits } from "../../config/wefe/tiers.js";
 import { endpoint } from "../../runtime/endpoint.js";
-import { containerOf, openFiles } from "../context.js";
+import { containerOf, openFilesFor } from "../context.js";
 import type {
   Healthcheck,
   Limits,
@@ -222,7 +222,7 @@ function limitsOf({ vendor, side, catalogue }: SideService): Limits {
     memoryMiB: Math.min(memoryMiB, share.memoryMiB),
     // The CPU share is applied as a weight, not as a limit. If the vendor's file sets a CPU limit, that limit is kept.
     ...(cpus === undefined ? { cpus: share.cpus, cpuWeight: share.cpuWeight } : { cpus }),
-    openFiles: written ?? openFiles[side.tier],
+    openFiles: written ?? openFilesFor(side.tier),
   };
 }
 

@@ -1,7 +1,7 @@
 import { formatSize } from "../../config/units.js";
 import type { PlannedService } from "../model/service.js";
+import type { NetworkText } from "../network-type.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
-import type { NetworkText } from "../plan-text/text.js";
 import { sha256 } from "../sha256.js";
 import { contractsStep } from "./contracts.js";
 import { deployedSides } from "./needs.js";
