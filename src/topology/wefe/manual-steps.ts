@@ -1,7 +1,6 @@
 import { endpoint } from "../../runtime/endpoint.js";
-import { addressesFor, type FederationAddresses } from "./addresses.js";
+import type { FederationAddresses } from "./addresses.js";
 import { rootOrganizationId } from "./root-organization.js";
-import { defaultCredentials } from "./services.js";
 import type { DeployedSide } from "./sides.js";
 import type { WefeManualStep } from "./types.js";
 
@@ -31,96 +30,73 @@ function rootOrganizationStep({ name, rootOrganization }: DeployedSide): WefeMan
     {
       of: name,
       where: "MySQL, database welab_iam",
-      what: "rename IAM's root organisation",
+      what: "Run this SQL statement to rename the IAM root organisation.",
       value: `update org_info set org_name='${text}' where id='${rootOrganizationId}';`,
-      source: "manual 7.5",
     },
   ];
 }
 
-function memberSteps(side: DeployedSide, where: FederationAddresses): WefeManualStep[] {
-  const { own } = addressesFor(side, where);
+function memberSteps(
+  { name, server, parts }: DeployedSide,
+  federation: FederationAddresses,
+): WefeManualStep[] {
+  const own = federation.addressOf(server);
   const host = own.includes(":") ? `[${own}]` : own;
-  const portal = `http://${host}:80/portal/login`;
-  const login = defaultCredentials.find(({ of }) => of === "iam-portal-web");
-  const apps = ["board", ...side.parts.filter((part) => part === "serving" || part === "fusion"), "manager"];
-  const step = (at: string, what: string, source: string, value?: string): WefeManualStep => ({
-    of: side.name,
-    where: at,
-    what,
-    source,
-    ...(value === undefined ? {} : { value }),
-  });
-  const system = "board, 系统设置";
-  return [
-    step(
-      portal,
-      `log in as ${login?.username ?? ""} and change the password, which is everybody's`,
-      "manual 5",
-    ),
-    ...apps.map((app) =>
-      step(
-        "IAM, its list of applications",
-        `home page of ${app}: the package's begins with http://127.0.0.1`,
-        "picture iam-app-list",
-        `http://${host}/… with the path kept`,
-      ),
-    ),
-    step(
-      "IAM, SDK接入",
-      "an application for the board, with 5 API permissions; it gives app id, AES key, platform public key and RSA pair",
-      "pictures iam-sdk-add-board",
-    ),
-    step(
-      system,
-      "IAM's address, and the keys of the step before",
-      "picture iam-sdk-add-board-04",
-      "http://host.service:80",
-    ),
-    step(system, "flow's address", "picture iam-sdk-add-board-04", "http://host.service:5000"),
-    ...(side.parts.includes("serving")
-      ? [
-          step(
-            system,
-            "serving's address",
-            "picture iam-sdk-add-board-04",
-            "http://host.service:8083/serving-service",
-          ),
-        ]
-      : []),
-    ...(side.parts.includes("flsql")
-      ? [
-          step(
-            "MySQL, database wefe_board",
-            "switch federated SQL on: global_config, group fl_sql_config, name enable",
-            "manual of federated SQL, 6",
-            "true",
-          ),
-          step(
-            "board, settings of the calculation engine",
-            "addresses of attestation, TEE server and query service",
-            "pictures board-calculation_engine_config",
-            [51_051, 51_052, 51_053].map((port) => endpoint(own, port)).join(", "),
-          ),
-        ]
-      : []),
-    ...(side.parts.includes("visualfl")
-      ? [step(system, "address of visual learning", "manual of visual learning", endpoint(own, 10_002))]
-      : []),
-    step(
-      "board, 企业设置",
-      "gateway of this member, and joining the federation: the union then knows it",
-      "picture board-gateway-uri-edit",
-      endpoint(own, 50_052),
-    ),
-    ...(where.union
-      ? []
-      : [
-          step(
-            "iam-portal-web/webapp.conf of the package",
-            "requests of the manager's pages go to this server; where they shall go is known to who runs the union",
-            "manual 7.13",
-          ),
-        ]),
-  ];
+  const apps = ["board", ...parts.filter((part) => part === "serving" || part === "fusion"), "manager"];
+  const systemSettings = "Board, 系统设置 (system settings)";
+  const steps: WefeManualStep[] = [];
+  const add = (where: string, what: string, value?: string) =>
+    steps.push({ of: name, where, what, ...(value === undefined ? {} : { value }) });
+
+  add(
+    `http://${host}:80/portal/login`,
+    "Log in as superAdmin and change the default password, which is public.",
+  );
+  for (const app of apps)
+    add(
+      "IAM, application list",
+      `In the home page URL of the ${app} application, replace http://127.0.0.1 with this value. Keep the path.`,
+      `http://${host}`,
+    );
+  add(
+    "IAM, SDK接入 (SDK access)",
+    "Add an application for the board and grant it the 5 API permissions that the board requires. Note its app ID, AES key, platform public key and RSA key pair.",
+  );
+  add(
+    systemSettings,
+    "Set the IAM backend address to this value, and enter the app ID and keys from the previous step.",
+    "http://host.service:80",
+  );
+  add(systemSettings, "Set the address of the flow service.", "http://host.service:5000");
+  if (parts.includes("serving"))
+    add(
+      systemSettings,
+      "Set the address of the serving service.",
+      "http://host.service:8083/serving-service",
+    );
+  if (parts.includes("flsql")) {
+    add(
+      "MySQL, database wefe_board",
+      "Enable federated SQL: in the table global_config, set this value in the row with group fl_sql_config and name enable.",
+      "true",
+    );
+    add(
+      "Board, calculation engine settings",
+      "Set the addresses of the attestation service, the TEE server and the query service, respectively.",
+      [51_051, 51_052, 51_053].map((port) => endpoint(own, port)).join(", "),
+    );
+  }
+  if (parts.includes("visualfl"))
+    add(systemSettings, "Set the address of the visual federated learning service.", endpoint(own, 10_002));
+  add(
+    "Board, 企业设置 (enterprise settings)",
+    "Set Gateway Uri to this value. Then join the federation, which registers the member with the union.",
+    endpoint(own, 50_052),
+  );
+  if (!federation.union)
+    add(
+      "Vendor package, iam-portal-web/webapp.conf",
+      "Ask the union's operator for the IP address of the union's server. In the locations manager-website and manager-service, replace host.service with that address, and set the port of manager-service to 8085. Then update the package's pinned checksum and run pulumi up.",
+    );
+  return steps;
 }

@@ -15,7 +15,7 @@ test("the network page lists the union and members, their sizing, changed values
     "Members connect to the union at http://10.0.0.1:8086/union-service/",
     "| m1 | `iam-portal-web/webapp.conf` | `location /manager-service/ proxy_pass` | `host.service:8088` | `10.0.0.1:8085` |",
     "| `wefe-union-service/cert/sdk.key` | 0600 | secret:fisco/sdk/union/key |",
-    "| alpha | board, 企业设置 | gateway of this member, and joining the federation: the union then knows it | `10.0.0.2:50052` | picture board-gateway-uri-edit |",
+    "| alpha | Board, 企业设置 (enterprise settings) | Set Gateway Uri to this value. Then join the federation, which registers the member with the union. | `10.0.0.2:50052` |\n",
   ])
     expect(page).toContain(line);
 });

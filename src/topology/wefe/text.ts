@@ -126,14 +126,8 @@ function manualStepsText({ byHand: steps }: WefePlan): string {
   return [
     "Perform these steps in order once the services are running. WeFe stores the settings in its databases:\n\n",
     markdownTable(
-      ["side", "location", "action", "value", "source"],
-      steps.map(({ of, where, what, value = "", source }) => [
-        of,
-        where,
-        what,
-        value === "" ? "" : code(value),
-        source,
-      ]),
+      ["side", "location", "action", "value"],
+      steps.map(({ of, where, what, value }) => [of, where, what, value ? code(value) : ""]),
     ),
   ].join("");
 }

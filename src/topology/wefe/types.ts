@@ -82,17 +82,16 @@ export interface WefeRootOrganization {
   readonly after: readonly string[];
 }
 
-/** A manual step in WeFe's web UI. */
+/** A setup step that the user performs after `pulumi up`. */
 export interface WefeManualStep {
   /** The union or member that the step applies to. */
   readonly of: string;
-  /** The page of the web UI. */
+  /** The page of the web UI, the database or the file. */
   readonly where: string;
+  /** The instruction, in full sentences. */
   readonly what: string;
   /** Value to enter, if known. */
   readonly value?: string;
-  /** Source of the step, e.g. a section of the WeFe deployment manual. */
-  readonly source: string;
 }
 
 export interface WefePlan {
