@@ -10,6 +10,13 @@ const GiB = 1024;
  *   8 cores, 16 GB and 500 GB (economy); or 16 cores, 32 GB and 500 GB (production).
  */
 
+const smallConsole = {
+  cpus: 0.25,
+  memoryMiB: 512,
+  diskMiB: 1 * GiB,
+  source: "estimate: a JVM used only interactively",
+};
+
 /** Resource limits of the FISCO BCOS roles by tier. */
 export const fiscoTiers = {
   trial: {
@@ -19,12 +26,7 @@ export const fiscoTiers = {
       diskMiB: 20 * GiB,
       source: "FISCO BCOS hardware_requirements.md: the minimum for a node; disk is an estimate",
     },
-    "fisco-console": {
-      cpus: 0.25,
-      memoryMiB: 512,
-      diskMiB: 1 * GiB,
-      source: "estimate: a JVM used only interactively",
-    },
+    "fisco-console": smallConsole,
   },
   economy: {
     "fisco-node": {
@@ -34,12 +36,7 @@ export const fiscoTiers = {
       source:
         "FISCO BCOS hardware_requirements.md: half the recommended memory; CPUs and disk are sized so that 2 nodes use half of a WeFe economy server. On a WeFe union server, nodes get less memory (see wefe.md)",
     },
-    "fisco-console": {
-      cpus: 0.25,
-      memoryMiB: 512,
-      diskMiB: 1 * GiB,
-      source: "estimate: a JVM used only interactively",
-    },
+    "fisco-console": smallConsole,
   },
   production: {
     "fisco-node": {
@@ -49,11 +46,6 @@ export const fiscoTiers = {
       source:
         "The memory and half of the CPU cores that FISCO BCOS recommends (hardware_requirements.md). At this size, two nodes use half of a production-tier WeFe server. On a WeFe union server, nodes get less memory (see wefe.md)",
     },
-    "fisco-console": {
-      cpus: 0.5,
-      memoryMiB: 1 * GiB,
-      diskMiB: 1 * GiB,
-      source: "estimate: a JVM used only interactively",
-    },
+    "fisco-console": { ...smallConsole, cpus: 0.5, memoryMiB: 1 * GiB },
   },
 } as const satisfies TierRows;

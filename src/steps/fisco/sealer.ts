@@ -60,7 +60,7 @@ function keyOf({ server, container }: GateMember): string {
   return `${server.name} ${container}`;
 }
 
-/** Queries a node. @throws Error when it does not respond, AnswerError when its response is malformed */
+/** Queries a node. @throws Error when it does not respond or its response is malformed */
 export async function queryFiscoNode(service: ServiceHandle, member: GateMember): Promise<FiscoNodeState> {
   const responses = await Promise.all(
     methods.map(async (method) => [method, await call(service, member, method)]),

@@ -21,73 +21,55 @@ const genesisReason =
   "the value is part of the genesis block, and a node does not start if that block changes";
 
 /** Returns the conflicts between the desired and the recorded genesis settings. */
-export function compareFiscoGenesis(founded: FiscoGenesisSettings, desired: DesiredFiscoGenesis): Finding[] {
+export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: DesiredFiscoGenesis): Finding[] {
   return [
-    ...compareScalars(founded, desired),
-    ...Object.entries(founded.nodes).flatMap(([name, was]) => {
+    ...compareScalars(recorded, desired),
+    ...Object.entries(recorded.nodes).flatMap(([name, was]) => {
       const is = desired.nodes[name];
       return is ? changedNodeFindings(name, was, is) : [removedNodeFinding(name, was)];
     }),
     ...Object.entries(desired.nodes)
-      .filter(([name]) => founded.nodes[name] === undefined)
-      .map(([name, { agency }]) => addedNodeFinding(name, agency, Object.keys(founded.nodes))),
+      .filter(([name]) => recorded.nodes[name] === undefined)
+      .map(([name, { agency }]) => addedNodeFinding(name, agency, Object.keys(recorded.nodes))),
   ];
 }
 
-type Frozen = Omit<FiscoGenesisSettings, "nodes">;
-
 /** Compares the immutable scalar settings. */
-function compareScalars(founded: FiscoGenesisSettings, desired: DesiredFiscoGenesis): Finding[] {
-  const rows = [
-    {
-      path: "fisco.version",
-      of: ({ version }: Frozen) => version,
-      why: "supported_version determines how transactions are executed and stored",
-      byHand:
-        "node upgrades are not supported yet. To upgrade manually, replace the image on one node at a time and keep supported_version unchanged",
-    },
-    {
-      path: "fisco.chainId",
-      of: ({ chainId }: Frozen) => String(chainId),
-      why: "the chain ID is part of every transaction's signature",
-      byHand: "a different ID requires a new chain",
-    },
-    {
-      path: "fisco.groupId",
-      of: ({ groupId }: Frozen) => String(groupId),
-      why: genesisReason,
-      byHand: "a different group is a separate ledger",
-    },
-    {
-      path: "fisco.genesis.maxTransactions",
-      of: ({ genesis }: Frozen) => String(genesis.maxTransactions),
-      why: genesisReason,
-      byHand: "to change it on a running chain, run setSystemConfigByKey tx_count_limit in the console",
-    },
-    {
-      path: "fisco.genesis.gasLimit",
-      of: ({ genesis }: Frozen) => String(genesis.gasLimit),
-      why: genesisReason,
-      byHand: "to change it on a running chain, run setSystemConfigByKey tx_gas_limit in the console",
-    },
-    {
-      path: "fisco.genesis.timeout",
-      of: ({ genesis }: Frozen) => `${genesis.timeoutMs / 1000}s`,
-      why: genesisReason,
-      byHand: "to change it on a running chain, run setSystemConfigByKey consensus_timeout in the console",
-    },
-  ];
-  return rows
-    .filter(({ of }) => of(founded) !== of(desired))
-    .map(({ path, of, why, byHand }) =>
-      refuse(
-        path,
-        `cannot change on a running chain: ${why}`,
-        of(desired),
-        of(founded),
-        `revert to: ${of(founded)}; ${byHand}`,
-      ),
-    );
+function compareScalars(recorded: FiscoGenesisSettings, desired: DesiredFiscoGenesis): Finding[] {
+  const inConsole = (key: string) =>
+    `to change it on a running chain, run setSystemConfigByKey ${key} in the console`;
+  const compare = (
+    key: string,
+    read: (of: DesiredFiscoGenesis) => string | number,
+    workaround: string,
+    why = genesisReason,
+  ) => {
+    const [was, is] = [String(read(recorded)), String(read(desired))];
+    const message = `cannot change on a running chain: ${why}`;
+    return was === is ? [] : refuse(`fisco.${key}`, message, is, was, `revert to: ${was}; ${workaround}`);
+  };
+  return [
+    compare(
+      "version",
+      ({ version }) => version,
+      "node upgrades are not supported yet. To upgrade manually, replace the image on one node at a time and keep supported_version unchanged",
+      "supported_version determines how transactions are executed and stored",
+    ),
+    compare(
+      "chainId",
+      ({ chainId }) => chainId,
+      "a different ID requires a new chain",
+      "the chain ID is part of every transaction's signature",
+    ),
+    compare("groupId", ({ groupId }) => groupId, "a different group is a separate ledger"),
+    compare("genesis.maxTransactions", ({ genesis }) => genesis.maxTransactions, inConsole("tx_count_limit")),
+    compare("genesis.gasLimit", ({ genesis }) => genesis.gasLimit, inConsole("tx_gas_limit")),
+    compare(
+      "genesis.timeout",
+      ({ genesis }) => `${genesis.timeoutMs / 1000}s`,
+      inConsole("consensus_timeout"),
+    ),
+  ].flat();
 }
 
 const pathOf = (agency: string, name: string) => `fisco.agencies.${agency}.nodes.${name}`;
@@ -122,36 +104,21 @@ function changedNodeFindings(
   const path = pathOf(is.agency, name);
   const back = `revert to: ${show(was)}`;
   const findings: Finding[] = [];
-  if (was.agency !== is.agency)
-    findings.push(
-      refuse(
-        path,
-        `node ${name} cannot change agencies, because its current agency signed its certificate`,
-        is.agency,
-        was.agency,
-        back,
-      ),
-    );
-  if (was.server !== is.server)
-    findings.push(
-      refuse(
-        `${path}.server`,
-        `node ${name} cannot move to another server, because its data would stay behind`,
-        is.server,
-        was.server,
-        `${back}. To move the node manually, stop it and move its volume; never run both instances at once`,
-      ),
-    );
-  if (is.id !== undefined && was.id !== is.id)
-    findings.push(
-      refuse(
-        path,
-        `the key of node ${name} differs from the one in the genesis block`,
-        is.id,
-        was.id,
-        "restore the state from a backup, because the key exists only in the state and on the node",
-      ),
-    );
+  if (was.agency !== is.agency) {
+    const message = `node ${name} cannot change agencies, because its current agency signed its certificate`;
+    findings.push(refuse(path, message, is.agency, was.agency, back));
+  }
+  if (was.server !== is.server) {
+    const message = `node ${name} cannot move to another server, because its data would stay behind`;
+    const remedy = `${back}. To move the node manually, stop it and move its volume; never run both instances at once`;
+    findings.push(refuse(`${path}.server`, message, is.server, was.server, remedy));
+  }
+  if (is.id !== undefined && was.id !== is.id) {
+    const message = `the key of node ${name} differs from the one in the genesis block`;
+    const remedy =
+      "restore the state from a backup, because the key exists only in the state and on the node";
+    findings.push(refuse(path, message, is.id, was.id, remedy));
+  }
   return findings;
 }
 

@@ -25,20 +25,10 @@ export interface DesiredFiscoGenesis extends Omit<FiscoGenesisSettings, "nodes">
 }
 
 /** Returns the genesis settings of a plan that are known before any key is generated. */
-export function desiredFiscoGenesis({
-  version,
-  chainId,
-  groupId,
-  genesis,
-  nodes,
-}: FiscoPlan): DesiredFiscoGenesis {
-  return {
-    version,
-    chainId,
-    groupId,
-    genesis,
-    nodes: Object.fromEntries(nodes.map(({ name, agency, server }) => [name, { agency, server }])),
-  };
+export function desiredFiscoGenesis(plan: FiscoPlan): DesiredFiscoGenesis {
+  const { version, chainId, groupId, genesis } = plan;
+  const nodes = Object.fromEntries(plan.nodes.map(({ name, agency, server }) => [name, { agency, server }]));
+  return { version, chainId, groupId, genesis, nodes };
 }
 
 /** Adds the node IDs of the generated keys to the desired genesis settings. */

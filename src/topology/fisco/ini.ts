@@ -1,9 +1,16 @@
 /** A section of an INI file: its keys in order. A section may be empty. */
-export type IniSection = readonly (readonly [key: string, value: string | number | boolean])[];
+type IniSection = Readonly<Record<string, string | number | boolean>>;
 
 /** Renders an INI file for Boost's property tree, which requires unique sections and keys. */
 export function iniText(sections: Readonly<Record<string, IniSection>>): string {
   return Object.entries(sections)
-    .map(([name, keys]) => [`[${name}]`, ...keys.map(([key, value]) => `${key}=${value}`), ""].join("\n"))
+    .map(([name, keys]) => `[${name}]\n${Object.entries(keys).map(iniLine).join("")}`)
     .join("\n");
+}
+
+const iniLine = ([key, value]: [string, IniSection[string]]) => `${key}=${value}\n`;
+
+/** Returns the keys `node.0`, `node.1` … with the given values. */
+export function nodeKeys(values: readonly string[]): IniSection {
+  return Object.fromEntries(values.map((value, index) => [`node.${index}`, value]));
 }

@@ -1,6 +1,6 @@
 import { issueAll, type KeySources } from "./certificates/issue.js";
 import { certificateId } from "./certificates/planned.js";
-import { type IniSection, iniText } from "./ini.js";
+import { iniText, nodeKeys } from "./ini.js";
 import { chainKey, nodeId } from "./keys.js";
 import type { FiscoPlan } from "./types.js";
 
@@ -85,11 +85,6 @@ export function generateFiscoMaterial(plan: FiscoPlan, sources: FiscoSources): R
   ]);
 }
 
-/** Sorts node IDs for the genesis file. Before 2.9, their order was part of the genesis data that nodes verify. */
-function sortedNodeIds(ids: readonly string[]): string[] {
-  return [...ids].sort();
-}
-
 /**
  * Renders `group.N.genesis`. It is identical on every node, and immutable once a node has started with it.
  * @param ids node IDs of the sealers, in any order
@@ -100,23 +95,23 @@ function genesisFile(
   ids: readonly string[],
   timestampMs: number,
 ): string {
-  const sealers = sortedNodeIds(ids);
-  const nodes: IniSection = sealers.map((id, index) => [`node.${index}`, id]);
+  // Before 2.9, the order of the IDs was part of the genesis data that nodes verify.
+  const sealers = ids.toSorted();
   return iniText({
-    consensus: [
-      ["consensus_type", "pbft"],
-      ["max_trans_num", genesis.maxTransactions],
-      ["consensus_timeout", genesis.timeoutMs / 1000],
-      ["epoch_sealer_num", sealers.length],
-      ["epoch_block_num", 1000],
-      ...nodes,
-    ],
-    state: [["type", "storage"]],
-    tx: [["gas_limit", genesis.gasLimit]],
-    group: [
-      ["id", groupId],
-      ["timestamp", timestampMs],
-    ],
-    evm: [["enable_free_storage", false]],
+    consensus: {
+      consensus_type: "pbft",
+      max_trans_num: genesis.maxTransactions,
+      consensus_timeout: genesis.timeoutMs / 1000,
+      epoch_sealer_num: sealers.length,
+      epoch_block_num: 1000,
+      ...nodeKeys(sealers),
+    },
+    state: { type: "storage" },
+    tx: { gas_limit: genesis.gasLimit },
+    group: {
+      id: groupId,
+      timestamp: timestampMs,
+    },
+    evm: { enable_free_storage: false },
   });
 }

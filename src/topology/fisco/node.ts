@@ -1,11 +1,10 @@
 import { containerOf, dataVolume, limitsOf } from "../context.js";
 import type { PlannedFile, PlannedService } from "../model/service.js";
 import { certificateId } from "./certificates/planned.js";
-import type { FiscoContext } from "./context.js";
 import { iniText } from "./ini.js";
 import { fiscoMaterial } from "./material.js";
 import { nodeConfigFile } from "./node-config.js";
-import type { FiscoNode } from "./types.js";
+import type { FiscoContext, FiscoNode } from "./types.js";
 
 /** Name of the quorum of a chain's nodes. */
 export const sealerQuorum = "fisco";
@@ -27,6 +26,7 @@ export function planNode(context: FiscoContext, node: FiscoNode, all: readonly F
   const dialled = all.filter(({ name }) => node.dials.includes(name));
   const log = { level, maxFileMiB: logs.maxFileSize / mebibyte };
   const keepMinutes = Math.ceil(logs.keep / minuteMs);
+  const script = startScript({ folder: nodeDirectory, program: nodeProgram, keepMinutes });
   const id = certificateId.node(node.name);
   return {
     name: node.name,
@@ -51,10 +51,7 @@ export function planNode(context: FiscoContext, node: FiscoNode, all: readonly F
     ],
     files: [
       text("config.ini", nodeConfigFile(fisco, node, dialled, log)),
-      {
-        ...text("run.sh", startScript({ folder: nodeDirectory, program: nodeProgram, keepMinutes })),
-        mode: "0755",
-      },
+      { ...text("run.sh", script), mode: "0755" },
       material("conf/ca.crt", "0644", fiscoMaterial.certificate(certificateId.chain)),
       material("conf/node.crt", "0644", fiscoMaterial.certificate(id)),
       material("conf/node.key", "0600", fiscoMaterial.key(id)),
@@ -81,12 +78,9 @@ export function planNode(context: FiscoContext, node: FiscoNode, all: readonly F
 
 function channelFiles({ name, agency }: FiscoNode): PlannedFile[] {
   const id = certificateId.channelNode(name);
+  const ca = certificateId.channelAuthority(agency);
   return [
-    material(
-      "conf/channel_cert/ca.crt",
-      "0644",
-      fiscoMaterial.certificate(certificateId.channelAuthority(agency)),
-    ),
+    material("conf/channel_cert/ca.crt", "0644", fiscoMaterial.certificate(ca)),
     material("conf/channel_cert/node.crt", "0644", fiscoMaterial.certificate(id)),
     material("conf/channel_cert/node.key", "0600", fiscoMaterial.key(id)),
   ];
@@ -106,37 +100,37 @@ function material(path: string, mode: "0600" | "0644", name: string): PlannedFil
  */
 function groupConfigFile(): string {
   return iniText({
-    consensus: [
-      ["ttl", 2],
-      ["min_block_generation_time", 500],
-      ["enable_dynamic_block_size", true],
-      ["enable_ttl_optimization", true],
-      ["enable_prepare_with_txsHash", true],
-    ],
-    storage: [
-      ["type", "rocksdb"],
-      ["binary_log", false],
-      ["cached_storage", true],
-      ["max_capacity", 32],
-      ["max_forward_block", 10],
-    ],
-    tx_pool: [
-      ["limit", 150_000],
-      ["memory_limit", 512],
-      ["notify_worker_num", 2],
-      ["txs_expiration_time", 600],
-    ],
-    sync: [
-      ["max_block_sync_memory_size", 512],
-      ["idle_wait_ms", 200],
-      ["sync_block_by_tree", true],
-      ["send_txs_by_tree", true],
-      ["gossip_interval_ms", 1000],
-      ["gossip_peers_number", 3],
-    ],
+    consensus: {
+      ttl: 2,
+      min_block_generation_time: 500,
+      enable_dynamic_block_size: true,
+      enable_ttl_optimization: true,
+      enable_prepare_with_txsHash: true,
+    },
+    storage: {
+      type: "rocksdb",
+      binary_log: false,
+      cached_storage: true,
+      max_capacity: 32,
+      max_forward_block: 10,
+    },
+    tx_pool: {
+      limit: 150_000,
+      memory_limit: 512,
+      notify_worker_num: 2,
+      txs_expiration_time: 600,
+    },
+    sync: {
+      max_block_sync_memory_size: 512,
+      idle_wait_ms: 200,
+      sync_block_by_tree: true,
+      send_txs_by_tree: true,
+      gossip_interval_ms: 1000,
+      gossip_peers_number: 3,
+    },
     // Any key in these sections would enable the feature.
-    flow_control: [],
-    sdk_allowlist: [],
+    flow_control: {},
+    sdk_allowlist: {},
   });
 }
 

@@ -3,13 +3,14 @@ import { containerOf, dataVolume, limitsOf } from "../context.js";
 import type { PlannedFile, PlannedService } from "../model/service.js";
 import { byName, sortedEntries } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
+import { secondaryPort } from "../ports.js";
 import { certificateId, planCertificates } from "./certificates/planned.js";
-import type { FiscoContext } from "./context.js";
 import { faultTolerance } from "./fault-tolerance.js";
 import { fiscoMaterial } from "./material.js";
 import { planNode, sealerQuorum } from "./node.js";
-import { assignNodeEndpoints, claimPorts } from "./node-endpoints.js";
-import type { FiscoNode, FiscoPlan, FiscoSdk } from "./types.js";
+import { placementsOf } from "./placements.js";
+import { nodePorts } from "./roles.js";
+import type { FiscoContext, FiscoNode, FiscoPlan, FiscoSdk } from "./types.js";
 
 /** Plans a FISCO BCOS 2.9 chain: its services, keys and certificates. */
 export function fiscoPlanner(context: FiscoContext): NetworkPlanner {
@@ -59,6 +60,39 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
       ...(console ? { console: consoleName } : {}),
     },
   };
+}
+
+/** Reserves the explicitly configured ports. */
+export function claimPorts({ fisco, ports }: Pick<FiscoContext, "fisco" | "ports">): void {
+  for (const { settings } of placementsOf(fisco))
+    for (const port of [settings.p2pPort, settings.channelPort, settings.rpcPort])
+      if (port !== undefined) ports.claim(settings.server, port);
+}
+
+/**
+ * Assigns each node its server, its ports and the nodes that it dials: those before it in the list. If two nodes dialled
+ * each other simultaneously, each would keep the incoming connection and drop its own as a duplicate, closing both. They
+ * would retry in lockstep every 10 s, and a 2-node chain would stall with "Transaction receipt timeout" (WeFe deployment
+ * manual, 7.4; FISCO-BCOS libp2p/Service.cpp: heartBeat, onConnect).
+ */
+function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNode[] {
+  const placements = placementsOf(fisco);
+  return placements.map(({ name, agency, settings }, index) => {
+    const { server, p2pPort, channelPort, rpcPort } = settings;
+    const allocateSecondary = (other: number) =>
+      ports.allocate(server, secondaryPort(p2pPort, nodePorts.p2p, other));
+    return {
+      name,
+      agency,
+      server,
+      address: placement.addressOf(server),
+      rpcAddress: placement.ownAddress(),
+      p2pPort: p2pPort ?? ports.allocate(server, nodePorts.p2p),
+      channelPort: channelPort ?? allocateSecondary(nodePorts.channel),
+      rpcPort: rpcPort ?? allocateSecondary(nodePorts.rpc),
+      dials: placements.slice(0, index).map((earlier) => earlier.name),
+    };
+  });
 }
 
 /** Plans an agency's SDK certificates and endpoints. A node accepts only SDKs of its own agency. */

@@ -1,5 +1,11 @@
 /** A FISCO BCOS chain as plain data, known before any server is contacted or any key is generated. */
-import type { SubjectName } from "./certificates/subject.js";
+import type { FiscoSettings } from "../../config/fisco/schema.js";
+import type { StackContext } from "../context.js";
+
+/** Input of the FISCO BCOS planner. */
+export interface FiscoContext extends StackContext {
+  readonly fisco: FiscoSettings;
+}
 
 /** The fault tolerance of a PBFT chain (n ≥ 3f + 1). */
 export interface FaultTolerance {
@@ -40,6 +46,13 @@ export interface FiscoSdk {
 
 /** The purpose of a certificate. certificates/certificate.ts defines the extensions for each. */
 export type CertificateUse = "authority" | "node" | "channel";
+
+/** A distinguished name in build_chain.sh's form: `/CN=…/O=…/OU=…`, in this order. */
+export interface SubjectName {
+  readonly commonName: string;
+  readonly organization: string;
+  readonly organizationalUnit: string;
+}
 
 /** A certificate to be issued, with its issuer. CAs precede the certificates that they sign. */
 export interface PlannedFiscoCertificate {

@@ -1,11 +1,10 @@
-import { createHash } from "node:crypto";
+import { createHash, X509Certificate } from "node:crypto";
 import { AsnConvert, OctetString } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { BasicConstraints, KeyUsage, KeyUsageFlags } from "@peculiar/asn1-x509";
 import { sha256 } from "../../sha256.js";
-import type { CertificateUse } from "../types.js";
+import type { CertificateUse, SubjectName } from "../types.js";
 import type { Signer } from "./signer.js";
-import type { SubjectName } from "./subject.js";
 
 /** A validity period. The start is stored in the state, so that certificates do not change on every run. */
 export interface ValidityPeriod {
@@ -38,27 +37,21 @@ export function issueCertificate(request: CertificateRequest): string {
     signatureAlgorithm: algorithmOf(request.issuer.key),
     signatureValue: bufferOf(signature),
   });
-  return pemOf(new Uint8Array(AsnConvert.serialize(certificate)));
+  return new X509Certificate(new Uint8Array(AsnConvert.serialize(certificate))).toString();
 }
 
 function content({ subject, use, holder, issuer, term }: CertificateRequest, serial: Uint8Array) {
   const start = Math.floor(term.notBefore.getTime() / 1000) * 1000;
   const { basicConstraints, keyUsage } = profiles[use];
+  const subjectKey = new x509.SubjectKeyIdentifier(keyIdentifier(holder.publicKey));
+  const authorityKey = new x509.AuthorityKeyIdentifier({
+    keyIdentifier: new x509.KeyIdentifier(keyIdentifier(issuer.key.publicKey)),
+  });
   const extensions = [
     ...(basicConstraints ? [extension(x509.id_ce_basicConstraints, "critical", basicConstraints)] : []),
     extension(x509.id_ce_keyUsage, "critical", keyUsage),
-    extension(
-      x509.id_ce_subjectKeyIdentifier,
-      "plain",
-      new x509.SubjectKeyIdentifier(keyIdentifier(holder.publicKey)),
-    ),
-    extension(
-      x509.id_ce_authorityKeyIdentifier,
-      "plain",
-      new x509.AuthorityKeyIdentifier({
-        keyIdentifier: new x509.KeyIdentifier(keyIdentifier(issuer.key.publicKey)),
-      }),
-    ),
+    extension(x509.id_ce_subjectKeyIdentifier, "non-critical", subjectKey),
+    extension(x509.id_ce_authorityKeyIdentifier, "non-critical", authorityKey),
   ];
   return new x509.TBSCertificate({
     version: x509.Version.v3,
@@ -75,10 +68,10 @@ function content({ subject, use, holder, issuer, term }: CertificateRequest, ser
   });
 }
 
-function extension(id: string, weight: "critical" | "plain", value: object): x509.Extension {
+function extension(id: string, criticality: "critical" | "non-critical", value: object): x509.Extension {
   return new x509.Extension({
     extnID: id,
-    critical: weight === "critical",
+    critical: criticality === "critical",
     extnValue: new OctetString(AsnConvert.serialize(value)),
   });
 }
@@ -111,14 +104,6 @@ function keyIdentifier(publicKey: Uint8Array): ArrayBuffer {
 
 function bufferOf(bytes: Uint8Array): ArrayBuffer {
   return Uint8Array.from(bytes).buffer;
-}
-
-function pemOf(der: Uint8Array): string {
-  const lines =
-    Buffer.from(der)
-      .toString("base64")
-      .match(/.{1,64}/g) ?? [];
-  return ["-----BEGIN CERTIFICATE-----", ...lines, "-----END CERTIFICATE-----", ""].join("\n");
 }
 
 /** The extensions of a certificate. */

@@ -1,5 +1,4 @@
-import type { FiscoPlan, PlannedFiscoCertificate } from "../types.js";
-import { subjects } from "./subject.js";
+import type { FiscoPlan, PlannedFiscoCertificate, SubjectName } from "../types.js";
 
 /** IDs of a chain's certificates. Each also identifies the certificate's key. */
 export const certificateId = {
@@ -22,14 +21,16 @@ export function planCertificates({
   sdkCertificate,
 }: Pick<FiscoPlan, "agencies" | "sdkCertificate">): PlannedFiscoCertificate[] {
   return [
-    planCa(certificateId.chain, "secp256k1", subjects.chain(), certificateId.chain),
+    planCa(certificateId.chain, "secp256k1", subjectName("chain", "chain"), certificateId.chain),
     ...agencies.flatMap(({ name, nodes }) => {
       const agency = certificateId.agency(name);
       return [
-        planCa(agency, "secp256k1", subjects.agency(name), certificateId.chain),
-        ...nodes.map((node) => planLeaf(certificateId.node(node), "secp256k1", subjects.node(node), agency)),
+        planCa(agency, "secp256k1", subjectName(name, "agency"), certificateId.chain),
+        ...nodes.map((node) =>
+          planLeaf(certificateId.node(node), "secp256k1", subjectName(node, "node"), agency),
+        ),
         ...(sdkCertificate === "ec"
-          ? [planLeaf(certificateId.sdk(name), "secp256k1", subjects.sdk(), agency)]
+          ? [planLeaf(certificateId.sdk(name), "secp256k1", subjectName("sdk", "sdk"), agency)]
           : planChannelCertificates(name, nodes)),
       ];
     }),
@@ -51,20 +52,26 @@ export function identityIds({ agencies }: Pick<FiscoPlan, "agencies">): string[]
 
 function planChannelCertificates(agency: string, nodes: readonly string[]): PlannedFiscoCertificate[] {
   const issuer = certificateId.channelAuthority(agency);
+  // Nodes and SDKs have the same name on the RSA channel.
+  const subject = subjectName("FISCO-BCOS", "agency");
   return [
-    planCa(issuer, "rsa-2048", subjects.channelAuthority(agency), issuer),
-    ...nodes.map((node) => planLeaf(certificateId.channelNode(node), "rsa-2048", subjects.channel(), issuer)),
-    planLeaf(certificateId.sdk(agency), "rsa-2048", subjects.channel(), issuer),
+    planCa(issuer, "rsa-2048", subjectName(agency, "chain"), issuer),
+    ...nodes.map((node) => planLeaf(certificateId.channelNode(node), "rsa-2048", subject, issuer)),
+    planLeaf(certificateId.sdk(agency), "rsa-2048", subject, issuer),
   ];
 }
 
 type Kind = PlannedFiscoCertificate["key"];
-type Subject = PlannedFiscoCertificate["subject"];
 
-function planCa(id: string, key: Kind, subject: Subject, issuer: string): PlannedFiscoCertificate {
+function planCa(id: string, key: Kind, subject: SubjectName, issuer: string): PlannedFiscoCertificate {
   return { id, key, subject, use: "authority", issuer };
 }
 
-function planLeaf(id: string, key: Kind, subject: Subject, issuer: string): PlannedFiscoCertificate {
+function planLeaf(id: string, key: Kind, subject: SubjectName, issuer: string): PlannedFiscoCertificate {
   return { id, key, subject, use: key === "secp256k1" ? "node" : "channel", issuer };
+}
+
+/** Returns a subject as the gen_… functions in FISCO-BCOS tools/build_chain.sh write it. */
+function subjectName(commonName: string, organizationalUnit: string): SubjectName {
+  return { commonName, organization: "fisco-bcos", organizationalUnit };
 }

@@ -21,17 +21,6 @@ export function requestBody(method: AnyMethod, groupId: number, ...more: string[
   return JSON.stringify({ jsonrpc: "2.0", method, params, id: 1 });
 }
 
-/** A node's response has an unexpected format. */
-class RpcResponseError extends Error {
-  readonly method: AnyMethod;
-
-  constructor(method: AnyMethod, problem: string) {
-    super(`${method}: ${problem}`);
-    this.name = "RpcResponseError";
-    this.method = method;
-  }
-}
-
 const nodeId = z.string().regex(/^[0-9a-f]{128}$/, "not a node id");
 
 /** Numbers are hex with 0x (libdevcore/CommonJS.h: toJS). */
@@ -63,27 +52,26 @@ const envelope = z.union([
   z.object({ error: z.object({ code: z.int(), message: z.string() }) }),
 ]);
 
-/** Parses the result of a response. @throws RpcResponseError if it does not match the method's schema */
+/** Parses the result of a response. @throws Error if it does not match the method's schema */
 export function parseRpcResult<M extends AnyMethod>(
   method: M,
   response: string,
 ): z.output<(typeof results)[M]> {
   const reply = envelope.safeParse(jsonOf(method, response));
-  if (!reply.success) throw new RpcResponseError(method, `not a JSON-RPC response: ${response.slice(0, 80)}`);
+  if (!reply.success) throw new Error(`${method}: not a JSON-RPC response: ${response.slice(0, 80)}`);
   if ("error" in reply.data)
-    throw new RpcResponseError(method, `${reply.data.error.message} (${reply.data.error.code})`);
+    throw new Error(`${method}: ${reply.data.error.message} (${reply.data.error.code})`);
   const result = results[method].safeParse(reply.data.result);
   if (!result.success) {
     const [issue] = result.error.issues;
-    throw new RpcResponseError(
-      method,
-      `${["result", ...(issue?.path ?? [])].join(".")}: ${issue?.message ?? "wrong"}`,
+    throw new Error(
+      `${method}: ${["result", ...(issue?.path ?? [])].join(".")}: ${issue?.message ?? "wrong"}`,
     );
   }
   return result.data as z.output<(typeof results)[M]>;
 }
 
-/** Parses a node's state from its responses. @throws RpcResponseError */
+/** Parses a node's state from its responses. @throws Error if one is malformed */
 export function parseNodeState(responses: Readonly<Record<Method, string>>): FiscoNodeState {
   const version = parseRpcResult("getClientVersion", responses.getClientVersion);
   const sync = parseRpcResult("getSyncStatus", responses.getSyncStatus);
@@ -103,6 +91,6 @@ function jsonOf(method: AnyMethod, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new RpcResponseError(method, `not JSON: ${text.slice(0, 80) || "empty response"}`);
+    throw new Error(`${method}: not JSON: ${text.slice(0, 80) || "empty response"}`);
   }
 }

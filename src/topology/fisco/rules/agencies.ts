@@ -81,16 +81,13 @@ export const agencyName: Rule<FiscoStack> = {
     const taken = new Map(placementsOf(fisco).map(({ name }) => [`node-${name}`, name]));
     return Object.keys(fisco.agencies).flatMap((agency) => {
       const node = taken.get(agency);
-      return node === undefined
-        ? []
-        : [
-            at(["fisco", "agencies", agency], {
-              message: "the name conflicts with a node name",
-              found: agency,
-              allowed: `any name except node-NAME, where NAME is a node; node ${node} exists`,
-              remedy: "rename the agency or the node",
-            }),
-          ];
+      if (node === undefined) return [];
+      return at(["fisco", "agencies", agency], {
+        message: "the name conflicts with a node name",
+        found: agency,
+        allowed: `any name except node-NAME, where NAME is a node; node ${node} exists`,
+        remedy: "rename the agency or the node",
+      });
     });
   },
 };

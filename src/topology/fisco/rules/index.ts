@@ -186,8 +186,6 @@ export const imageVersion: Rule<FiscoStack> = {
   },
 };
 
-export type { FiscoStack } from "./subject.js";
-
 /** Rules about a FISCO BCOS chain. Their subject is the whole stack, so they run without a base path. */
 export const fiscoStackRules: readonly Rule<FiscoStack>[] = [
   supportedFiscoVersion,

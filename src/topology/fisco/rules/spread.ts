@@ -1,11 +1,26 @@
 import type { Finding } from "../../../config/findings.js";
 import { byName } from "../../names.js";
 import type { At, Rule } from "../../rules/rule.js";
+import { groupedBy } from "../../services-on.js";
 import { faultTolerance } from "../fault-tolerance.js";
-import { placementsOf } from "../placements.js";
-import { byServer, byZone, type FiscoStack, type Spread } from "./subject.js";
+import { type NodeOnServer, placementsOf } from "../placements.js";
+import type { FiscoStack } from "./subject.js";
 
 const path = ["fisco", "agencies"];
+
+/** Sealers by failure domain (server or zone). */
+type Spread = ReadonlyMap<string, readonly NodeOnServer[]>;
+
+function byServer({ fisco }: FiscoStack): Spread {
+  return groupedBy(placementsOf(fisco), ({ settings }) => settings.server);
+}
+
+/** Groups sealers by zone, omitting those on a server without a zone. */
+function byZone({ fisco, servers }: FiscoStack): Spread {
+  const zoneOf = ({ settings }: NodeOnServer) => servers[settings.server]?.zone;
+  const zoned = placementsOf(fisco).filter((node) => zoneOf(node) !== undefined);
+  return groupedBy(zoned, (node) => zoneOf(node) ?? "");
+}
 
 /** Checks whether any failure domain has more sealers than the chain can lose. */
 function holdsTooMany(spread: Spread, mayFail: number): boolean {
@@ -28,7 +43,7 @@ function spreadFindings(
     .map(([place, sealers]) =>
       at(path, {
         message: `the chain stops when ${kind} ${place} is lost`,
-        found: `${sealers.length} of ${total} nodes: ${sealers.join(", ")}`,
+        found: `${sealers.length} of ${total} nodes: ${sealers.map(({ name }) => name).join(", ")}`,
         allowed: `at most ${mayFail} per ${kind}, which requires ${Math.ceil(total / mayFail)} ${kind}s`,
         remedy: `spread the nodes over more ${kind}s, or set acceptNoFaultTolerance: true`,
       }),

@@ -17,9 +17,9 @@ export const fiscoStatus: NetworkStatusRules = {
   lines({ chain }) {
     return chain === undefined ? [] : [`Chain: ${(chain as ChainHealth).summary}`];
   },
-  findings({ networks: { fisco } }, observed, output) {
+  findings({ networks: { fisco } }, observed, reported) {
     const chain = evaluateChainStatus(fisco, observed);
-    return chain ? chainFindings(chain, output) : [];
+    return chain ? chainFindings(chain, reported) : [];
   },
 };
 
@@ -33,35 +33,27 @@ export function evaluateChainStatus(
   const { members } = health as SealerHealth;
   const reading = (which: "first" | "last"): ChainReading =>
     Object.fromEntries(Object.entries(members).map(([name, response]) => [name, readingOf(response, which)]));
-  const output = Object.fromEntries(
+  const observedIds = Object.fromEntries(
     Object.entries(members).map(([name, { readings }]) => [name, readings?.last.nodeId]),
   );
   // Without the stack's outputs, the expected node IDs are unknown.
   return evaluateChain(
-    { version: fisco.version, nodes: (outputs?.nodeIds as typeof output | undefined) ?? output },
+    { version: fisco.version, nodes: (outputs?.nodeIds as typeof observedIds | undefined) ?? observedIds },
     reading("first"),
     reading("last"),
   );
 }
 
 /** Returns findings for the whole chain, and for nodes that have no finding yet. */
-export function chainFindings(chain: ChainHealth, output: ReadonlySet<string>): StatusFinding[] {
-  return [
-    ...(chain.state === "healthy"
-      ? []
-      : [
-          {
-            level: chain.state === "quorum lost" ? ("bad" as const) : ("warn" as const),
-            subject: "chain",
-            says: chain.summary,
-          },
-        ]),
-    ...Object.entries(chain.nodes)
-      .filter(([name]) => !output.has(name))
-      .flatMap(([name, { works, problems }]) =>
-        problems.map((says): StatusFinding => ({ level: works ? "warn" : "bad", subject: name, says })),
-      ),
-  ];
+export function chainFindings(chain: ChainHealth, reported: ReadonlySet<string>): StatusFinding[] {
+  const ofNodes = Object.entries(chain.nodes)
+    .filter(([name]) => !reported.has(name))
+    .flatMap(([name, { works, problems }]) =>
+      problems.map((says): StatusFinding => ({ level: works ? "warn" : "bad", subject: name, says })),
+    );
+  if (chain.state === "healthy") return ofNodes;
+  const level = chain.state === "quorum lost" ? "bad" : "warn";
+  return [{ level, subject: "chain", says: chain.summary }, ...ofNodes];
 }
 
 function readingOf({ container, problem, readings }: SealerResponse, which: "first" | "last"): NodeReading {

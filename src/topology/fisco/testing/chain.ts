@@ -4,11 +4,9 @@ import { onServers } from "../../placement/servers.js";
 import { PortPlan } from "../../ports.js";
 import { sha256 } from "../../sha256.js";
 import type { KeySources } from "../certificates/issue.js";
-import type { FiscoContext } from "../context.js";
 import type { FiscoSources } from "../material.js";
-import { claimPorts } from "../node-endpoints.js";
-import { planFisco } from "../plan.js";
-import type { FiscoPlan } from "../types.js";
+import { claimPorts, planFisco } from "../plan.js";
+import type { FiscoContext, FiscoPlan } from "../types.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 
