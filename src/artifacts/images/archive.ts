@@ -3,8 +3,8 @@ import { basename } from "node:path";
 import type { ArchiveLayer, TaggedImage } from "../../topology/images/archive-image.js";
 import { imageConfig } from "../../topology/images/image-config.js";
 import { digestOf, imageManifest, mediaTypes } from "../../topology/images/manifest.js";
-import { findSingleImage, listNamedImages, type NamedImage } from "./layout.js";
-import { listTar, readRange } from "./tar.js";
+import { listNamedImages, type NamedImage } from "./layout.js";
+import { readRange } from "./tar.js";
 
 /** An archive that cannot be delivered. The message contains the path, the problem and the remedy. */
 export class ArchiveError extends Error {
@@ -34,9 +34,13 @@ const compressions = [
  * @throws ArchiveError when the archive is missing, compressed, damaged, or not exactly one Linux image.
  */
 export function readArchive(path: string): Promise<TaggedImage> {
-  return withArchive(path, async (file) =>
-    readImage(file, archiveName(path), await findSingleImage(file, await listTar(file))),
-  );
+  return withArchive(path, async (file) => {
+    const images = await listNamedImages(file);
+    const [image] = images;
+    if (!image || images.length !== 1)
+      throw new Error(`the archive holds ${images.length} images; expected exactly one`);
+    return readImage(file, archiveName(path), image);
+  });
 }
 
 /**
@@ -45,7 +49,7 @@ export function readArchive(path: string): Promise<TaggedImage> {
  */
 export function readImages(path: string): Promise<TaggedImage[]> {
   return withArchive(path, async (file) => {
-    const named = await listNamedImages(file, await listTar(file));
+    const named = await listNamedImages(file);
     if (named.length === 0) throw new Error("the archive holds no image");
     const images: TaggedImage[] = [];
     for (const one of named) images.push(await readImage(file, one.tags[0] ?? archiveName(path), one));
@@ -56,7 +60,7 @@ export function readImages(path: string): Promise<TaggedImage[]> {
 /** Reads one image of an archive by ID. Returns undefined if the archive does not contain it. */
 export function readImageById(path: string, id: string): Promise<TaggedImage | undefined> {
   return withArchive(path, async (file) => {
-    for (const one of await listNamedImages(file, await listTar(file))) {
+    for (const one of await listNamedImages(file)) {
       const located = await one.locate();
       // Every supported layout names the configuration file after its checksum, so other images need not be read.
       if (located.config.digest !== undefined && located.config.digest !== id) continue;

@@ -1,5 +1,5 @@
 import type { FileHandle } from "node:fs/promises";
-import { readRange, type TarMember } from "./tar.js";
+import { listTar, readRange } from "./tar.js";
 
 /** A blob in the archive, with its digest if the layout provides it. */
 export interface LocatedBlob {
@@ -42,27 +42,12 @@ const nameAnnotation = "io.containerd.image.name";
 const maxJsonBytes = 4 * 1024 ** 2;
 
 /**
- * Returns the only image of an archive.
- * @throws Error when there is none, or more than one.
- */
-export async function findSingleImage(file: FileHandle, members: readonly TarMember[]): Promise<NamedImage> {
-  const images = await listNamedImages(file, members);
-  const [image] = images;
-  if (!image || images.length !== 1)
-    throw new Error(`the archive holds ${images.length} images; expected exactly one`);
-  return image;
-}
-
-/**
  * Lists the images of an archive: from `manifest.json`, which `docker save` writes in both of its layouts, otherwise
  * from `index.json` (OCI layout of other tools).
  * @throws Error when the file is not an image archive.
  */
-export async function listNamedImages(
-  file: FileHandle,
-  members: readonly TarMember[],
-): Promise<NamedImage[]> {
-  const byPath = new Map(members.map((member) => [member.path, member]));
+export async function listNamedImages(file: FileHandle): Promise<NamedImage[]> {
+  const byPath = new Map((await listTar(file)).map((member) => [member.path, member]));
   const blobAt = (path: string): LocatedBlob => {
     let member = byPath.get(path);
     // `docker save` writes a repeated layer as a link to its first copy.

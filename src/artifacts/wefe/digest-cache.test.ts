@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, test, vi } from "vitest";
 import { sha256 } from "../../topology/sha256.js";
-import { DigestCache, type HashMode, noDigestCache } from "./digest-cache.js";
+import { type HashMode, noDigestCache, withDigestCache } from "./digest-cache.js";
 
 let folder = "";
 let file = "";
@@ -37,7 +37,7 @@ function write(text: string): void {
 /** Computes a file's checksum with a newly loaded cache. Also returns the number of times the file was read. */
 async function readDigest(path = file, { what = "file" as HashMode, now = later } = {}) {
   const hash = vi.fn(async () => [sha256(readFileSync(path, "utf8"))]);
-  const [digest] = await DigestCache.withCache(cacheFile(), (known) => known.of(path, what, hash), now);
+  const [digest] = await withDigestCache(cacheFile(), (known) => known.of(path, what, hash), now);
   return { digest, reads: hash.mock.calls.length };
 }
 
@@ -89,7 +89,7 @@ test("a file that changes while it is read is not cached", async () => {
     writeFileSync(file, "meanwhile");
     return [sha256("neither")];
   };
-  await DigestCache.withCache(cacheFile(), (known) => known.of(file, "file", hash), later);
+  await withDigestCache(cacheFile(), (known) => known.of(file, "file", hash), later);
   expect(await readDigest()).toEqual({ digest: sha256("meanwhile"), reads: 1 });
 });
 
@@ -112,7 +112,7 @@ test("an unreadable and unwritable cache causes no error", async () => {
 
 test("concurrent runs preserve each other's entries", async () => {
   writeFileSync(at("second"), "two");
-  await DigestCache.withCache(
+  await withDigestCache(
     cacheFile(),
     async (known) => {
       await known.of(at("second"), "file", async () => [sha256("two")]);

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { mkdir, readFile, realpath, rename, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
@@ -39,81 +40,50 @@ const content = z.strictObject({ version: z.literal(1), files: z.record(z.string
 const minFileAgeMs = 2000;
 
 /**
- * On-disk cache of file checksums. Packages are gigabytes in size, and every preview needs their checksums.
- * A changed or replaced file is read again. Losing the cache only costs time: an unreadable cache counts as empty,
- * and write errors are ignored.
+ * Runs `work` with an on-disk cache of file checksums, and then saves the new entries. Packages are gigabytes in size,
+ * and every preview needs their checksums. A changed or replaced file is read again. Losing the cache only costs time:
+ * an unreadable cache counts as empty, and write errors are ignored.
+ * @param now the time in ms since 1970
  */
-export class DigestCache implements DigestSource {
-  readonly #file: string;
-  readonly #now: () => number;
-  readonly #entries: Readonly<Record<string, Entry>>;
-  readonly #read: Record<string, Entry> = {};
-
-  private constructor(file: string, entries: Readonly<Record<string, Entry>>, now: () => number) {
-    this.#file = file;
-    this.#entries = entries;
-    this.#now = now;
-  }
-
-  /**
-   * Loads the cache from a file, runs `work`, and writes back the new entries.
-   * @param now the time in ms since 1970
-   */
-  static async withCache<T>(
-    file: string,
-    work: (known: DigestSource) => Promise<T>,
-    now: () => number = Date.now,
-  ): Promise<T> {
-    const cache = new DigestCache(file, await readEntries(file), now);
-    try {
-      return await work(cache);
-    } finally {
-      await cache.#write();
-    }
-  }
-
-  async of(path: string, what: HashMode, hash: () => Promise<readonly string[]>): Promise<readonly string[]> {
+export async function withDigestCache<T>(
+  file: string,
+  work: (cache: DigestSource) => Promise<T>,
+  now: () => number = Date.now,
+): Promise<T> {
+  const stored = await readEntries(file);
+  const added: Record<string, Entry> = {};
+  const of: DigestSource["of"] = async (path, what, hash) => {
     const key = `${what} ${await realpath(path)}`;
     const before = await readFileState(path);
-    const known = this.#read[key] ?? this.#entries[key];
+    const known = added[key] ?? stored[key];
     if (known && sameFileState(known, before)) return known.digests;
-    const begunMs = this.#now();
+    const startedMs = now();
     const digests = await hash();
-    const settled = begunMs - Number(BigInt(before.ctimeNs) / 1_000_000n) > minFileAgeMs;
+    const settled = startedMs - Number(BigInt(before.ctimeNs) / 1_000_000n) > minFileAgeMs;
     if (settled && sameFileState(before, await readFileState(path)))
-      this.#read[key] = { ...before, digests: [...digests] };
+      added[key] = { ...before, digests: [...digests] };
     return digests;
-  }
-
-  async #write(): Promise<void> {
-    if (Object.keys(this.#read).length === 0) return;
-    try {
-      // Another run may have written the file meanwhile.
-      const files = await dropDeletedFiles({ ...(await readEntries(this.#file)), ...this.#read });
-      await mkdir(dirname(this.#file), { recursive: true });
-      const partial = `${this.#file}.${process.pid}.partial`;
-      await writeFile(partial, JSON.stringify({ version: 1, files } satisfies z.infer<typeof content>));
-      await rename(partial, this.#file);
-    } catch {
-      // The directory is not writable: the next run reads the files again.
-    }
+  };
+  try {
+    return await work({ of });
+  } finally {
+    if (Object.keys(added).length > 0) await saveEntries(file, added);
   }
 }
 
-/** Returns the entries whose files still exist. */
-async function dropDeletedFiles(entries: Readonly<Record<string, Entry>>): Promise<Record<string, Entry>> {
-  const existing = await Promise.all(
-    Object.entries(entries).map(async (one) => {
-      const path = one[0].slice(one[0].indexOf(" ") + 1);
-      return (await stat(path).then(
-        () => true,
-        () => false,
-      ))
-        ? [one]
-        : [];
-    }),
-  );
-  return Object.fromEntries(existing.flat());
+/** Adds entries to the cache file, and drops those of deleted files. */
+async function saveEntries(file: string, added: Readonly<Record<string, Entry>>): Promise<void> {
+  try {
+    // Another run may have written the file meanwhile.
+    const entries = Object.entries({ ...(await readEntries(file)), ...added });
+    const files = Object.fromEntries(entries.filter(([key]) => existsSync(key.slice(key.indexOf(" ") + 1))));
+    await mkdir(dirname(file), { recursive: true });
+    const partial = `${file}.${process.pid}.partial`;
+    await writeFile(partial, JSON.stringify({ version: 1, files } satisfies z.infer<typeof content>));
+    await rename(partial, file);
+  } catch {
+    // The directory is not writable: the next run reads the files again.
+  }
 }
 
 async function readEntries(file: string): Promise<Record<string, Entry>> {

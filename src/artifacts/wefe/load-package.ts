@@ -1,20 +1,19 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Finding } from "../../config/findings.js";
-import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { PackageDepth } from "../../topology/context.js";
 import type { VendorArchive } from "../../topology/images/archive-image.js";
 import { parseChecksums } from "../../topology/wefe/package/checksums.js";
 import { archiveArchitectureFindings } from "../../topology/wefe/package/images.js";
-import { pinFindings } from "../../topology/wefe/package/pin.js";
 import {
   type PackageSettings,
   type Pins,
+  pinFindings,
   pinsOf,
   unusableChecksums,
 } from "../../topology/wefe/package/pins.js";
 import { type PackageLoad, type StackWithWefe, vendorPackageOf } from "../../topology/wefe/vendor-package.js";
-import { DigestCache, type DigestSource, digestCacheFile } from "./digest-cache.js";
+import { type DigestSource, digestCacheFile, withDigestCache } from "./digest-cache.js";
 import { readVendorArchive } from "./load-archive.js";
 import { readPackage } from "./read-package.js";
 
@@ -28,54 +27,32 @@ export function loadVendorPackage(
   directory: string,
   depth: PackageDepth,
 ): Promise<PackageLoad> {
-  return DigestCache.withCache(join(directory, digestCacheFile), (known) =>
-    load(stack, directory, depth, known),
-  );
+  return withDigestCache(join(directory, digestCacheFile), async (cache) => {
+    const settings = stack.wefe.package;
+    const pins = await readPins(settings, directory, depth);
+    const reading = await readPackage(join(directory, settings.path), cache);
+    if (!reading.ok) return { findings: [...pins.findings, ...reading.findings] };
+    const parts = { kind: reading.files.kind, files: reading.files, pins };
+    if (depth === "package") return vendorPackageOf(stack, parts);
+    return vendorPackageOf(stack, { ...parts, images: await loadArchives(settings, pins, directory, cache) });
+  });
 }
 
-async function load(
-  stack: StackWithWefe,
-  directory: string,
-  depth: PackageDepth,
-  known: DigestSource,
-): Promise<PackageLoad> {
-  const { path, images: listed } = stack.wefe.package;
-  const pins = await readPins(stack.wefe.package, directory, depth);
-  const reading = await readPackage(join(directory, path), known);
-  if (!reading.ok) return { findings: [...pins.findings, ...reading.findings] };
-  const { files } = reading;
-  const images =
-    depth === "package" ? undefined : await loadArchives(listed, { pins: pins.of, directory, known });
-  return vendorPackageOf(stack, { kind: files.kind, files, pins, ...(images ? { images } : {}) });
-}
-
-interface ArchiveOptions {
-  /** Checksums by path. A missing checksum has already been reported. */
-  readonly pins: ReadonlyMap<string, string>;
-  readonly directory: string;
-  readonly known: DigestSource;
-}
-
-async function loadArchives(
-  images: WefeSettings["package"]["images"],
-  { pins, directory, known }: ArchiveOptions,
-) {
-  const listed = [
-    ...images.amd64.map((one) => ({ ...one, arch: "amd64" as const })),
-    ...images.arm64.map((one) => ({ ...one, arch: "arm64" as const })),
-  ];
+async function loadArchives({ images }: PackageSettings, pins: Pins, directory: string, cache: DigestSource) {
   const archives: VendorArchive[] = [];
   const findings: Finding[] = [];
-  for (const { path, arch } of listed) {
-    const { sha256, archive, findings: own } = await readVendorArchive(path, join(directory, path), known);
-    findings.push(...own);
-    if (sha256 !== undefined)
-      findings.push(...pinFindings({ path, kind: "tar", expected: pins.get(path), found: sha256 }));
-    if (archive === undefined) continue;
-    const listedFor: VendorArchive = { path, arch, images: archive.images };
-    findings.push(...archiveArchitectureFindings(listedFor));
-    archives.push(listedFor);
-  }
+  for (const arch of ["amd64", "arm64"] as const)
+    for (const { path } of images[arch]) {
+      const { sha256, archive, findings: own } = await readVendorArchive(path, join(directory, path), cache);
+      findings.push(...own);
+      // A missing pin has already been reported.
+      if (sha256 !== undefined)
+        findings.push(...pinFindings({ path, kind: "tar", expected: pins.of.get(path), found: sha256 }));
+      if (archive === undefined) continue;
+      const listed: VendorArchive = { path, arch, images: archive.images };
+      findings.push(...archiveArchitectureFindings(listed));
+      archives.push(listed);
+    }
   return { archives, findings };
 }
 

@@ -7,7 +7,7 @@ import { gzipSync } from "node:zlib";
 import { type Header, pack } from "tar-stream";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sha256 } from "../../topology/sha256.js";
-import { digestCommand } from "../../topology/wefe/package/pin.js";
+import { digestCommand } from "../../topology/wefe/package/pins.js";
 import { fileDigest, readPackage } from "./read-package.js";
 
 let directory: string;

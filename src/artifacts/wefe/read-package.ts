@@ -49,8 +49,8 @@ export async function readPackage(
   known: DigestSource = noDigestCache,
 ): Promise<PackageReading> {
   try {
-    const found = await stat(path).catch((error: unknown) => {
-      if (isMissing(error)) return undefined;
+    const found = await stat(path).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === "ENOENT") return undefined;
       throw error;
     });
     if (found === undefined) return { ok: false, findings: [missing(path)] };
@@ -142,18 +142,14 @@ async function readDirectory(path: string, known: DigestSource): Promise<Package
         continue;
       }
       const file = join(path, at);
-      const { mode, size, ...entry } = await lstat(file).then((s) => ({
-        mode: s.mode & 0o7777,
-        size: s.isFile() ? s.size : 0,
-        kind: statKind(s),
-      }));
-      const common = { path: at, mode, size, sha256: "", target: "" };
-      if (entry.kind === "file") {
-        stored.set(at, { file, offset: 0, size });
-        found.push({ ...common, kind: "file", sha256: await fileDigest(file, known) });
-      } else if (entry.kind === "link") found.push({ ...common, kind: "link", target: await readlink(file) });
-      else found.push({ ...common, kind: entry.kind });
-      if (entry.kind === "directory") await walk(at);
+      const stats = await lstat(file);
+      const kind = statKind(stats);
+      const size = kind === "file" ? stats.size : 0;
+      const sha256 = kind === "file" ? await fileDigest(file, known) : "";
+      const target = kind === "link" ? await readlink(file) : "";
+      found.push({ path: at, kind, mode: stats.mode & 0o7777, size, sha256, target });
+      if (kind === "file") stored.set(at, { file, offset: 0, size });
+      if (kind === "directory") await walk(at);
     }
   };
   await walk("");
@@ -228,10 +224,6 @@ function readPart({ file, offset, size }: ContentLocation): Buffer {
 }
 
 const normalizePath = (path: string) => posix.normalize(path).replace(/\/$/, "");
-
-function isMissing(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "ENOENT";
-}
 
 const allowed = "an uncompressed tar, or the extracted directory";
 

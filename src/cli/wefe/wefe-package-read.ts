@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { DigestCache, type DigestSource, digestCacheFile } from "../../artifacts/wefe/digest-cache.js";
+import { type DigestSource, digestCacheFile, withDigestCache } from "../../artifacts/wefe/digest-cache.js";
 import { type ReadArchive, readVendorArchive } from "../../artifacts/wefe/load-archive.js";
 import { readPackage } from "../../artifacts/wefe/read-package.js";
 import type { Finding } from "../../config/findings.js";
@@ -64,9 +64,7 @@ export function readWefePackage(
   archives: readonly string[],
   place: PackagePaths,
 ): Promise<PackageReport> {
-  return DigestCache.withCache(join(place.project, digestCacheFile), (known) =>
-    read(path, archives, place, known),
-  );
+  return withDigestCache(join(place.project, digestCacheFile), (known) => read(path, archives, place, known));
 }
 
 async function read(

@@ -1,10 +1,10 @@
 import { isIP } from "node:net";
-import type { WefeSettings } from "../../config/wefe/schema.js";
 import { endpoint } from "../../runtime/endpoint.js";
 import type { FiscoNode, FiscoPlan, FiscoSdk } from "../fisco/types.js";
-import { wefeHostNames } from "./services.js";
+import type { Middleware } from "./services.js";
 import type { WefeAddresses } from "./settings.js";
-import { type DeployedSide, type Middleware, unionMiddleware } from "./sides.js";
+import { type DeployedSide, type SideService, unionMiddleware } from "./sides.js";
+import type { WefeContext } from "./types.js";
 
 /** The connection from a union's services to the chain: one node and the SDK files. */
 export interface UnionChain {
@@ -24,33 +24,31 @@ export interface FederationAddresses {
 }
 
 /** Port and path of the union service (WeFe deployment manual, 3.3). */
-export const unionPort = 8086;
+const unionPort = 8086;
 const unionPath = "/union-service/";
 
 /** Resolves a federation's addresses from the stack file and the chain's plan. */
 export function resolveFederationAddresses(
-  wefe: WefeSettings,
+  { wefe, settings, placement: { addressOf } }: WefeContext,
   union: DeployedSide | undefined,
+  services: readonly SideService[],
   fisco: FiscoPlan | undefined,
-  consoleAgency: string | undefined,
-  addressOf: (server: string) => string,
-  publishedUnionPort: number,
 ): FederationAddresses {
   const unionExisting = unionMiddleware(wefe);
-  const chain =
-    union && fisco && unionExisting.chain === undefined
-      ? chainOf(fisco, union.server, consoleAgency)
-      : undefined;
-  return {
-    addressOf,
-    ...(union ? { union } : {}),
-    unionUrl:
-      union === undefined
-        ? (wefe.union.url ?? "")
-        : `http://${endpoint(addressOf(union.server), publishedUnionPort)}${unionPath}`,
-    unionExisting,
-    ...(chain ? { chain } : {}),
-  };
+  if (!union) return { addressOf, unionExisting, unionUrl: wefe.union.url ?? "" };
+  const unionUrl = `http://${endpoint(addressOf(union.server), publishedUnionPort(services))}${unionPath}`;
+  const ownChain = unionExisting.chain === undefined ? fisco : undefined;
+  const chain = ownChain && chainOf(ownChain, union.server, settings.fisco?.console?.agency);
+  return { addressOf, unionExisting, unionUrl, union, ...(chain ? { chain } : {}) };
+}
+
+/** Returns the published port of the union service, by default 8086. */
+function publishedUnionPort(services: readonly SideService[]): number {
+  const union = services.find(
+    ({ catalogue, part }) => catalogue.name === "wefe-union-service" && part === "main",
+  );
+  const ports = union?.vendor.ports.map(({ published }) => published) ?? [];
+  return ports.includes(unionPort) ? unionPort : (ports[0] ?? unionPort);
 }
 
 /**
@@ -72,7 +70,7 @@ function chainOf(
 
 /** Returns the addresses to write into the package files of a union or member. */
 export function addressesFor(side: DeployedSide, where: FederationAddresses): WefeAddresses {
-  const chain = side.side === "union" ? addressOfMiddleware("chain", side, where) : undefined;
+  const chain = side.side === "union" ? resolveHost("chain", side, where) : undefined;
   return {
     own: where.addressOf(side.server),
     ...(chain === undefined ? {} : { chain }),
@@ -81,40 +79,18 @@ export function addressesFor(side: DeployedSide, where: FederationAddresses): We
   };
 }
 
-/** The result of resolving a name in `extra_hosts` on a side's server. */
-export type HostResolution =
-  | { readonly kind: "address"; readonly address: string }
-  /** The name is not known. */
-  | { readonly kind: "unknown" }
-  /** The name refers to the chain, but the union has no chain. The rule wefe-chain-missing reports this. */
-  | { readonly kind: "no-chain" };
-
-/** Looks up an `extra_hosts` name in the service catalogue. `written` is the value in the vendor's file. */
-export function resolveHost(
-  name: string,
-  written: string,
-  side: DeployedSide,
-  where: FederationAddresses,
-): HostResolution {
-  const known = wefeHostNames.find((one) => one.name === name);
-  const own: HostResolution = { kind: "address", address: where.addressOf(side.server) };
-  if (known === undefined) return written === "host-gateway" ? own : { kind: "unknown" };
-  if (known.answers === "own") return own;
-  const address = addressOfMiddleware(known.answers, side, where);
-  return address === undefined ? { kind: "no-chain" } : { kind: "address", address };
-}
-
 /**
- * Returns the address of a middleware service: the configured existing instance, or else the side's own server or the
+ * Returns the address of a host name's target: the configured existing instance, or else the side's own server or the
  * union's server. If the URL of an existing union has a host name instead of an IP address, the union's middleware
  * names resolve to the member's own server, as with `init compose --all` (WeFe deployment manual, 4).
+ * @returns undefined for the chain of a union that has none, which the rule wefe-chain-missing reports
  */
-function addressOfMiddleware(
-  what: Middleware,
+export function resolveHost(
+  what: Middleware | "own",
   side: DeployedSide,
   where: FederationAddresses,
 ): string | undefined {
-  const given = side.existing[what];
+  const given = what === "own" ? undefined : side.existing[what];
   if (given !== undefined) return given;
   if (what !== "mongo" && what !== "chain") return where.addressOf(side.server);
   const ofUnion = where.unionExisting[what];

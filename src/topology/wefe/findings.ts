@@ -1,6 +1,6 @@
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import { type PackageProblem, pathOfKey } from "./package/findings.js";
-import type { SourceLocation } from "./package/types.js";
+import type { VendorService } from "./package/types.js";
 
 /** Rules checked when a federation is planned, in addition to those checked when the package is read. */
 export const wefePlanRules = [
@@ -95,18 +95,18 @@ export const wefePlanRules = [
 /** Id of one of these rules. */
 export type WefePlanRule = (typeof wefePlanRules)[number]["id"];
 
-/** Creates a finding for a key in a package file. */
-export function wefeFinding(
+/** Creates a finding for a key of a service in the package's compose files. */
+export function serviceFinding(
   rule: WefePlanRule,
-  place: SourceLocation,
+  { name, place }: VendorService,
   key: string,
-  complaint: PackageProblem,
+  problem: PackageProblem,
 ): Finding {
-  return settingFinding(rule, pathOfKey(place, key), complaint);
+  return settingFinding(rule, pathOfKey(place, `services.${name}.${key}`), problem);
 }
 
-/** Creates a finding for a path in the stack file. */
-export function settingFinding(rule: WefePlanRule, path: string, complaint: PackageProblem): Finding {
+/** Creates a finding for a path in the stack file or the package. */
+export function settingFinding(rule: WefePlanRule, path: string, problem: PackageProblem): Finding {
   const severity = wefePlanRules.find(({ id }) => id === rule)?.severity ?? "error";
-  return { path, rule, severity, ...complaint };
+  return { path, rule, severity, ...problem };
 }

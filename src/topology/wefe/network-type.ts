@@ -9,7 +9,7 @@ import { placedOn } from "../placed-on.js";
 import { runRules } from "../rules/rule.js";
 import { contractFilesOf } from "./contract-files.js";
 import { wefePlanRules } from "./findings.js";
-import { wefeNeedsOf } from "./needs.js";
+import { deployedSides, wefeNeedsOf } from "./needs.js";
 import { packageRules } from "./package/findings.js";
 import { wefePlanner } from "./plan.js";
 import { wefeStackRules } from "./rules/index.js";
@@ -84,17 +84,15 @@ export const wefeNetworkType: NetworkType = {
   phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
   quorums: [],
   identities: (_settings, { networks: { wefe } }) =>
-    [...(wefe?.union.kind === "placed" ? [wefe.union] : []), ...(wefe?.members ?? [])].map(
-      ({ side, name, server }) => ({
-        id: side === "union" ? "the union" : `member ${name}`,
-        path: side === "union" ? "wefe.union" : `wefe.members.${name}`,
-        fixed: { server },
-        traits: [`${side} on ${server}`],
-        within: [`server ${server}`],
-        reason: "it would start with empty databases",
-        instead: "if its server is lost, see docs/guides/teardown.md",
-      }),
-    ),
+    (wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({
+      id: side === "union" ? "the union" : `member ${name}`,
+      path: side === "union" ? "wefe.union" : `wefe.members.${name}`,
+      fixed: { server },
+      traits: [`${side} on ${server}`],
+      within: [`server ${server}`],
+      reason: "it would start with empty databases",
+      instead: "if its server is lost, see docs/guides/teardown.md",
+    })),
   needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),
   preflight({ services, networks: { wefe } }, server) {
     const runsWefe = services.some(

@@ -3,17 +3,8 @@ import type { PlannedPort, ReadyCheck } from "../model/service.js";
 import { byName } from "../names.js";
 import { keyFinding } from "./package/findings.js";
 import { wefeStages } from "./services.js";
-import { wefeSettingsFiles } from "./settings.js";
-import type { SideService } from "./side-service.js";
-
-/** Services that call the union at startup. Their configuration files contain its address. */
-const unionClients = new Set(
-  wefeSettingsFiles
-    .filter(({ settings }) =>
-      settings.some((one) => one.kind === "property" && one.key === "wefe.union.base-url"),
-    )
-    .map(({ service }) => service),
-);
+import { unionClients } from "./settings.js";
+import type { SideService } from "./sides.js";
 
 /**
  * Returns each service's startup dependencies: those from the catalogue and its compose file, all services of the
@@ -33,9 +24,8 @@ function startupDependencies(one: SideService, all: readonly SideService[]): Set
     .map((other) => wefeStages.indexOf(other.catalogue.stage))
     .filter((other) => other < stage);
   const last = Math.max(-1, ...earlier);
-  const needed = new Set(catalogue.needs.map(({ service }) => service));
   const depended = new Set(vendor.dependsOn.map(({ service }) => service));
-  const union = unionClients.has(catalogue.name)
+  const union = unionClients.includes(catalogue.name)
     ? all.filter(({ catalogue: other, part }) => other.name === "wefe-union-service" && part === "main")
     : [];
   return new Set(
@@ -43,7 +33,7 @@ function startupDependencies(one: SideService, all: readonly SideService[]): Set
       ...own.filter(
         (other) =>
           wefeStages.indexOf(other.catalogue.stage) === last ||
-          (needed.has(other.catalogue.name) && other.part === "main") ||
+          (catalogue.needs.includes(other.catalogue.name) && other.part === "main") ||
           depended.has(other.vendor.name),
       ),
       ...union,
@@ -110,25 +100,13 @@ export function readyChecks(
   const requested = part === "main" ? ports.find(({ port }) => port === health.port) : undefined;
   const port = requested ?? ports[0];
   if (port === undefined) return [];
-  const at = { host: dialled(port, own), port: port.port };
-  return health.kind === "http" && part === "main"
-    ? [
-        {
-          kind: "http",
-          ...at,
-          path: health.path,
-          ...(health.matches === undefined ? {} : { matches: health.matches }),
-        },
-      ]
-    : [
-        { kind: "tcp", ...at },
-        // Data services start first. Containers on the same server connect to them at the server's address.
-        ...(catalogue.stage === "data" && vendor.attachment.kind === "bridge"
-          ? [{ kind: "inside" as const, ...at }]
-          : []),
-      ];
-}
-
-function dialled({ exposure, address }: PlannedPort, own: string): string {
-  return exposure === "public" ? own : address;
+  const at = { host: port.exposure === "public" ? own : port.address, port: port.port };
+  if (health.kind === "http" && part === "main") {
+    const { path, matches } = health;
+    return [{ kind: "http", ...at, path, ...(matches === undefined ? {} : { matches }) }];
+  }
+  // Data services start first. Containers on the same server connect to them at the server's address.
+  const checkInside = catalogue.stage === "data" && vendor.attachment.kind === "bridge";
+  const tcp: ReadyCheck = { kind: "tcp", ...at };
+  return checkInside ? [tcp, { kind: "inside", ...at }] : [tcp];
 }

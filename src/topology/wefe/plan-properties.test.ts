@@ -53,8 +53,7 @@ describe("properties", () => {
         expect(new Set(plan.services.map(({ container }) => container)).size).toBe(plan.services.length);
         for (const service of services) {
           expect(Object.values(service.hosts)).not.toContain("127.0.0.1");
-          for (const name of Object.keys(service.hosts))
-            expect(wefeHostNames.map((one) => one.name)).toContain(name);
+          for (const name of Object.keys(service.hosts)) expect([...wefeHostNames.keys()]).toContain(name);
           for (const other of service.after ?? [])
             expect([contractsStep, ...services.map(({ name }) => name)]).toContain(other);
         }

@@ -2,26 +2,32 @@ import { parseCpuType } from "../../config/cpu-type.js";
 import type { Finding } from "../../config/findings.js";
 import { wefeHardware } from "../../config/wefe/tiers.js";
 import type { Networks } from "../model/plan.js";
-import type { PlannedBridge, PlannedServer } from "../model/server.js";
+import type { PlannedBridge } from "../model/server.js";
 import { byName } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import { mergedSecrets } from "../package-secrets.js";
-import { type FederationAddresses, resolveFederationAddresses, unionPort } from "./addresses.js";
-import type { WefeContext } from "./context.js";
+import { type FederationAddresses, resolveFederationAddresses } from "./addresses.js";
 import { contractFilesOf } from "./contract-files.js";
 import { contractsStep } from "./contracts.js";
-import { settingFinding, wefeFinding } from "./findings.js";
+import { serviceFinding, settingFinding } from "./findings.js";
 import { manualSteps } from "./manual-steps.js";
 import { cycleFindings, orderOf } from "./order.js";
-import { findVendorImages, type NeededVendorImage } from "./package/images.js";
+import { type NeededVendorImage, vendorImageFindings } from "./package/images.js";
+import type { VendorService } from "./package/types.js";
 import { nestedBindFindings } from "./privileges.js";
 import { rootOrganizationsOf } from "./root-organization.js";
 import { hideInChange, hideInPlacement, hideInService, knownCredentials } from "./secrets.js";
-import { bridgeName, planService, sideServices } from "./service.js";
-import { placementOf, type ServiceWithFiles, withFiles } from "./service-files.js";
-import type { SideService } from "./side-service.js";
-import { type DeployedSide, deployedSidesOf, servicesToDeploy, unionName } from "./sides.js";
-import type { WefeChange, WefePlan, WefeSidePlan } from "./types.js";
+import { bridgeName, planService, type ServicePlan } from "./service.js";
+import { placementOf, withFiles } from "./service-files.js";
+import {
+  type DeployedSide,
+  deployedSidesOf,
+  type SideService,
+  servicesToDeploy,
+  sideServices,
+  unionName,
+} from "./sides.js";
+import type { WefeChange, WefeContext, WefePlan, WefeSidePlan } from "./types.js";
 
 /**
  * Plans a WeFe federation. The union and each member run all their services on a single server.
@@ -37,36 +43,19 @@ function claimPorts(context: WefeContext): void {
 }
 
 function servicesOf(context: WefeContext): SideService[] {
-  return deployedSidesOf(context).flatMap((side) =>
-    sideServices(side, servicesToDeploy(side), context.vendorPackage.services),
-  );
-}
-
-interface Planned extends ServiceWithFiles {
-  readonly one: SideService;
+  return deployedSidesOf(context).flatMap((side) => sideServices(side, context.vendorPackage.services));
 }
 
 function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
-  const { wefe, vendorPackage, placement, settings } = context;
+  const { wefe, vendorPackage } = context;
   const sides = deployedSidesOf(context);
   const found = servicesOf(context);
   const union = sides.find(({ side }) => side === "union");
-  const where = resolveFederationAddresses(
-    wefe,
-    union,
-    fisco,
-    settings.fisco?.console?.agency,
-    placement.addressOf,
-    publishedPort(found),
-  );
-  const planned: readonly Planned[] = withFiles(
-    vendorPackage.files,
-    found.map((one) => ({ ...planService(context, one, where), one })),
-    where,
-  );
+  const where = resolveFederationAddresses(context, union, found, fisco);
+  const withoutFiles = found.map((one) => planService(context, one, where));
+  const planned = withFiles(vendorPackage.files, withoutFiles, where);
   const servers = [...new Set(sides.map(({ server }) => server))].sort(byName);
   const subnet = planBridges(context, servers);
-  const images = imageFindings(context, planned);
   const known = knownCredentials(vendorPackage);
   const services = planned.map(({ service }) => hideInService(service, known));
   const roots = rootOrganizationsOf(sides, found);
@@ -77,6 +66,17 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
     const placement = placementOf(vendorPackage.files, server, own);
     return placement ? [hideInPlacement(placement)] : [];
   });
+  const url = where.unionUrl;
+  const namedMembers = roots.named.map(({ member }) => member);
+  const federation: WefePlan = {
+    package: { path: wefe.package.path, sha256: vendorPackage.files.digest },
+    union: union ? { ...sidePlan(union, found), kind: "placed", url } : { kind: "there", url },
+    members: sides.filter(({ side }) => side === "member").map((side) => sidePlan(side, found)),
+    placements: placements.map(({ shown }) => shown),
+    changes: [...subnet.changes, ...planned.flatMap(({ changes }) => changes)].map(hideInChange),
+    rootOrganizations: roots.named,
+    byHand: manualSteps(sides, where, namedMembers),
+  };
   return {
     services: services.map(({ shown }) => ({
       ...shown,
@@ -85,25 +85,13 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
     quorums: [],
     bridges: subnet.bridges,
     secrets: mergedSecrets([...services, ...placements].map(({ secrets }) => secrets)),
-    own: {
-      wefe: federation(context, {
-        sides,
-        where,
-        planned,
-        placements: placements.map(({ shown }) => shown),
-        bridgeChanges: subnet.changes,
-        rootOrganizations: roots.named,
-      }),
-    },
+    own: { wefe: federation },
     dials: dialsOf(sides, where),
     findings: [
-      ...missingServices(
-        sides,
-        vendorPackage.services.map(({ folder }) => folder),
-      ),
+      ...sides.flatMap((side) => missingServices(side, vendorPackage.services)),
       ...subnet.findings,
       ...planned.flatMap(({ findings }) => findings),
-      ...sharedData(planned),
+      ...sharedData(found),
       ...servers.flatMap((server) =>
         nestedBindFindings(
           found.filter(({ side }) => side.server === server).map(({ vendor }) => vendor),
@@ -113,42 +101,14 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
       ...cycleFindings(found, after),
       ...roots.findings,
       ...(where.chain ? contractFilesOf(wefe, vendorPackage).findings : []),
-      ...images,
+      ...imageFindings(context, planned),
     ],
   };
 }
 
 /** Checks whether a service needs chain consensus and the deployed contracts to start. */
 function looksUpContracts({ catalogue, part }: SideService): boolean {
-  return part === "main" && catalogue.needs.some(({ service }) => service === "chain");
-}
-
-/** The input for a federation's own part of the plan. */
-interface FederationParts extends Pick<WefePlan, "placements" | "rootOrganizations"> {
-  readonly sides: readonly DeployedSide[];
-  readonly where: FederationAddresses;
-  readonly planned: readonly Planned[];
-  readonly bridgeChanges: readonly WefeChange[];
-}
-
-function federation({ wefe, vendorPackage }: WefeContext, parts: FederationParts): WefePlan {
-  const { sides, where, planned, placements, bridgeChanges, rootOrganizations } = parts;
-  const found = planned.map(({ one }) => one);
-  const plans = sides.map((side) => sidePlan(side, found));
-  const union = plans.find(({ side }) => side === "union");
-  return {
-    package: { path: wefe.package.path, sha256: vendorPackage.files.digest },
-    union: union ? { ...union, kind: "placed", url: where.unionUrl } : { kind: "there", url: where.unionUrl },
-    members: plans.filter(({ side }) => side === "member"),
-    placements,
-    changes: [...bridgeChanges, ...planned.flatMap(({ changes }) => changes)].map(hideInChange),
-    rootOrganizations,
-    byHand: manualSteps(
-      sides,
-      where,
-      rootOrganizations.map(({ member }) => member),
-    ),
-  };
+  return part === "main" && catalogue.needs.includes("chain");
 }
 
 function sidePlan(side: DeployedSide, found: readonly SideService[]): WefeSidePlan {
@@ -162,15 +122,6 @@ function sidePlan(side: DeployedSide, found: readonly SideService[]): WefeSidePl
     services: own.map(({ name }) => name),
     optional: own.filter(({ catalogue }) => catalogue.part !== "always").map(({ name }) => name),
   };
-}
-
-/** Returns the published port of the union service, by default 8086. */
-function publishedPort(services: readonly SideService[]): number {
-  const ports =
-    services
-      .find(({ catalogue, part }) => catalogue.name === "wefe-union-service" && part === "main")
-      ?.vendor.ports.map(({ published }) => published) ?? [];
-  return ports.includes(unionPort) ? unionPort : (ports[0] ?? unionPort);
 }
 
 /** Plans a Docker network per server. The stack file's subnet overrides the package's (WeFe manual, 7.12). */
@@ -193,23 +144,11 @@ function planBridges({ stack, wefe, vendorPackage }: WefeContext, servers: reado
       ],
     };
   const name = bridgeName(stack);
-  return {
-    bridges: servers.map((server): PlannedBridge => ({ server, name, subnet })),
-    findings: [],
-    changes:
-      own?.subnet === undefined || own.subnet === subnet
-        ? []
-        : servers.map(
-            (server): WefeChange => ({
-              server,
-              service: name,
-              file: own.place.file,
-              key: `networks.${own.name}.subnet`,
-              from: own.subnet ?? "",
-              to: subnet,
-            }),
-          ),
-  };
+  const bridges = servers.map((server): PlannedBridge => ({ server, name, subnet }));
+  if (own?.subnet === undefined || own.subnet === subnet) return { bridges, changes: [], findings: [] };
+  const change = { file: own.place.file, key: `networks.${own.name}.subnet`, from: own.subnet, to: subnet };
+  const changes = servers.map((server): WefeChange => ({ server, service: name, ...change }));
+  return { bridges, changes, findings: [] };
 }
 
 /**
@@ -227,50 +166,40 @@ function dialsOf(
   ]);
 }
 
-function missingServices(sides: readonly DeployedSide[], folders: readonly string[]): Finding[] {
-  return sides.flatMap((side) =>
-    servicesToDeploy(side)
-      .filter(({ name }) => !folders.includes(name))
-      .map(({ name, part }) =>
-        settingFinding(
-          "wefe-service-missing",
-          side.name === unionName ? "wefe.union" : `wefe.members.${side.name}`,
-          {
-            message: `the package defines no service ${name}`,
-            found: `no readable compose file in the directory ${name}`,
-            allowed: `${name}/docker-compose.yml`,
-            remedy:
-              part === "always"
-                ? "get the complete package, or check whether this release renamed the service"
-                : `extract the vendor's ${part} package into the WeFe package directory, or remove ${part} from \`optional\``,
-          },
-        ),
-      ),
-  );
+function missingServices(side: DeployedSide, vendors: readonly VendorService[]): Finding[] {
+  const path = side.name === unionName ? "wefe.union" : `wefe.members.${side.name}`;
+  return servicesToDeploy(side)
+    .filter(({ name }) => !vendors.some(({ folder }) => folder === name))
+    .map(({ name, part }) =>
+      settingFinding("wefe-service-missing", path, {
+        message: `the package defines no service ${name}`,
+        found: `no readable compose file in the directory ${name}`,
+        allowed: `${name}/docker-compose.yml`,
+        remedy:
+          part === "always"
+            ? "get the complete package, or check whether this release renamed the service"
+            : `extract the vendor's ${part} package into the WeFe package directory, or remove ${part} from \`optional\``,
+      }),
+    );
 }
 
 /** Reports data paths that two services mount, because each service gets a separate volume. */
-function sharedData(planned: readonly Planned[]): Finding[] {
-  const first = new Map<string, Planned>();
-  return planned.flatMap((one) =>
-    one.one.vendor.mounts.flatMap((mount) => {
+function sharedData(services: readonly SideService[]): Finding[] {
+  const owners = new Map<string, SideService>();
+  return services.flatMap((service) =>
+    service.vendor.mounts.flatMap((mount) => {
       if (mount.kind !== "data" || mount.source === "") return [];
-      const key = `${one.service.server} ${mount.volume}`;
-      const other = first.get(key);
-      if (other === undefined || other === one) {
-        first.set(key, one);
-        return [];
-      }
-      const { vendor } = one.one;
-      return [
-        wefeFinding("wefe-data-shared", vendor.place, `services.${vendor.name}.volumes`, {
-          message: `${other.one.vendor.name} and ${vendor.name} store data at the same path`,
-          found: mount.source,
-          allowed: "a separate path for each service",
-          remedy:
-            "accept this warning if the services do not share files at this path (e.g. logs); otherwise file a feature request for shared volumes",
-        }),
-      ];
+      const key = `${service.side.server} ${mount.volume}`;
+      const owner = owners.get(key) ?? service;
+      owners.set(key, owner);
+      if (owner === service) return [];
+      return serviceFinding("wefe-data-shared", service.vendor, "volumes", {
+        message: `${owner.vendor.name} and ${service.vendor.name} store data at the same path`,
+        found: mount.source,
+        allowed: "a separate path for each service",
+        remedy:
+          "accept this warning if the services do not share files at this path (e.g. logs); otherwise file a feature request for shared volumes",
+      });
     }),
   );
 }
@@ -278,30 +207,25 @@ function sharedData(planned: readonly Planned[]): Finding[] {
 /** Reports images that are in no archive for their servers' architectures. */
 function imageFindings(
   { settings, vendorPackage }: WefeContext,
-  planned: readonly Planned[],
+  planned: readonly ServicePlan[],
 ): readonly Finding[] {
   if (vendorPackage.archives === undefined) return [];
-  const needed = new Map<string, { need: NeededVendorImage; architectures: Set<PlannedServer["arch"]> }>();
-  for (const { one, service } of planned) {
+  const needed = new Map<string, NeededVendorImage>();
+  for (const { origin, service } of planned) {
+    // An image with a reference is pulled from a registry.
+    if (settings.images.references[service.image] !== undefined) continue;
     const { arch } = parseCpuType(settings.servers?.[service.server]?.arch ?? "amd64");
-    const known = needed.get(service.image);
-    if (known) known.architectures.add(arch);
-    else
-      needed.set(service.image, {
-        need: {
-          reference: service.image,
-          service: one.vendor.name,
-          place: one.vendor.place,
-          architectures: [],
-        },
-        architectures: new Set([arch]),
-      });
+    const { name, place } = origin.vendor;
+    const need = needed.get(service.image) ?? {
+      reference: service.image,
+      service: name,
+      place,
+      architectures: [],
+    };
+    needed.set(service.image, {
+      ...need,
+      architectures: [...new Set([...need.architectures, arch])].sort(byName),
+    });
   }
-  const all = [...needed.values()].map(({ need, architectures }) => ({
-    ...need,
-    architectures: [...architectures].sort(byName),
-  }));
-  // An image with a reference is pulled from a registry.
-  const fromArchives = all.filter(({ reference }) => settings.images.references[reference] === undefined);
-  return findVendorImages(fromArchives, vendorPackage.archives).findings;
+  return vendorImageFindings([...needed.values()], vendorPackage.archives);
 }

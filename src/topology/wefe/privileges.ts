@@ -1,6 +1,6 @@
 import type { Finding } from "../../config/findings.js";
 import type { privilegeKeys, WefeSettings } from "../../config/wefe/schema.js";
-import { wefeFinding } from "./findings.js";
+import { serviceFinding } from "./findings.js";
 import type { VendorService } from "./package/types.js";
 
 type PrivilegeKey = (typeof privilegeKeys)[number];
@@ -39,7 +39,7 @@ export function privilegeFindings(vendor: VendorService, { rights }: WefeSetting
   return requestedPrivileges(vendor)
     .filter(([key]) => !rights[key]?.includes(vendor.name))
     .map(([key, found]) =>
-      wefeFinding("wefe-rights", vendor.place, `services.${vendor.name}.${key}`, {
+      serviceFinding("wefe-rights", vendor, key, {
         message: `${vendor.name} could take control of its server`,
         found,
         allowed: "no host privileges, unless the stack file grants them to the service",
@@ -60,7 +60,8 @@ export function nestedBindFindings(
   const binds = services.flatMap(({ name, mounts }) =>
     mounts.filter(({ kind }) => kind === "package").map((mount) => ({ ...mount, service: name })),
   );
-  return services.flatMap(({ name, place }) => {
+  return services.flatMap((vendor) => {
+    const { name } = vendor;
     const nested = binds
       .filter(({ service, access }) => service === name && access === "write")
       .flatMap((outer) =>
@@ -69,7 +70,7 @@ export function nestedBindFindings(
           .map((inner) => `${outer.source} is writable, and ${inner.service} mounts ${inner.source}`),
       );
     if (nested.length === 0 || rights.volumes?.includes(name)) return [];
-    return wefeFinding("wefe-rights", place, `services.${name}.volumes`, {
+    return serviceFinding("wefe-rights", vendor, "volumes", {
       message: `${name} could redirect a bind mount to any path of its server`,
       found: nested.join("; "),
       allowed: "no bind mount source below a writable bind mount, unless the stack file grants it",

@@ -1,7 +1,6 @@
 import type { Finding } from "../../config/findings.js";
-import { wefeFinding } from "./findings.js";
-import type { SideService } from "./side-service.js";
-import type { DeployedSide } from "./sides.js";
+import { serviceFinding } from "./findings.js";
+import type { DeployedSide, SideService } from "./sides.js";
 import type { WefeRootOrganization } from "./types.js";
 
 /** ID of IAM's root organisation in the package's data (WeFe deployment manual, 7.5). */
@@ -45,7 +44,7 @@ export function rootOrganizationsOf(
 }
 
 function noPassword({ vendor, side }: SideService): Finding {
-  return wefeFinding("wefe-root-organization", vendor.place, `services.${vendor.name}.environment`, {
+  return serviceFinding("wefe-root-organization", vendor, "environment", {
     message: `the root organisation of ${side.name} must be named manually, because ${vendor.name} has no root password in its environment`,
     found: `no ${passwordVariable}`,
     allowed: passwordVariable,

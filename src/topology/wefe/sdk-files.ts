@@ -2,19 +2,20 @@ import { posix } from "node:path";
 import type { Finding } from "../../config/findings.js";
 import type { PlannedFile } from "../model/service.js";
 import type { UnionChain } from "./addresses.js";
-import { wefeFinding } from "./findings.js";
+import { settingFinding } from "./findings.js";
+import { pathOfKey } from "./package/findings.js";
 import { overlayProperties, readProperties } from "./package/overlay/properties.js";
 import type { Overlaid } from "./package/overlay/types.js";
-import type { VendorMount, VendorService } from "./package/types.js";
+import type { VendorService } from "./package/types.js";
 import type { GeneratedConfig } from "./types.js";
 
 /** A service's SDK certificate and key: stored below a bind mount, or uploaded into the container. */
 export interface SdkFiles {
-  readonly placed: readonly GeneratedConfig[];
-  readonly uploaded: readonly PlannedFile[];
-  /** Data mounts that are omitted, because they would hide the files that are uploaded into the container. */
-  readonly instead: readonly VendorMount[];
-  readonly findings: readonly Finding[];
+  readonly texts: GeneratedConfig[];
+  readonly uploaded: PlannedFile[];
+  /** Paths of data mounts that are omitted, because they would hide the files that are uploaded into the container. */
+  readonly omittedMounts: string[];
+  readonly findings: Finding[];
 }
 
 /** A properties file of a service that connects to the chain. */
@@ -39,24 +40,24 @@ export function sdkFiles(
   chain: UnionChain,
 ): SdkFiles {
   const folders = [...readProperties(text)].filter(([key]) => folderKey.test(key));
-  const none = { placed: [], uploaded: [], instead: [] };
-  if (folders.length === 0) return { ...none, findings: [missingCertPath(vendor, file, undefined)] };
-  return folders.reduce<SdkFiles>(
-    (all, [key, folder]) => {
-      const absolute = absoluteDirectory(folder, vendor);
-      const one =
-        absolute === undefined
-          ? { ...none, findings: [missingCertPath(vendor, file, `${key}=${folder}`)] }
-          : filesIn(absolute, vendor.mounts, chain);
-      return {
-        placed: [...all.placed, ...one.placed],
-        uploaded: [...all.uploaded, ...one.uploaded],
-        instead: [...all.instead, ...one.instead],
-        findings: [...all.findings, ...one.findings],
-      };
-    },
-    { ...none, findings: [] },
-  );
+  const result: SdkFiles = { texts: [], uploaded: [], omittedMounts: [], findings: [] };
+  if (folders.length === 0) result.findings.push(missingCertPath(vendor, file, undefined));
+  for (const [key, written] of folders) {
+    const folder = absoluteDirectory(written, vendor);
+    if (folder === undefined) {
+      result.findings.push(missingCertPath(vendor, file, `${key}=${written}`));
+      continue;
+    }
+    const [mount] = vendor.mounts
+      .filter(({ path }) => folder === path || folder.startsWith(`${path}/`))
+      .sort((a, b) => b.path.length - a.path.length);
+    if (mount?.kind === "package")
+      result.texts.push(...filesIn(posix.join(mount.source, posix.relative(mount.path, folder)), chain));
+    else result.uploaded.push(...filesIn(folder, chain));
+    // An empty package directory would become a volume, which would hide the files uploaded into the container.
+    if (mount?.kind === "data" && mount.path === folder) result.omittedMounts.push(folder);
+  }
+  return result;
 }
 
 /** Resolves a container path. A relative one starts at the service's working directory. */
@@ -67,32 +68,20 @@ function absoluteDirectory(folder: string, { options }: VendorService): string |
   return posix.join(options.workingDir, path);
 }
 
-function filesIn(folder: string, mounts: readonly VendorMount[], { sdk }: UnionChain): SdkFiles {
-  const mount = mounts
-    .filter(({ path }) => folder === path || folder.startsWith(`${path}/`))
-    .sort((a, b) => b.path.length - a.path.length)[0];
-  const { ca, certificate, key } = sdk.material;
-  const files = [
-    { name: "ca.crt", mode: "0644", material: ca },
-    { name: "sdk.crt", mode: "0644", material: certificate },
-    { name: "sdk.key", mode: "0600", material: key },
-  ] as const;
-  const below = (base: string) =>
-    files.map(({ name, mode, material }) => ({
-      path: posix.join(base, name),
-      mode,
-      source: { kind: "material" as const, name: material },
-    }));
-  const nothing = { placed: [], uploaded: [], instead: [], findings: [] };
-  if (mount?.kind === "package")
-    return { ...nothing, placed: below(posix.join(mount.source, posix.relative(mount.path, folder))) };
-  // An empty package directory would become a volume, which would hide the files uploaded into the container.
-  const hides = mount?.kind === "data" && mount.path === folder;
-  return { ...nothing, uploaded: below(folder), instead: hides ? [mount] : [] };
+function filesIn(folder: string, { sdk: { material } }: UnionChain): GeneratedConfig[] {
+  return [
+    { path: posix.join(folder, "ca.crt"), mode: "0644", source: { kind: "material", name: material.ca } },
+    {
+      path: posix.join(folder, "sdk.crt"),
+      mode: "0644",
+      source: { kind: "material", name: material.certificate },
+    },
+    { path: posix.join(folder, "sdk.key"), mode: "0600", source: { kind: "material", name: material.key } },
+  ];
 }
 
 function missingCertPath({ name, place }: VendorService, file: string, found: string | undefined): Finding {
-  return wefeFinding("wefe-sdk-folder", { file, line: 1 }, "certPath", {
+  return settingFinding("wefe-sdk-folder", pathOfKey({ file, line: 1 }, "certPath"), {
     message: `${name} does not specify a directory for the chain's certificates`,
     ...(found === undefined ? {} : { found }),
     allowed: "a key that ends in certPath or cert-path, with an absolute path",
@@ -113,7 +102,7 @@ export function chainProperties({ file, text }: ChainProperties, { node, groupId
   ]);
   const overlaid = overlayProperties(file, text, desired);
   if (ports.length > 0 || node.channelPort === defaultChannelPort) return overlaid;
-  const finding = wefeFinding("wefe-chain-port", { file, line: 1 }, "channelPort", {
+  const finding = settingFinding("wefe-chain-port", pathOfKey({ file, line: 1 }, "channelPort"), {
     message: `the file has no key for the channel port, and ${node.name} does not use the default port`,
     found: String(node.channelPort),
     allowed: String(defaultChannelPort),

@@ -4,14 +4,14 @@ import type { PlannedBind, PlannedService } from "../model/service.js";
 import { byName } from "../names.js";
 import { sha256 } from "../sha256.js";
 import { addressesFor, type FederationAddresses } from "./addresses.js";
-import { wefeFinding } from "./findings.js";
+import { serviceFinding } from "./findings.js";
 import { entriesBelow, entryAt } from "./package/entries.js";
 import { keyFinding } from "./package/findings.js";
-import type { PackageFiles, VendorMount } from "./package/types.js";
-import { chainProperties, sdkFiles } from "./sdk-files.js";
+import type { PackageFiles, VendorMount, VendorService } from "./package/types.js";
+import { chainProperties, type SdkFiles, sdkFiles } from "./sdk-files.js";
 import { mountedAt, packageRoot, type ServicePlan } from "./service.js";
 import { overlayService } from "./settings.js";
-import type { SideService } from "./side-service.js";
+import type { SideService } from "./sides.js";
 import type { GeneratedConfig, WefeChange, WefePlacement } from "./types.js";
 
 /** A service, and the files that are uploaded to its server for it. */
@@ -21,47 +21,41 @@ export interface ServiceWithFiles extends ServicePlan {
   readonly texts: readonly GeneratedConfig[];
 }
 
-type PackageMount = Extract<VendorMount, { kind: "package" }>;
-
 /**
  * Adds the package's files that each service mounts, with address values filled in. If a file is changed for one
  * service, every other service on that server that mounts it gets the changed file too.
  */
-export function withFiles<T extends ServicePlan & { readonly one: SideService }>(
+export function withFiles(
   files: PackageFiles,
-  plans: readonly T[],
+  plans: readonly ServicePlan[],
   where: FederationAddresses,
-): (T & ServiceWithFiles)[] {
-  const all = plans.map((plan) => ({
-    plan,
-    configs: plan.one.part === "main" ? configsOf(files, plan.one, where) : noConfigs,
-  }));
+): ServiceWithFiles[] {
+  const all = plans.map((plan) => ({ plan, configs: configsOf(files, plan.origin, where) }));
   return all.map(({ plan, configs }) => {
     const beside = all.filter((other) => other.plan.service.server === plan.service.server);
     const changed = byPath(beside.flatMap((other) => other.configs.texts));
-    return { ...plan, ...attachFiles(files, plan.one, plan, configs, changed) };
+    return attachFiles(files, plan, configs, changed);
   });
 }
 
 function attachFiles(
   files: PackageFiles,
-  one: SideService,
   plan: ServicePlan,
   configs: Configs,
   changed: readonly GeneratedConfig[],
 ): ServiceWithFiles {
-  const { vendor } = one;
-  const mounts = vendor.mounts.filter((mount): mount is PackageMount => mount.kind === "package");
+  const { origin } = plan;
+  const { vendor } = origin;
+  const mounts = vendor.mounts.filter((mount) => mount.kind === "package");
   const sources = [...new Set(mounts.map(({ source }) => source))].sort(byName);
   const isMounted = ({ path }: GeneratedConfig) => sources.some((source) => isBelow(path, source));
   const texts = changed.filter(isMounted);
   const material = texts.flatMap(({ source }) => (source.kind === "material" ? [source.name] : []));
   const binds = vendor.mounts.flatMap(bindOf);
-  const hidden = new Set(configs.instead.map(({ path }) => path));
   const volumes = plan.service.volumes.flatMap(({ name, frozen, alsoAt = [], ...first }) =>
     mountedAt(
       { name, frozen },
-      [first, ...alsoAt].filter(({ path }) => !hidden.has(path)),
+      [first, ...alsoAt].filter(({ path }) => !configs.omittedMounts.includes(path)),
     ),
   );
   const service: PlannedService = {
@@ -72,20 +66,11 @@ function attachFiles(
     ...(sources.length === 0 ? {} : { placed: digestOf(files, sources, texts) }),
     ...(material.length === 0 ? {} : { placedMaterial: material }),
   };
-  return {
-    service,
-    sources,
-    texts,
-    changes: [...plan.changes, ...configs.changes],
-    findings: [
-      ...plan.findings,
-      ...configs.findings,
-      ...unmounted(
-        one,
-        configs.texts.filter((text) => !isMounted(text)),
-      ),
-    ],
-  };
+  const unmounted = configs.texts
+    .filter((text) => !isMounted(text))
+    .map(({ path }) => notMounted(vendor, path));
+  const findings = [...plan.findings, ...configs.findings, ...unmounted];
+  return { origin, service, sources, texts, changes: [...plan.changes, ...configs.changes], findings };
 }
 
 /** Combines the files that all services of one server need. */
@@ -106,58 +91,37 @@ function byPath(texts: readonly GeneratedConfig[]): GeneratedConfig[] {
   return [...new Map(texts.map((text) => [text.path, text])).values()];
 }
 
-interface Configs {
-  readonly texts: readonly GeneratedConfig[];
-  readonly uploaded: PlannedService["files"];
-  readonly instead: readonly VendorMount[];
-  readonly changes: readonly WefeChange[];
-  readonly findings: readonly Finding[];
+/** A service's changed configuration files and SDK files. */
+interface Configs extends SdkFiles {
+  readonly changes: WefeChange[];
 }
-
-const noConfigs: Configs = { texts: [], uploaded: [], instead: [], changes: [], findings: [] };
 
 /** Returns a service's changed files, and the certificates that it needs for the chain. */
 function configsOf(files: PackageFiles, one: SideService, where: FederationAddresses): Configs {
-  const { side, catalogue, vendor, name } = one;
-  const dialsChain = side.side === "union" && catalogue.needs.some(({ service }) => service === "chain");
-  return overlayService(catalogue.name, files, addressesFor(side, where)).reduce<Configs>((all, overlaid) => {
+  const { side, catalogue, vendor, name, part } = one;
+  const configs: Configs = { texts: [], uploaded: [], omittedMounts: [], changes: [], findings: [] };
+  if (part !== "main") return configs;
+  const dialsChain = side.side === "union" && catalogue.needs.includes("chain");
+  for (const overlaid of overlayService(catalogue.name, files, addressesFor(side, where))) {
     const { file, original } = overlaid;
     const chain = dialsChain && original !== "" ? where.chain : undefined;
-    const result = chain ? chainProperties({ file, text: overlaid.text }, chain) : undefined;
-    const text = result?.text ?? overlaid.text;
-    const sdk = chain && sdkFiles(vendor, { file, text }, chain);
-    const changes = [...overlaid.changes, ...(result?.changes ?? [])];
-    const damaged = text !== original && original.includes(undecoded);
-    return {
-      texts: [
-        ...all.texts,
-        ...(text === original
-          ? []
-          : [{ path: file, mode: modeOf(files, file), source: { kind: "text" as const, text } }]),
-        ...(sdk?.placed ?? []),
-      ],
-      uploaded: [...all.uploaded, ...(sdk?.uploaded ?? [])],
-      instead: [...all.instead, ...(sdk?.instead ?? [])],
-      changes: [
-        ...all.changes,
-        ...changes.map(({ key, from = "", to }) => ({
-          server: side.server,
-          service: name,
-          file,
-          key,
-          from,
-          to,
-        })),
-      ],
-      findings: [
-        ...all.findings,
-        ...overlaid.findings,
-        ...(result?.findings ?? []),
-        ...(sdk?.findings ?? []),
-        ...(damaged ? [notUtf8(file, original)] : []),
-      ],
-    };
-  }, noConfigs);
+    const onChain = chain && chainProperties(overlaid, chain);
+    const { text } = onChain ?? overlaid;
+    for (const { key, from = "", to } of [...overlaid.changes, ...(onChain?.changes ?? [])])
+      configs.changes.push({ server: side.server, service: name, file, key, from, to });
+    configs.findings.push(...overlaid.findings, ...(onChain?.findings ?? []));
+    if (text !== original)
+      configs.texts.push({ path: file, mode: modeOf(files, file), source: { kind: "text", text } });
+    if (chain) {
+      const sdk = sdkFiles(vendor, { file, text }, chain);
+      configs.texts.push(...sdk.texts);
+      configs.uploaded.push(...sdk.uploaded);
+      configs.omittedMounts.push(...sdk.omittedMounts);
+      configs.findings.push(...sdk.findings);
+    }
+    if (text !== original && original.includes(undecoded)) configs.findings.push(notUtf8(file, original));
+  }
+  return configs;
 }
 
 /** The character that replaces bytes that are not UTF-8. */
@@ -187,14 +151,12 @@ function bindOf(mount: VendorMount): PlannedBind[] {
   return [{ from: posix.join(packageRoot, mount.source), path, access }];
 }
 
-function unmounted({ vendor }: SideService, texts: readonly GeneratedConfig[]): Finding[] {
-  return texts.map(({ path }) =>
-    wefeFinding("wefe-config-unmounted", vendor.place, `services.${vendor.name}.volumes`, {
-      message: `${vendor.name} does not mount ${path}, so the address that the stack writes to this file has no effect`,
-      found: vendor.mounts.map((mount) => `${mount.source}:${mount.path}`).join(", ") || "no mount",
-      remedy: "check how this release provides the file to the service; the file may be part of the image",
-    }),
-  );
+function notMounted(vendor: VendorService, path: string): Finding {
+  return serviceFinding("wefe-config-unmounted", vendor, "volumes", {
+    message: `${vendor.name} does not mount ${path}, so the address that the stack writes to this file has no effect`,
+    found: vendor.mounts.map((mount) => `${mount.source}:${mount.path}`).join(", ") || "no mount",
+    remedy: "check how this release provides the file to the service; the file may be part of the image",
+  });
 }
 
 /** Computes a digest of the files to upload below the given paths. Keys and certificates are hashed by name only. */

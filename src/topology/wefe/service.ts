@@ -11,22 +11,23 @@ import type {
   VolumeMount,
 } from "../model/service.js";
 import { volumeName } from "../names.js";
+import { groupedBy } from "../services-on.js";
 import { type FederationAddresses, resolveHost } from "./addresses.js";
-import type { WefeContext } from "./context.js";
-import { wefeFinding } from "./findings.js";
+import { serviceFinding } from "./findings.js";
 import { readyChecks } from "./order.js";
 import type { VendorPort, VendorService } from "./package/types.js";
 import { privilegeFindings } from "./privileges.js";
-import { oldArmImages, type WefeService, type WefeStage } from "./services.js";
-import type { SideService } from "./side-service.js";
-import { type DeployedSide, serviceName } from "./sides.js";
-import type { WefeChange } from "./types.js";
+import { oldArmImages, type WefeStage, wefeHostNames } from "./services.js";
+import type { SideService } from "./sides.js";
+import type { WefeChange, WefeContext } from "./types.js";
 
 /** The package's directory on a server (WeFe deployment manual, 2.1). */
 export const packageRoot = "/opt/wefe";
 
 /** A planned service, with the changes to the vendor's settings and the findings about them. */
 export interface ServicePlan {
+  /** The package's service from which it was planned. */
+  readonly origin: SideService;
   readonly service: PlannedService;
   readonly changes: readonly WefeChange[];
   readonly findings: readonly Finding[];
@@ -59,6 +60,7 @@ export function planService(context: WefeContext, one: SideService, where: Feder
   const healthcheck = healthcheckOf(vendor);
   const network = networkOf(context, one);
   return {
+    origin: one,
     service: {
       name,
       container: containerOf(context, name),
@@ -109,13 +111,10 @@ function change(
 /** Returns the vendor's image, or its replacement for ARM before v8.2 (WeFe deployment manual, 7.9, 7.10). */
 function imageOf({ settings }: WefeContext, one: SideService) {
   const { vendor, catalogue, side, part } = one;
-  const old =
-    settings.servers?.[side.server]?.arch === "arm64-v8.0"
-      ? oldArmImages.find((image) => image.service === catalogue.name && image.when === "ARM before v8.2")
-      : undefined;
-  return old === undefined || part === "beside"
-    ? { name: vendor.image, changes: [] }
-    : { name: old.image, changes: [change(one, "image", { from: vendor.image, to: old.image })] };
+  const isOldArm = settings.servers?.[side.server]?.arch === "arm64-v8.0";
+  const replacement = isOldArm && part === "main" ? oldArmImages[catalogue.name] : undefined;
+  if (replacement === undefined) return { name: vendor.image, changes: [] };
+  return { name: replacement, changes: [change(one, "image", { from: vendor.image, to: replacement })] };
 }
 
 function hostsOf(one: SideService, where: FederationAddresses) {
@@ -124,19 +123,18 @@ function hostsOf(one: SideService, where: FederationAddresses) {
   const changes: WefeChange[] = [];
   const findings: Finding[] = [];
   for (const [name, written] of Object.entries(vendor.hosts)) {
-    const key = `services.${vendor.name}.extra_hosts.${name}`;
-    const response = resolveHost(name, written, side, where);
-    if (response.kind === "address") {
-      hosts[name] = response.address;
-      if (response.address !== written)
-        changes.push(change(one, `extra_hosts.${name}`, { from: written, to: response.address }));
-    } else if (response.kind === "unknown")
+    const key = `extra_hosts.${name}`;
+    const target = wefeHostNames.get(name) ?? (written === "host-gateway" ? "own" : undefined);
+    const address = target && resolveHost(target, side, where);
+    if (address !== undefined) {
+      hosts[name] = address;
+      if (address !== written) changes.push(change(one, key, { from: written, to: address }));
+    } else if (target === undefined)
       findings.push(
-        wefeFinding("wefe-host-name", vendor.place, key, {
+        serviceFinding("wefe-host-name", vendor, key, {
           message: `the host name ${name} is unknown`,
           found: `${name}:${written}`,
-          allowed:
-            "mysql.service, redis.service, clickhouse.service, mongodb.service, fisco.service, host.service",
+          allowed: [...wefeHostNames.keys()].join(", "),
           remedy:
             "look up the name in this release's documentation; the name must be added to consortium's WeFe catalogue",
         }),
@@ -153,14 +151,14 @@ function portsOf(one: SideService, where: FederationAddresses) {
   // On the host network Docker publishes no ports: the service binds them itself.
   const published = vendor.attachment.kind === "bridge" ? vendor.ports : [];
   const ports = published.map((port): PlannedPort => {
-    const name = portName(catalogue.name, port.published, port.name);
+    const name = catalogue.portNames[port.published] ?? port.name ?? `tcp-${port.published}`;
     const { exposure, address } = portBinding(one, port, own);
     if (address !== (port.address ?? "0.0.0.0")) {
       const from = endpoint(port.address ?? "0.0.0.0", port.published);
       changes.push(change(one, `ports.${port.published}`, { from, to: endpoint(address, port.published) }));
       if (catalogue.stage !== "data")
         findings.push(
-          wefeFinding("wefe-port-address", vendor.place, `services.${vendor.name}.ports`, {
+          serviceFinding("wefe-port-address", vendor, "ports", {
             message: `${vendor.name} is published on a machine-specific address`,
             found: from,
             allowed: "all addresses, or a loopback address",
@@ -194,15 +192,12 @@ function portBinding(
 
 /** Plans a volume for each data source of a service. A compose file may mount one source at several paths. */
 function volumesOf(context: WefeContext, { vendor, name }: SideService): PlannedVolume[] {
-  const mounts = new Map<string, VolumeMount[]>();
-  for (const mount of vendor.mounts)
-    if (mount.kind === "data")
-      mounts.set(mount.volume, [
-        ...(mounts.get(mount.volume) ?? []),
-        { path: mount.path, ...(mount.access === "read" ? { access: mount.access } : {}) },
-      ]);
-  return [...mounts].flatMap(([volume, all]) =>
-    mountedAt({ name: volumeName(context.stack, name, volume), frozen: {} }, all),
+  const data = vendor.mounts.filter((mount) => mount.kind === "data");
+  return [...groupedBy(data, ({ volume }) => volume)].flatMap(([volume, mounts]) =>
+    mountedAt(
+      { name: volumeName(context.stack, name, volume), frozen: {} },
+      mounts.map(({ path, access }) => (access === "read" ? { path, access } : { path })),
+    ),
   );
 }
 
@@ -240,7 +235,7 @@ function networkOf(context: WefeContext, { vendor }: SideService) {
   if (attachment.kind === "host") return { findings: [] };
   return {
     findings: [
-      wefeFinding("wefe-network", vendor.place, `services.${vendor.name}.network_mode`, {
+      serviceFinding("wefe-network", vendor, "network_mode", {
         message: `${vendor.name} has no network`,
         found: "none",
         allowed: "the package's network, or host",
@@ -254,7 +249,7 @@ function platformOf({ settings }: WefeContext, { vendor, side }: SideService): F
   const arch = settings.servers?.[side.server]?.arch ?? "amd64";
   if (vendor.platform === undefined || arch.startsWith(vendor.platform)) return [];
   return [
-    wefeFinding("wefe-platform", vendor.place, `services.${vendor.name}.platform`, {
+    serviceFinding("wefe-platform", vendor, "platform", {
       message: `${vendor.name} requires ${vendor.platform}, but server ${side.server} is ${arch}`,
       found: vendor.platform,
       allowed: arch,
@@ -262,42 +257,4 @@ function platformOf({ settings }: WefeContext, { vendor, side }: SideService): F
         "remove `platform` if there is an image for the server's architecture, or choose another server",
     }),
   ];
-}
-
-/** Matches a side's catalogue services to those in the package's directories. */
-export function sideServices(
-  side: DeployedSide,
-  catalogue: readonly WefeService[],
-  vendors: readonly VendorService[],
-): SideService[] {
-  return catalogue.flatMap((one) => {
-    const found = vendors.filter(({ folder }) => folder === one.name);
-    const main =
-      found.find(({ name, containerName }) => name === one.name || containerName === one.name) ?? found[0];
-    return found.map(
-      (vendor): SideService => ({
-        side,
-        catalogue: one,
-        vendor,
-        name: serviceName(side, vendor.name),
-        part: vendor === main ? "main" : "beside",
-      }),
-    );
-  });
-}
-
-/** Names of the ports that have known callers, by service and port number. The role traits list those callers. */
-const known: Readonly<Record<string, Readonly<Record<number, string>>>> = {
-  "wefe-union-service": { 8086: "union" },
-  "wefe-manager-service": { 8085: "manager" },
-  "wefe-manager-website": { 85: "manager-pages" },
-  "iam-portal-web": { 80: "portal" },
-  "wefe-gateway": { 50051: "gateway-internal", 50052: "gateway" },
-  "wefe-serving-service": { 8083: "serving" },
-  "wefe-flsql-service": { 51053: "query" },
-};
-
-/** Returns the plan's name for a published port. */
-function portName(service: string, published: number, written: string | undefined): string {
-  return known[service]?.[published] ?? written ?? `tcp-${published}`;
 }

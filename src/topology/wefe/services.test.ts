@@ -58,7 +58,7 @@ describe("each side lists its services in start order", () => {
 
 test("a service's dependencies start in an earlier stage of the same side", () => {
   for (const { name, side, stage, needs } of wefeServices)
-    for (const { service } of needs.filter((need) => need.service !== "chain")) {
+    for (const service of needs.filter((need) => need !== "chain")) {
       const needed = servicesOf(side).find((one) => one.name === service);
       expect(needed, `${name} needs ${service}`).toBeDefined();
       expect(wefeStages.indexOf(needed?.stage ?? "websites")).toBeLessThan(wefeStages.indexOf(stage));
@@ -68,13 +68,15 @@ test("a service's dependencies start in an earlier stage of the same side", () =
 test("service names are unique, as are the known ports of each side", () => {
   expect(repeated(wefeServices, ({ name }) => name)).toEqual([]);
   for (const side of ["union", "member"] as const) {
-    const ports = wefeServices.filter((one) => one.side === side).flatMap((one) => one.ports);
-    expect(repeated(ports, ({ port }) => String(port))).toEqual([]);
+    const ports = wefeServices
+      .filter((one) => one.side === side)
+      .flatMap((one) => Object.keys(one.portNames));
+    expect(repeated(ports, (port) => port)).toEqual([]);
   }
 });
 
 test("every host name in compose files resolves to a service, the chain or the server itself", () => {
-  expect(wefeHostNames.map(({ name }) => name)).toEqual([
+  expect([...wefeHostNames.keys()]).toEqual([
     "mysql.service",
     "redis.service",
     "clickhouse.service",
@@ -83,8 +85,5 @@ test("every host name in compose files resolves to a service, the chain or the s
     "host.service",
   ]);
   const known = new Set([...wefeServices.map(({ name }) => name), "chain", "own"]);
-  for (const { answers, dialled } of wefeHostNames) {
-    expect(known).toContain(answers);
-    for (const { by } of dialled) expect(known).toContain(by);
-  }
+  for (const target of wefeHostNames.values()) expect(known).toContain(target);
 });

@@ -1,5 +1,5 @@
 import { fileFinding } from "./package/findings.js";
-import { overlayNginx, type Upstream } from "./package/overlay/nginx.js";
+import { overlayNginx } from "./package/overlay/nginx.js";
 import { overlayProperties } from "./package/overlay/properties.js";
 import type { Overlaid } from "./package/overlay/types.js";
 import { overlayYaml } from "./package/overlay/yaml.js";
@@ -17,76 +17,61 @@ export interface WefeAddresses {
   readonly union?: string;
 }
 
-/** A configuration value derived from an address. Undefined when it need not be set. */
-export type WefeSetting =
-  | {
-      readonly kind: "property";
-      readonly key: string;
-      readonly value: (at: WefeAddresses) => string | undefined;
-    }
-  | { readonly kind: "nginx"; readonly upstream: (at: WefeAddresses) => Upstream | undefined }
-  | {
-      readonly kind: "yaml";
-      readonly path: readonly (string | number)[];
-      readonly value: (at: WefeAddresses) => string | undefined;
-    };
-
 /** The values to set in one file of one service. */
 export interface WefeSettingsFile {
   readonly service: string;
   /** Path in the package. */
   readonly file: string;
-  readonly settings: readonly WefeSetting[];
+  /** Sets the values in the file's text. Returns undefined if they need not be set. */
+  readonly overlay: (file: string, text: string, at: WefeAddresses) => Overlaid | undefined;
   /** Section of WeFe's documentation. */
   readonly source: string;
 }
 
-const chainAddress: WefeSetting = {
-  kind: "property",
-  key: "block.chain.fisco-bcos.ip",
-  value: ({ chain }) => chain,
-};
-const unionUrl: WefeSetting = {
-  kind: "property",
-  key: "wefe.union.base-url",
-  value: ({ unionUrl }) => unionUrl,
-};
+/** Services that call the union at startup. Their configuration files contain its address. */
+export const unionClients = ["wefe-board-service", "wefe-gateway"];
 
-/** Proxies manager requests to the union's server, unless that is the local server (WeFe deployment manual, 7.13). */
-function toUnion(location: string, port: Upstream["port"]): WefeSetting {
-  return {
-    kind: "nginx",
-    upstream: ({ union, own }) =>
-      union === undefined || union === own ? undefined : { location, host: union, port },
-  };
-}
-
-const propertiesOf = (service: string) => `${service}/config/application.properties`;
+const chainClients = ["wefe-union-service", "wefe-blockchain-data-sync", "wefe-manager-service"];
 
 /** The package files with address-dependent content, according to WeFe's documentation. */
 export const wefeSettingsFiles: readonly WefeSettingsFile[] = [
-  ...["wefe-union-service", "wefe-blockchain-data-sync", "wefe-manager-service"].map((service) => ({
+  ...chainClients.map<WefeSettingsFile>((service) => ({
     service,
-    file: propertiesOf(service),
-    settings: [chainAddress],
+    file: `${service}/config/application.properties`,
+    overlay: (file, text, { chain }) =>
+      chain === undefined ? undefined : overlayProperties(file, text, { "block.chain.fisco-bcos.ip": chain }),
     source: "WeFe deployment manual, 3.3, 7.2",
   })),
-  ...["wefe-board-service", "wefe-gateway"].map((service) => ({
+  ...unionClients.map<WefeSettingsFile>((service) => ({
     service,
-    file: propertiesOf(service),
-    settings: [unionUrl],
+    file: `${service}/config/application.properties`,
+    overlay: (file, text, { unionUrl }) => overlayProperties(file, text, { "wefe.union.base-url": unionUrl }),
     source: "WeFe deployment manual, 4",
   })),
   {
     service: "iam-portal-web",
     file: "iam-portal-web/webapp.conf",
-    settings: [toUnion("manager-website", "kept"), toUnion("manager-service", 8085)],
+    // Proxies manager requests to the union's server, unless that is the local server.
+    overlay(file, text, { union, own }) {
+      if (union === undefined || union === own) return undefined;
+      // Two passes, because one location may match both names.
+      const website = overlayNginx(file, text, [{ location: "manager-website", host: union, port: "kept" }]);
+      const api = overlayNginx(file, website.text, [
+        { location: "manager-service", host: union, port: 8085 },
+      ]);
+      return {
+        text: api.text,
+        changes: [...website.changes, ...api.changes],
+        findings: [...website.findings, ...api.findings],
+      };
+    },
     source: "WeFe deployment manual, 7.13",
   },
   {
     service: "wefe-visualfl-service",
     file: "wefe-visualfl-service/config/standalone.yaml",
-    settings: [{ kind: "yaml", path: ["machines", "[]", "ip"], value: ({ own }) => own }],
+    overlay: (file, text, { own }) =>
+      overlayYaml(file, text, [{ path: ["machines", "[]", "ip"], value: own }]),
     source: "WeFe visual learning manual",
   },
 ];
@@ -106,44 +91,21 @@ export function overlayService(
 ): OverlaidFile[] {
   return wefeSettingsFiles
     .filter((one) => one.service === service)
-    .map(({ file, settings, source }) => {
+    .map(({ file, overlay, source }) => {
       const original = files.text(file);
-      if (original !== undefined) return { file, original, ...overlay(file, original, settings, addresses) };
+      if (original !== undefined)
+        return {
+          file,
+          original,
+          text: original,
+          changes: [],
+          findings: [],
+          ...overlay(file, original, addresses),
+        };
       const finding = fileFinding("overlay-place", file, {
         message: `the package lacks this configuration file of ${service}`,
         remedy: `check where this release stores it (${source})`,
       });
       return { file, original: "", text: "", changes: [], findings: [finding] };
     });
-}
-
-function overlay(
-  file: string,
-  original: string,
-  settings: readonly WefeSetting[],
-  addresses: WefeAddresses,
-): Overlaid {
-  return settings.reduce<Overlaid>(
-    (before, setting) => {
-      const { text, changes, findings } = applied(file, before.text, setting, addresses);
-      return {
-        text,
-        changes: [...before.changes, ...changes],
-        findings: [...before.findings, ...findings],
-      };
-    },
-    { text: original, changes: [], findings: [] },
-  );
-}
-
-function applied(file: string, text: string, setting: WefeSetting, addresses: WefeAddresses): Overlaid {
-  const unchanged: Overlaid = { text, changes: [], findings: [] };
-  if (setting.kind === "nginx") {
-    const upstream = setting.upstream(addresses);
-    return upstream === undefined ? unchanged : overlayNginx(file, text, [upstream]);
-  }
-  const value = setting.value(addresses);
-  if (value === undefined) return unchanged;
-  if (setting.kind === "yaml") return overlayYaml(file, text, [{ path: setting.path, value }]);
-  return overlayProperties(file, text, { [setting.key]: value });
 }

@@ -2,10 +2,8 @@ import { type CommonTier, commonTier, type Tier } from "../../config/enums.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { WefeSide } from "../../config/wefe/tiers.js";
 import { sortedEntries } from "../names.js";
-import { type OptionalPart, servicesOf, type WefeHostName, type WefeService } from "./services.js";
-
-/** Middleware that may already exist, by catalogue name. */
-export type Middleware = Exclude<WefeHostName["answers"], "own">;
+import type { VendorService } from "./package/types.js";
+import { type Middleware, type OptionalPart, servicesOf, type WefeService } from "./services.js";
 
 /** A side of a federation (the union or a member) that runs on a server of the stack. */
 export interface DeployedSide {
@@ -27,31 +25,21 @@ export const unionName = "union";
 /** Returns the sides that this stack deploys: the union first, unless it already exists, then the members by name. */
 export function deployedSidesOf(stack: { readonly tier: Tier; readonly wefe: WefeSettings }): DeployedSide[] {
   const { union, members } = stack.wefe;
-  return [
-    ...(union.server === undefined
-      ? []
-      : [
-          {
-            side: "union",
-            name: unionName,
-            server: union.server,
-            tier: union.tier ?? commonTier(stack.tier),
-            parts: [],
-            existing: unionMiddleware(stack.wefe),
-          } satisfies DeployedSide,
-        ]),
-    ...sortedEntries(members).map(
-      ([name, { server, tier, optional, existing, rootOrganization }]): DeployedSide => ({
-        side: "member",
-        name,
-        server,
-        tier: tier ?? commonTier(stack.tier),
-        parts: optional,
-        existing: present(existing),
-        ...(rootOrganization === undefined ? {} : { rootOrganization }),
-      }),
-    ),
-  ];
+  const sides = sortedEntries(members).map(
+    ([name, { server, tier, optional, existing, rootOrganization }]): DeployedSide => ({
+      side: "member",
+      name,
+      server,
+      tier: tier ?? commonTier(stack.tier),
+      parts: optional,
+      existing: present(existing),
+      ...(rootOrganization === undefined ? {} : { rootOrganization }),
+    }),
+  );
+  if (union.server === undefined) return sides;
+  const tier = union.tier ?? commonTier(stack.tier);
+  const existing = unionMiddleware(stack.wefe);
+  return [{ side: "union", name: unionName, server: union.server, tier, parts: [], existing }, ...sides];
 }
 
 /** Returns the union's existing middleware, whether or not this stack deploys the union. */
@@ -70,7 +58,29 @@ export function servicesToDeploy({ side, parts, existing }: DeployedSide): WefeS
   return servicesOf(side, parts).filter(({ name }) => !Object.hasOwn(existing, name));
 }
 
-/** Returns the plan's name for a side's service, which is unique in the stack. */
-export function serviceName({ name }: Pick<DeployedSide, "name">, service: string): string {
-  return `${name}-${service}`;
+/** A service of the package as deployed for one union or member. */
+export interface SideService {
+  readonly side: DeployedSide;
+  readonly catalogue: WefeService;
+  readonly vendor: VendorService;
+  /** Its name in the plan, which is unique in the stack. */
+  readonly name: string;
+  /** `main`: the catalogue's service. `beside`: an additional service in the same directory. */
+  readonly part: "main" | "beside";
+}
+
+/** Matches the services that a side runs to those in the package's directories. */
+export function sideServices(side: DeployedSide, vendors: readonly VendorService[]): SideService[] {
+  return servicesToDeploy(side).flatMap((catalogue) => {
+    const found = vendors.filter(({ folder }) => folder === catalogue.name);
+    const main =
+      found.find(({ name, containerName }) => [name, containerName].includes(catalogue.name)) ?? found[0];
+    return found.map((vendor) => ({
+      side,
+      catalogue,
+      vendor,
+      name: `${side.name}-${vendor.name}`,
+      part: vendor === main ? "main" : "beside",
+    }));
+  });
 }

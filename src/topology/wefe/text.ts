@@ -2,6 +2,7 @@ import { formatSize } from "../../config/units.js";
 import type { PlannedService } from "../model/service.js";
 import type { NetworkText } from "../network-type.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
+import { groupedBy } from "../services-on.js";
 import { sha256 } from "../sha256.js";
 import { contractsStep } from "./contracts.js";
 import { deployedSides } from "./needs.js";
@@ -37,10 +38,9 @@ export function wefeText(wefe: WefePlan, services: readonly PlannedService[]): N
 }
 
 function sides(wefe: WefePlan): string {
-  const placed = deployedSides(wefe);
   const table = markdownTable(
     ["side", "server", "tier", "at least", "bandwidth", "services"],
-    placed.map((side) => [
+    deployedSides(wefe).map((side) => [
       side.name,
       side.server,
       side.tier,
@@ -53,24 +53,19 @@ function sides(wefe: WefePlan): string {
     wefe.union.kind === "placed"
       ? `Members connect to the union at ${wefe.union.url}`
       : `The union already exists: ${wefe.union.url}`;
-  const both = placed.some(
-    ({ side, server }) =>
-      side === "union" && placed.some((other) => other.side === "member" && other.server === server),
+  const both = wefe.members.some(
+    ({ server }) => wefe.union.kind === "placed" && wefe.union.server === server,
   );
-  return [
-    table,
-    `\n${union}\n`,
-    ...(wefe.union.kind === "placed"
-      ? [
-          "\nThe union's sizing includes the console, the registry and the chain nodes on its server. The nodes share the remaining memory.\n",
-        ]
-      : []),
-    ...(both
-      ? [
-          "\nA server that runs both the union and a member needs the larger of their sizings, and at least 32 GiB of memory (WeFe deployment manual, 7.1).\n",
-        ]
-      : []),
-  ].join("");
+  const paragraphs = [table, `${union}\n`];
+  if (wefe.union.kind === "placed")
+    paragraphs.push(
+      "The union's sizing includes the console, the registry and the chain nodes on its server. The nodes share the remaining memory.\n",
+    );
+  if (both)
+    paragraphs.push(
+      "A server that runs both the union and a member needs the larger of their sizings, and at least 32 GiB of memory (WeFe deployment manual, 7.1).\n",
+    );
+  return paragraphs.join("\n");
 }
 
 function rowText({ row }: WefeSidePlan): string {
@@ -80,11 +75,7 @@ function rowText({ row }: WefeSidePlan): string {
 
 /** Renders the overridden values. Identical changes share a row, because ten services use the same member address. */
 function changes(wefe: WefePlan): string {
-  const groups = new Map<string, WefeChange[]>();
-  for (const change of wefe.changes) {
-    const key = JSON.stringify([change.server, keyOf(change), change.from, change.to]);
-    groups.set(key, [...(groups.get(key) ?? []), change]);
-  }
+  const groups = groupedBy(wefe.changes, (one) => JSON.stringify([one.server, keyOf(one), one.from, one.to]));
   return markdownTable(
     ["server", "files", "key", "original", "deployed"],
     [...groups.values()].map((group) => {

@@ -1,22 +1,27 @@
 /** The plan of a WeFe federation as plain data. It is computed from the package without contacting any server. */
 
 import type { CommonTier } from "../../config/enums.js";
+import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { WefeHardware, WefeSide } from "../../config/wefe/tiers.js";
+import type { StackContext } from "../context.js";
 import type { VendorArchive } from "../images/archive-image.js";
 import type { FileSource } from "../model/service.js";
 import type { PackageFiles, VendorNetwork, VendorService } from "./package/types.js";
 
 /** The vendor's package and its image archives, read locally as input for the planner. */
 export interface VendorPackage {
-  /** Path as in the stack file. */
-  readonly path: string;
-  readonly kind: "tar" | "directory";
   readonly files: PackageFiles;
   /** The Compose services of the union and members that this stack deploys. */
   readonly services: readonly VendorService[];
   readonly networks: readonly VendorNetwork[];
   /** The image archives. Absent unless images must be delivered, because the archives are large and slow to read. */
   readonly archives?: readonly VendorArchive[];
+}
+
+/** Input of the WeFe planner. */
+export interface WefeContext extends StackContext {
+  readonly wefe: WefeSettings;
+  readonly vendorPackage: VendorPackage;
 }
 
 /** A generated file that is added to the package's files or replaces one. */

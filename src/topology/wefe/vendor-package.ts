@@ -2,9 +2,8 @@ import type { Tier } from "../../config/enums.js";
 import { type Finding, hasErrors } from "../../config/findings.js";
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { VendorArchive } from "../images/archive-image.js";
-import { composeDirectories, readComposePackage } from "./package/compose/package.js";
-import { pinFindings } from "./package/pin.js";
-import type { Pins } from "./package/pins.js";
+import { readComposePackage } from "./package/compose/package.js";
+import { type Pins, pinFindings } from "./package/pins.js";
 import type { PackageFiles } from "./package/types.js";
 import { packageRoot } from "./service.js";
 import { deployedSidesOf, servicesToDeploy } from "./sides.js";
@@ -23,7 +22,8 @@ export interface StackWithWefe {
 }
 
 /** The parts of a package that were read. */
-export interface PackageParts extends Pick<VendorPackage, "kind"> {
+export interface PackageParts {
+  readonly kind: "tar" | "directory";
   readonly files: PackageFiles;
   /** Checksums that the stack pins. */
   readonly pins: Pins;
@@ -40,17 +40,11 @@ export function vendorPackageOf(
 ): PackageLoad {
   const { path } = stack.wefe.package;
   const pinned = pinFindings({ path, kind, expected: pins.of.get(path), found: files.digest });
-  const run = new Set(
-    deployedSidesOf(stack).flatMap((side) => servicesToDeploy(side).map(({ name }) => name)),
-  );
-  const folders = composeDirectories(files).filter((folder) => run.has(folder));
+  const folders = deployedSidesOf(stack).flatMap((side) => servicesToDeploy(side).map(({ name }) => name));
   const compose = readComposePackage(files, { vendorRoot: packageRoot, folders });
   const findings = [...pins.findings, ...pinned, ...compose.findings, ...(images?.findings ?? [])];
   if (hasErrors(findings)) return { findings };
   const { services, networks } = compose;
-  const vendorPackage: VendorPackage = {
-    ...{ path, kind, files, services, networks },
-    ...(images ? { archives: images.archives } : {}),
-  };
+  const vendorPackage = { files, services, networks, ...(images ? { archives: images.archives } : {}) };
   return { vendorPackage, findings };
 }

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { type Pack, pack } from "tar-stream";
-import { DigestCache, digestCacheFile } from "../../../artifacts/wefe/digest-cache.js";
+import { digestCacheFile, withDigestCache } from "../../../artifacts/wefe/digest-cache.js";
 import { type ReadPackage, readPackage } from "../../../artifacts/wefe/read-package.js";
 import type { Host } from "../../../runtime/host.js";
 import { limits } from "../../../runtime/limits.js";
@@ -27,9 +27,7 @@ import type { RemoveFilesSpec, UploadFilesSecrets, UploadFilesSpec } from "./spe
 export const uploadFilesStep: Step<UploadFilesSpec, UploadFilesSecrets> = {
   async run(spec, secrets) {
     // The step runs in the project directory, like the Pulumi program.
-    const reading = await DigestCache.withCache(digestCacheFile, (known) =>
-      readPackage(spec.package.path, known),
-    );
+    const reading = await withDigestCache(digestCacheFile, (known) => readPackage(spec.package.path, known));
     if (!reading.ok)
       throw new Error(reading.findings.map(({ message, remedy }) => `${message}. ${remedy}`).join("\n"));
     if (reading.files.digest !== spec.package.sha256)

@@ -87,15 +87,9 @@ function entryOf({ kind, mode, size, sha256, target }: FoundEntry, path: string)
 
 function problemOf({ path, kind, mode, target }: FoundEntry, normal: string) {
   const remedy = "remove the entry from the package, or ask the vendor for a valid package";
-  if (path.startsWith("/"))
-    return { message: "is an absolute path", found: path, allowed: "a path inside the package", remedy };
-  if (path.split("/").includes(".."))
-    return {
-      message: "leaves the package by `..`",
-      found: path,
-      allowed: "a path inside the package",
-      remedy,
-    };
+  const outside = { found: path, allowed: "a path inside the package", remedy };
+  if (path.startsWith("/")) return { message: "is an absolute path", ...outside };
+  if (path.split("/").includes("..")) return { message: "leaves the package by `..`", ...outside };
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern detects control characters
   if (/[\u0000-\u001f\u007f\ufffd]/.test(path))
     return { message: "has a name with control characters, or one that is not UTF-8", remedy };
@@ -106,7 +100,11 @@ function problemOf({ path, kind, mode, target }: FoundEntry, normal: string) {
       remedy,
     };
   if (kind === "file" && (mode & 0o6000) !== 0)
-    return { message: "runs as another user (set-user-id or set-group-id)", found: octal(mode), remedy };
+    return {
+      message: "runs as another user (set-user-id or set-group-id)",
+      found: `0${mode.toString(8)}`,
+      remedy,
+    };
   if (kind === "link" && targetOf(normal, target) === undefined)
     return {
       message: "is a link that leaves the package",
@@ -219,10 +217,6 @@ export function hasContent(files: Pick<PackageFiles, "entries">, path: string): 
 function parents(path: string): string[] {
   const parts = path.split("/").slice(0, -1);
   return parts.map((_, at) => parts.slice(0, parts.length - at).join("/"));
-}
-
-function octal(mode: number): string {
-  return `0${mode.toString(8)}`;
 }
 
 const showPath = (path: string) => JSON.stringify(path).slice(1, -1);

@@ -148,32 +148,33 @@ export interface PackageProblem {
   readonly remedy: string;
 }
 
-/** Creates a finding for the whole package. */
-export function packageFinding(rule: PackageRule, complaint: PackageProblem): Finding {
-  return { path: "wefe.package", rule, severity: severityOf(rule), ...maskFound("", complaint) };
+/** Creates a finding for the whole package, or for one of its settings in the stack file. */
+export function packageFinding(rule: PackageRule, problem: PackageProblem, path = "wefe.package"): Finding {
+  const severity = packageRules.find(({ id }) => id === rule)?.severity ?? "error";
+  return { path, rule, severity, ...maskFound("", problem) };
 }
 
 /** Creates a finding for a package file. */
-export function fileFinding(rule: PackageRule, file: string, complaint: PackageProblem): Finding {
-  return { ...packageFinding(rule, complaint), path: `wefe.package: ${file}` };
+export function fileFinding(rule: PackageRule, file: string, problem: PackageProblem): Finding {
+  return packageFinding(rule, problem, `wefe.package: ${file}`);
 }
 
 /** Creates a finding for a key in a package file: `wefe.package: FILE:LINE KEY`. */
 export function keyFinding(
   rule: PackageRule,
-  place: SourceLocation,
+  at: SourceLocation,
   key: string,
-  complaint: PackageProblem,
+  problem: PackageProblem,
 ): Finding {
-  return { ...packageFinding(rule, maskFound(key, complaint)), path: pathOfKey(place, key) };
+  return packageFinding(rule, maskFound(key, problem), pathOfKey(at, key));
 }
 
 /** Masks credentials in the found value, because findings are logged. */
-function maskFound(key: string, complaint: PackageProblem): PackageProblem {
-  const { found } = complaint;
-  if (found === undefined) return complaint;
+function maskFound(key: string, problem: PackageProblem): PackageProblem {
+  const { found } = problem;
+  if (found === undefined) return problem;
   return {
-    ...complaint,
+    ...problem,
     found: isCredential(key, found) && maskText(found) === found ? "***" : maskText(found),
   };
 }
@@ -181,8 +182,4 @@ function maskFound(key: string, complaint: PackageProblem): PackageProblem {
 /** Formats the finding path of a key in a package file. */
 export function pathOfKey({ file, line }: SourceLocation, key: string): string {
   return `wefe.package: ${file}:${line} ${key}`.trim();
-}
-
-function severityOf(rule: PackageRule): Finding["severity"] {
-  return packageRules.find(({ id }) => id === rule)?.severity ?? "error";
 }

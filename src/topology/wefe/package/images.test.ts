@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { VendorArchive } from "../../images/archive-image.js";
-import { archiveArchitectureFindings, findVendorImages, type NeededVendorImage } from "./images.js";
+import { archiveArchitectureFindings, type NeededVendorImage, vendorImageFindings } from "./images.js";
 
 const idOf = (letter: string) => `sha256:${letter.repeat(64)}`;
 const image = (letter: string, architecture: string, ...tags: string[]) => ({
@@ -31,15 +31,8 @@ const need = (
 const path = "wefe.package: mysql/docker-compose.yml:3 services.mysql.image";
 
 test("the image that a compose file names is found in the archive of each architecture", () => {
-  const { images, findings } = findVendorImages(
-    [need("hub.example.com/mysql:5.7.24", "amd64", "arm64")],
-    [x86, arm],
-  );
+  const findings = vendorImageFindings([need("hub.example.com/mysql:5.7.24", "amd64", "arm64")], [x86, arm]);
   expect(findings).toEqual([]);
-  expect(images.map(({ arch, archive, image }) => ({ arch, archive, id: image.id }))).toEqual([
-    { arch: "amd64", archive: x86.path, id: idOf("a") },
-    { arch: "arm64", archive: arm.path, id: idOf("c") },
-  ]);
 });
 
 test.each([
@@ -88,9 +81,8 @@ test.each([
     },
   },
 ])("an unusable image is reported: $why", ({ needed, archives, finding }) => {
-  const result = findVendorImages([needed], archives);
-  expect(result.images).toEqual([]);
-  expect(result.findings).toMatchObject([{ path, severity: "error", ...finding }]);
+  const findings = vendorImageFindings([needed], archives);
+  expect(findings).toMatchObject([{ path, severity: "error", ...finding }]);
 });
 
 test("the matching image is selected from a multi-architecture archive", () => {
@@ -99,20 +91,13 @@ test("the matching image is selected from a multi-architecture archive", () => {
     { path: "both.tar", arch: "amd64", images: both },
     { path: "both.tar", arch: "arm64", images: both },
   ];
-  const { images, findings } = findVendorImages([need("redis:6", "amd64", "arm64")], archives);
+  const findings = vendorImageFindings([need("redis:6", "amd64", "arm64")], archives);
   expect(findings).toEqual([]);
-  expect(images.map(({ arch, image }) => [arch, image.id])).toEqual([
-    ["amd64", idOf("g")],
-    ["arm64", idOf("f")],
-  ]);
 });
 
 test("the same image in two archives counts once", () => {
   const again = { ...x86, path: "again.tar" };
-  expect(findVendorImages([need("mysql:5.7.24", "amd64")], [x86, again])).toMatchObject({
-    findings: [],
-    images: [{ archive: x86.path }],
-  });
+  expect(vendorImageFindings([need("mysql:5.7.24", "amd64")], [x86, again])).toEqual([]);
 });
 
 test.each([

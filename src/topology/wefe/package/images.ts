@@ -2,7 +2,7 @@ import type { Finding } from "../../../config/findings.js";
 import type { VendorArchive } from "../../images/archive-image.js";
 import { imageName, sameImage } from "../../images/reference.js";
 import { byName } from "../../names.js";
-import { keyFinding, packageFinding } from "./findings.js";
+import { keyFinding, type PackageProblem, type PackageRule, packageFinding } from "./findings.js";
 import type { SourceLocation } from "./types.js";
 
 /** Architectures as Go names them. */
@@ -18,29 +18,17 @@ export interface NeededVendorImage {
   readonly architectures: readonly Architecture[];
 }
 
-/** The location of an image for one architecture. */
-export interface FoundVendorImage {
-  readonly reference: string;
-  readonly arch: Architecture;
-  readonly archive: string;
-  readonly image: VendorArchive["images"][number];
-}
-
 /** Reports an archive without any image for its architecture. Mixed archives are validated per image. */
 export function archiveArchitectureFindings({ path, arch, images }: VendorArchive): Finding[] {
   const others = [...new Set(images.map(({ architecture }) => architecture))].sort(byName);
   if (images.length === 0 || others.includes(arch)) return [];
-  return [
-    {
-      ...packageFinding("package-image-architecture", {
-        message: `the archive ${path} holds no image for ${arch}`,
-        found: `${images.length} images for ${others.join(" and ")}: ${formatTags(images.flatMap(({ tags }) => tags))}`,
-        allowed: `images for ${arch}`,
-        remedy: `get the vendor's archive for ${arch}, or list this archive under ${others.join(" or ")}`,
-      }),
-      path: `wefe.package.images.${arch}`,
-    },
-  ];
+  const problem = {
+    message: `the archive ${path} holds no image for ${arch}`,
+    found: `${images.length} images for ${others.join(" and ")}: ${formatTags(images.flatMap(({ tags }) => tags))}`,
+    allowed: `images for ${arch}`,
+    remedy: `get the vendor's archive for ${arch}, or list this archive under ${others.join(" or ")}`,
+  };
+  return [packageFinding("package-image-architecture", problem, `wefe.package.images.${arch}`)];
 }
 
 /** Formats the first three tags. */
@@ -48,27 +36,21 @@ function formatTags(tags: readonly string[]): string {
   return tags.length > 3 ? `${tags.slice(0, 3).join(", ")} …` : tags.join(", ");
 }
 
-/** Looks up each required image reference in the archives for each required architecture. */
-export function findVendorImages(
+/** Reports each required image that the archives do not provide for a required architecture. */
+export function vendorImageFindings(
   needed: readonly NeededVendorImage[],
   archives: readonly VendorArchive[],
-): { readonly images: readonly FoundVendorImage[]; readonly findings: readonly Finding[] } {
-  const images: FoundVendorImage[] = [];
-  const findings: Finding[] = [];
-  for (const need of needed)
-    for (const arch of need.architectures) {
-      const found = findOne(need, arch, archives);
-      if ("rule" in found) findings.push(found);
-      else images.push(found);
-    }
-  return { images, findings };
+): Finding[] {
+  return needed.flatMap((need) =>
+    need.architectures.flatMap((arch) => checkImage(need, arch, archives) ?? []),
+  );
 }
 
-function findOne(
+function checkImage(
   need: NeededVendorImage,
   arch: Architecture,
   archives: readonly VendorArchive[],
-): FoundVendorImage | Finding {
+): Finding | undefined {
   const { reference } = need;
   const all = archives.flatMap(({ path, arch, images }) =>
     images.map((image) => ({ path, listed: arch, image })),
@@ -79,13 +61,8 @@ function findOne(
   const fitting = listed.filter(({ image }) => image.architecture === arch);
   const here = fitting.length > 0 ? fitting : listed;
   const [first] = here;
-  if (first === undefined)
-    return missing(
-      need,
-      arch,
-      all.flatMap(({ image }) => image.tags),
-      named[0]?.listed,
-    );
+  const tags = all.flatMap(({ image }) => image.tags);
+  if (first === undefined) return missing(need, arch, tags, named[0]?.listed);
   const other = here.find(({ image }) => image.id !== first.image.id);
   if (other !== undefined)
     return imageFinding("package-image-twice", need, {
@@ -100,7 +77,7 @@ function findOne(
       allowed: arch,
       remedy: `get the vendor's archive for ${arch}, or list this archive under ${first.image.architecture}`,
     });
-  return { reference, arch, archive: first.path, image: first.image };
+  return undefined;
 }
 
 function missing(
@@ -111,12 +88,8 @@ function missing(
 ): Finding {
   const desired = imageName(need.reference)?.path;
   const near = [...new Set(tags.filter((tag) => imageName(tag)?.path === desired))].sort(byName);
-  const found =
-    elsewhere !== undefined
-      ? `only among the archives for ${elsewhere}`
-      : near.length > 0
-        ? `other tags: ${near.join(", ")}`
-        : undefined;
+  const otherTags = near.length > 0 ? `other tags: ${near.join(", ")}` : undefined;
+  const found = elsewhere === undefined ? otherTags : `only among the archives for ${elsewhere}`;
   return imageFinding("package-image-missing", need, {
     message: `no archive for ${arch} holds the image ${need.reference}`,
     ...(found === undefined ? {} : { found }),
@@ -124,10 +97,6 @@ function missing(
   });
 }
 
-function imageFinding(
-  rule: "package-image-missing" | "package-image-twice" | "package-image-architecture",
-  { service, place }: NeededVendorImage,
-  rest: Omit<Finding, "path" | "rule" | "severity">,
-): Finding {
-  return keyFinding(rule, place, `services.${service}.image`, rest);
+function imageFinding(rule: PackageRule, need: NeededVendorImage, problem: PackageProblem): Finding {
+  return keyFinding(rule, need.place, `services.${need.service}.image`, problem);
 }

@@ -53,16 +53,14 @@ function pinnables({ path, sha256, images }: PackageSettings): Pinnable[] {
 
 /** Creates the finding for an unusable checksum file. */
 export function unusableChecksums(message: string, found: string): Finding {
-  return {
-    ...packageFinding("package-pin", {
-      message,
-      found,
-      allowed: "lines `HEX  PATH` as sha256sum writes them",
-      remedy:
-        "create the checksum file with sha256sum FILE… > SHA256SUMS in the files' directory, or correct wefe.package.checksums (relative to the project)",
-    }),
-    path: "wefe.package.checksums",
+  const problem = {
+    message,
+    found,
+    allowed: "lines `HEX  PATH` as sha256sum writes them",
+    remedy:
+      "create the checksum file with sha256sum FILE… > SHA256SUMS in the files' directory, or correct wefe.package.checksums (relative to the project)",
   };
+  return packageFinding("package-pin", problem, "wefe.package.checksums");
 }
 
 function unpinned({ path, at }: Pinnable, file: string | undefined): Finding {
@@ -70,26 +68,59 @@ function unpinned({ path, at }: Pinnable, file: string | undefined): Finding {
     file === undefined
       ? "set wefe.package.checksums to a checksum file"
       : `add the checksum to ${file}, with a path relative to that file`;
-  return {
-    ...packageFinding("package-pin", {
-      message: `${path} is not pinned`,
-      found: file === undefined ? "no checksum" : `no checksum here, and no line for it in ${file}`,
-      remedy: `${inFile}, or set ${at}; ./consortium wefe-package PATH prints both forms for a reviewed file`,
-    }),
-    path: at,
+  const problem = {
+    message: `${path} is not pinned`,
+    found: file === undefined ? "no checksum" : `no checksum here, and no line for it in ${file}`,
+    remedy: `${inFile}, or set ${at}; ./consortium wefe-package PATH prints both forms for a reviewed file`,
   };
+  return packageFinding("package-pin", problem, at);
 }
 
 function conflictingPins(
   { path, at }: Pinnable,
   pins: readonly { sha256: string; where: string }[],
 ): Finding {
-  return {
-    ...packageFinding("package-pin", {
-      message: `${path} is pinned to two checksums`,
-      found: pins.map(({ sha256, where }) => `${where} has ${sha256}`).join(", "),
-      remedy: "keep only the checksum of the reviewed file",
-    }),
-    path: at,
+  const problem = {
+    message: `${path} is pinned to two checksums`,
+    found: pins.map(({ sha256, where }) => `${where} has ${sha256}`).join(", "),
+    remedy: "keep only the checksum of the reviewed file",
   };
+  return packageFinding("package-pin", problem, at);
+}
+
+/** A package or image archive with its expected and actual checksum. */
+export interface Pinned {
+  /** As in the stack file. */
+  readonly path: string;
+  readonly kind: "tar" | "directory";
+  /** The pinned checksum in hexadecimal. Undefined if there is none, which is reported elsewhere. */
+  readonly expected: string | undefined;
+  /** The actual checksum in hexadecimal. */
+  readonly found: string;
+}
+
+/** Reports a mismatch with the pinned checksum. */
+export function pinFindings({ path, kind, expected, found }: Pinned): Finding[] {
+  if (expected === undefined || found === expected.toLowerCase()) return [];
+  const what = kind === "tar" ? "file" : "directory listing";
+  return [
+    packageFinding("package-digest", {
+      message: `${path} does not match the pinned checksum`,
+      found: `the ${what} has sha256 ${found}`,
+      allowed: expected,
+      remedy: `restore the reviewed version, or review this version and pin the output of: ${digestCommand(path, kind)}`,
+    }),
+  ];
+}
+
+/** Returns the shell command that prints the checksum to pin. */
+export function digestCommand(path: string, kind: Pinned["kind"]): string {
+  const quoted = `'${path.replaceAll("'", `'\\''`)}'`;
+  if (kind === "tar") return `sha256sum ${quoted}`;
+  const listing = [
+    "find . -type f -exec sha256sum {} +",
+    "find . -type f -perm /111 -printf 'executable  %p\\n'",
+    "find . -type l -printf 'link to %l  %p\\n'",
+  ];
+  return `cd ${quoted} && { ${listing.join("; ")}; } | LC_ALL=C sort | sha256sum`;
 }

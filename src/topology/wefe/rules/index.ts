@@ -249,8 +249,6 @@ export const existingAddress: Rule<WefeStack> = {
   },
 };
 
-export type { WefeStack } from "./subject.js";
-
 /** Rules about a WeFe federation. Their subject is the whole stack, so they run without a base path. */
 export const wefeStackRules: readonly Rule<WefeStack>[] = [
   unknownServer,

@@ -180,20 +180,13 @@ function stripLocations(value: Located): unknown {
 
 /** Sizes and durations in Docker and Go syntax. The stack file's units are in src/config/units.ts. */
 
-const sizes: Readonly<Record<string, number>> = {
-  "": 1,
-  k: 1024,
-  m: 1024 ** 2,
-  g: 1024 ** 3,
-  t: 1024 ** 4,
-  p: 1024 ** 5,
-};
+const sizePrefixes = ["", "k", "m", "g", "t", "p"];
 
 /** Parses `512m`, `1.5GB` or `1073741824` as bytes (docker/go-units, RAMInBytes: binary). Undefined if invalid. */
 export function dockerBytes(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?) ?(?:([kmgtp])i?)?b?$/i.exec(text.trim());
   if (!match) return undefined;
-  return Math.floor(Number(match[1]) * (sizes[(match[2] ?? "").toLowerCase()] ?? 1));
+  return Math.floor(Number(match[1]) * 1024 ** sizePrefixes.indexOf((match[2] ?? "").toLowerCase()));
 }
 
 const times: Readonly<Record<string, number>> = {

@@ -36,7 +36,7 @@ export function readEnvironment(
 interface EnvFileItem {
   readonly cursor: Cursor;
   readonly path: string;
-  readonly missing: "refused" | "allowed";
+  readonly required: boolean;
   readonly format: EnvFormat;
 }
 
@@ -46,37 +46,32 @@ function envFilesOf(cursor: Cursor | undefined): EnvFileItem[] {
   return items.flatMap((item): EnvFileItem[] => {
     if (item.value.kind !== "map") {
       const path = item.text();
-      return path === undefined ? [] : [{ cursor: item, path, missing: "refused", format: "compose" }];
+      return path === undefined ? [] : [{ cursor: item, path, required: true, format: "compose" }];
     }
     const { path, required, format } = item.mappedKeys("services.NAME.env_file[]");
     const text = path?.text();
-    return text === undefined
-      ? []
-      : [
-          {
-            cursor: item,
-            path: text,
-            missing: required?.flag() === false ? "allowed" : "refused",
-            format: format?.oneOf(["raw"], "remove it") ?? "compose",
-          },
-        ];
+    if (text === undefined) return [];
+    const isRequired = required?.flag() !== false;
+    return [
+      {
+        cursor: item,
+        path: text,
+        required: isRequired,
+        format: format?.oneOf(["raw"], "remove it") ?? "compose",
+      },
+    ];
   });
 }
 
 function readEnvFile(
-  { cursor, path, missing, format }: EnvFileItem,
+  { cursor, path, required, format }: EnvFileItem,
   files: Pick<PackageFiles, "text">,
   lookup: Lookup,
 ): Readonly<Record<string, string>> {
   const file = resolveInPackage(cursor.at, path);
   const text = file === undefined ? undefined : files.text(file);
   if (file === undefined || text === undefined) {
-    if (missing === "refused")
-      cursor.report("compose-value", {
-        message: "references a file that is not in the package",
-        found: path,
-        remedy: "add the file, or remove the line",
-      });
+    if (required) reportMissingFile(cursor, path);
     return {};
   }
   const { values, findings } = readVariables(file, text, lookup, format);
@@ -110,4 +105,13 @@ export function resolveInPackage({ file }: SourceLocation, path: string): string
   if (path.startsWith("/")) return undefined;
   const resolved = posix.normalize(posix.join(posix.dirname(file), path));
   return resolved === ".." || resolved.startsWith("../") ? undefined : resolved;
+}
+
+/** Reports a reference to a file that the package does not contain. */
+export function reportMissingFile(cursor: Cursor, path: string): void {
+  cursor.report("compose-value", {
+    message: "references a file that is not in the package",
+    found: path,
+    remedy: "add the file, or remove the line",
+  });
 }

@@ -39,7 +39,7 @@ export function resolveExtends(
   const way = `${from} ${name}`;
   if (above.includes(way)) return cursor.refuse("is circular", "remove one `extends`") ?? own;
   const below = resolveExtends(service.withValue(base), servicesOf, [...above, way]);
-  return below === undefined ? own : mergeServices(below, own);
+  return below === undefined ? own : mergeMaps(below, own, "");
 }
 
 /** Keys whose value is replaced instead of merged. */
@@ -60,30 +60,23 @@ const named = ["depends_on", "networks"];
 /** Keys that may be a string instead of a list. */
 const listed = ["dns", "dns_search", "env_file", "tmpfs", "label_file"];
 
-/** Merges two services as Compose does: maps by key, lists by concatenation, and scalars by replacement. */
-function mergeServices(earlier: LocatedMap, later: LocatedMap): LocatedMap {
-  const merge = (a: Located, b: Located, key: string): Located => {
-    if (replaced.includes(key)) return b;
-    // A variable without a value is inherited from the `.env` files, even if the base service sets it.
-    if (b.kind === "scalar" && b.value === null) return key.startsWith("environment.") ? b : a;
-    const separators = keyed[key];
-    if (separators !== undefined) return mergeMaps(asMap(a, separators), asMap(b, separators), key, merge);
-    if (named.includes(key)) return mergeMaps(asMap(a, []), asMap(b, []), key, merge);
-    if (listed.includes(key)) return { kind: "list", items: [...asItems(a), ...asItems(b)], at: b.at };
-    if (a.kind === "map" && b.kind === "map") return mergeMaps(a, b, key, merge);
-    if (a.kind === "list" && b.kind === "list")
-      return { kind: "list", items: unique([...a.items, ...b.items], key), at: b.at };
-    return b;
-  };
-  return mergeMaps(earlier, later, "", merge);
+/** Merges two values as Compose does: maps by key, lists by concatenation, and scalars by replacement. */
+function merge(a: Located, b: Located, key: string): Located {
+  if (replaced.includes(key)) return b;
+  // A variable without a value is inherited from the `.env` files, even if the base service sets it.
+  if (b.kind === "scalar" && b.value === null) return key.startsWith("environment.") ? b : a;
+  const separators = keyed[key];
+  if (separators !== undefined) return mergeMaps(asMap(a, separators), asMap(b, separators), key);
+  if (named.includes(key)) return mergeMaps(asMap(a, []), asMap(b, []), key);
+  if (listed.includes(key)) return { kind: "list", items: [...asItems(a), ...asItems(b)], at: b.at };
+  if (a.kind === "map" && b.kind === "map") return mergeMaps(a, b, key);
+  if (a.kind === "list" && b.kind === "list")
+    return { kind: "list", items: unique([...a.items, ...b.items], key), at: b.at };
+  return b;
 }
 
-function mergeMaps(
-  earlier: LocatedMap,
-  later: LocatedMap,
-  key: string,
-  merge: (a: Located, b: Located, key: string) => Located,
-): LocatedMap {
+/** @param key the maps' key path in the service; empty for the service itself */
+function mergeMaps(earlier: LocatedMap, later: LocatedMap, key: string): LocatedMap {
   const entries = new Map(earlier.entries);
   for (const [name, entry] of later.entries) {
     const before = entries.get(name);

@@ -16,6 +16,14 @@ const swarm = { idle: "only Docker Swarm reads it" } as const;
 const ignoredLabels = {
   idle: "the stack sets its own labels, and services cannot read labels because they may not mount the Docker socket",
 } as const;
+const swarmConfigs = {
+  refused: "Docker without Swarm has no configs",
+  remedy: "mount the file with `volumes`; mounted files are uploaded with the package",
+} as const;
+const swarmSecrets = {
+  refused: "Docker without Swarm has no secrets",
+  remedy: "mount the file with `volumes`",
+} as const;
 const windows = { refused: "it applies only to Windows", remedy: "remove it" } as const;
 const noGpu = {
   refused: "GPUs are not available to containers",
@@ -44,14 +52,8 @@ export const composeKeys = {
     networks: { to: "the server's bridge network and its subnet" },
     volumes: { to: "names of data volumes" },
     include: { to: "the services of other files of the package" },
-    configs: {
-      refused: "Docker without Swarm has no configs",
-      remedy: "mount the file with `volumes`; mounted files are uploaded with the package",
-    },
-    secrets: {
-      refused: "Docker without Swarm has no secrets",
-      remedy: "mount the file with `volumes`",
-    },
+    configs: swarmConfigs,
+    secrets: swarmSecrets,
     models: notSupported,
   },
   service: {
@@ -64,10 +66,7 @@ export const composeKeys = {
     cgroup: notSupported,
     cgroup_parent: notSupported,
     command: { to: "the command; a string is split into words as Compose does" },
-    configs: {
-      refused: "Docker without Swarm has no configs",
-      remedy: "mount the file with `volumes`; mounted files are uploaded with the package",
-    },
+    configs: swarmConfigs,
     container_name: {
       to: "an alias of the service. The stack generates the actual container name",
     },
@@ -153,10 +152,7 @@ export const composeKeys = {
     restart: { to: "validated only: services always restart unless stopped manually; `no` is rejected" },
     runtime: noGpu,
     scale: { to: "validated only: must be 1" },
-    secrets: {
-      refused: "Docker without Swarm has no secrets",
-      remedy: "mount the file with `volumes`",
-    },
+    secrets: swarmSecrets,
     security_opt: { to: "security options" },
     shm_size: { to: "size of /dev/shm" },
     stdin_open: { to: "an open stdin" },

@@ -126,24 +126,13 @@ function classify(
       found: source,
       remedy: "use a path in the package, or a volume",
     });
-  return classifyPath(item, source, path, access, context, data);
-}
-
-function classifyPath(
-  item: Cursor,
-  source: string,
-  path: string,
-  access: "read" | "write",
-  { files, vendorRoot }: MountContext,
-  data: (identity: string) => VendorMount,
-): VendorMount | undefined {
+  const { files, vendorRoot } = context;
   const folder = posix.dirname(item.at.file);
   const absolute = withoutSlash(posix.join(source.startsWith("/") ? "/" : `${vendorRoot}/${folder}`, source));
   const inPackage = within(vendorRoot, absolute);
   const fromTop = source.startsWith("/") ? undefined : within(vendorRoot, posix.join(vendorRoot, source));
-  const found = [inPackage, fromTop].filter(
-    (one, at, all): one is string =>
-      one !== undefined && one !== "" && all.indexOf(one) === at && hasContent(files, one),
+  const found = [...new Set([inPackage, fromTop])].flatMap((one) =>
+    one && hasContent(files, one) ? [one] : [],
   );
   if (inPackage === "")
     return item.report("compose-mount", {

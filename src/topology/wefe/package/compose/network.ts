@@ -13,7 +13,7 @@ export function readAttachment(
     if (mode === undefined) return undefined;
     return mode === "bridge" ? { kind: "bridge", network: "bridge", aliases: [] } : { kind: mode };
   }
-  if (networks === undefined || networks.empty) return { kind: "bridge", network: "default", aliases: [] };
+  if (networks === undefined) return { kind: "bridge", network: "default", aliases: [] };
   const named = networks.value.kind === "map" ? networks.entries() : networks.items().map(nameOf);
   const [first, second] = named;
   if (first === undefined) return { kind: "bridge", network: "default", aliases: [] };
@@ -23,8 +23,8 @@ export function readAttachment(
       "keep only one network, because each server has a single network for the package",
     );
   const [network, cursor] = first;
-  const settings = cursor?.empty === false ? cursor.mappedKeys("services.NAME.networks.NAME") : {};
-  return { kind: "bridge", network, aliases: settings.aliases?.texts() ?? [] };
+  const settings = cursor?.mappedKeys("services.NAME.networks.NAME");
+  return { kind: "bridge", network, aliases: settings?.aliases?.texts() ?? [] };
 }
 
 function nameOf(item: Cursor): [string, Cursor | undefined] {

@@ -28,15 +28,15 @@ export function readOptions(keys: ServiceKeys, { tmpfs, ulimits }: SeparateOptio
     stdin: keys.stdin_open?.flag() || undefined,
     readOnly: keys.read_only?.flag() || undefined,
     capabilities: capabilities.add.length + capabilities.drop.length > 0 ? capabilities : undefined,
-    devices: nonEmptyList(keys.devices?.items().flatMap((item) => readDevice(item) ?? [])),
-    securityOptions: nonEmptyList(keys.security_opt?.texts()),
+    devices: nonEmpty(keys.devices?.items().flatMap((item) => readDevice(item) ?? [])),
+    securityOptions: nonEmpty(keys.security_opt?.texts()),
     shmMiB: keys.shm_size?.mebibytes(),
     stopSignal: keys.stop_signal?.text(),
-    sysctls: nonEmptyMap(Object.fromEntries(sysctls)),
-    tmpfs: nonEmptyMap({ ...readTmpfs(keys.tmpfs), ...tmpfs }),
-    ulimits: nonEmptyMap(ulimits),
-    dns: nonEmptyList(keys.dns?.texts()),
-    groups: nonEmptyList(keys.group_add?.texts()),
+    sysctls: nonEmpty(Object.fromEntries(sysctls)),
+    tmpfs: nonEmpty({ ...readTmpfs(keys.tmpfs), ...tmpfs }),
+    ulimits: nonEmpty(ulimits),
+    dns: nonEmpty(keys.dns?.texts()),
+    groups: nonEmpty(keys.group_add?.texts()),
   });
 }
 
@@ -45,14 +45,9 @@ export function definedFields<T extends object>(fields: { readonly [K in keyof T
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as T;
 }
 
-/** Returns the map, or undefined if it is empty. */
-function nonEmptyMap<T extends object>(map: T): T | undefined {
-  return Object.keys(map).length === 0 ? undefined : map;
-}
-
-/** Returns the list, or undefined if it is empty. */
-function nonEmptyList<T>(list: readonly T[] | undefined): readonly T[] | undefined {
-  return list === undefined || list.length === 0 ? undefined : list;
+/** Returns the list or map, or undefined if it is empty. */
+function nonEmpty<T extends object>(collection: T | undefined): T | undefined {
+  return collection && Object.keys(collection).length > 0 ? collection : undefined;
 }
 
 function readTmpfs(cursor: Cursor | undefined): Record<string, string> {
@@ -82,26 +77,30 @@ function readDevice(item: Cursor): Device | undefined {
 
 /** Reads process limits by name. `nofile` is returned separately. */
 export function readUlimits(cursor: Cursor | undefined): {
-  readonly ulimits: Readonly<Record<string, { readonly soft: number; readonly hard: number }>>;
+  readonly ulimits: SeparateOptions["ulimits"];
   readonly openFiles?: number;
 } {
   const ulimits: Record<string, { soft: number; hard: number }> = {};
   for (const [name, limit] of cursor?.entries() ?? []) {
-    const both = limit.value.kind === "map" ? undefined : unlimitedOr(limit);
-    const { soft, hard } =
-      limit.value.kind === "map"
-        ? limit.mappedKeys("services.NAME.ulimits.NAME")
-        : { soft: undefined, hard: undefined };
-    const [low, high] = [both ?? (soft && unlimitedOr(soft)), both ?? (hard && unlimitedOr(hard))];
-    if (low === undefined || high === undefined) {
-      if (limit.value.kind === "map" && (soft === undefined || hard === undefined))
-        limit.refuse("lacks the soft or the hard limit", "set both");
-    } else ulimits[name] = { soft: low, hard: high };
+    const range = readUlimit(limit);
+    if (range) ulimits[name] = range;
   }
   const { nofile, ...rest } = ulimits;
   // Use the hard limit: a process may raise its soft limit up to it.
   if (nofile !== undefined && nofile.hard > 0) return { ulimits: rest, openFiles: nofile.hard };
   return { ulimits: rest };
+}
+
+/** Reads a soft and a hard limit, or one value for both. */
+function readUlimit(limit: Cursor): { soft: number; hard: number } | undefined {
+  if (limit.value.kind !== "map") {
+    const both = unlimitedOr(limit);
+    return both === undefined ? undefined : { soft: both, hard: both };
+  }
+  const keys = limit.mappedKeys("services.NAME.ulimits.NAME");
+  const [soft, hard] = [keys.soft, keys.hard].map((cursor) => cursor && unlimitedOr(cursor));
+  if (!keys.soft || !keys.hard) return limit.refuse("lacks the soft or the hard limit", "set both");
+  return soft === undefined || hard === undefined ? undefined : { soft, hard };
 }
 
 /** Reads a limit; -1 means unlimited. */

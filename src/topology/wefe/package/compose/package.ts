@@ -3,9 +3,9 @@ import type { Finding } from "../../../../config/findings.js";
 import { byName } from "../../../names.js";
 import { composeFileNames } from "../entries.js";
 import { fileFinding, keyFinding } from "../findings.js";
-import type { PackageFiles, SourceLocation, VendorMount, VendorNetwork, VendorService } from "../types.js";
+import type { PackageFiles, SourceLocation, VendorNetwork, VendorService } from "../types.js";
 import { Cursor } from "./cursor.js";
-import { readVariables, resolveInPackage } from "./environment.js";
+import { readVariables, reportMissingFile, resolveInPackage } from "./environment.js";
 import { resolveExtends } from "./extends.js";
 import { interpolate, type Lookup } from "./interpolate.js";
 import { type Located, type LocatedEntry, locateYaml } from "./located.js";
@@ -36,8 +36,7 @@ export interface ComposePackage {
 export function composeDirectories({ entries }: Pick<PackageFiles, "entries">): string[] {
   const folders = [...entries.values()]
     .filter(({ path, kind }) => kind !== "directory" && isComposeFile(posix.basename(path)))
-    .map(({ path }) => posix.dirname(path))
-    .map((folder) => (folder === "." ? "" : folder))
+    .map(({ path }) => folderOf(path))
     .filter((folder) => !folder.includes("/"));
   return [...new Set(folders)].sort(byName);
 }
@@ -133,12 +132,7 @@ class PackageReader {
     for (const written of path?.texts() ?? []) {
       const file = resolveInPackage(item.at, written);
       if (file !== undefined && this.#files.text(file) !== undefined) this.#readFile(file);
-      else
-        item.report("compose-value", {
-          message: "references a file that is not in the package",
-          found: written,
-          remedy: "add the file, or remove the line",
-        });
+      else reportMissingFile(item, written);
     }
   }
 
@@ -242,8 +236,7 @@ function dependencyFindings(services: readonly VendorService[]): Finding[] {
 function nestedData(services: readonly VendorService[]): Finding[] {
   const data = services.flatMap((service) =>
     service.mounts
-      .filter((mount): mount is Extract<VendorMount, { kind: "data" }> => mount.kind === "data")
-      .filter(({ source }) => source.startsWith("/"))
+      .filter(({ kind, source }) => kind === "data" && source.startsWith("/"))
       .map(({ source }) => ({ service, source, path: withoutSlash(posix.normalize(source)) })),
   );
   return data.flatMap(({ service, source, path }) => {

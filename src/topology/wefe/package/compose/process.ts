@@ -17,9 +17,6 @@ function split(cursor: Cursor): readonly string[] | undefined {
   return cursor.refuse(`cannot be split into words: ${result.problem}`, 'write a list: ["sh", "-c", "…"]');
 }
 
-/** Docker's health check defaults (docs.docker.com/reference/dockerfile, HEALTHCHECK). */
-const healthcheckDefaults = { intervalSeconds: 30, timeoutSeconds: 30, retries: 3, startSeconds: 0 } as const;
-
 /** Reads a health check. Returns `disabled` if the file disables it. */
 export function readHealthcheck(cursor: Cursor): Healthcheck | "disabled" | undefined {
   const { test, interval, timeout, retries, start_period, disable } =
@@ -38,12 +35,13 @@ export function readHealthcheck(cursor: Cursor): Healthcheck | "disabled" | unde
       'start the list with "CMD" or "CMD-SHELL"',
       "CMD, CMD-SHELL, NONE",
     );
+  // The defaults are Docker's (docs.docker.com/reference/dockerfile, HEALTHCHECK).
   return {
     test: words,
-    intervalSeconds: interval?.seconds() ?? healthcheckDefaults.intervalSeconds,
-    timeoutSeconds: timeout?.seconds() ?? healthcheckDefaults.timeoutSeconds,
-    retries: retries?.integer() ?? healthcheckDefaults.retries,
-    startSeconds: start_period?.seconds() ?? healthcheckDefaults.startSeconds,
+    intervalSeconds: interval?.seconds() ?? 30,
+    timeoutSeconds: timeout?.seconds() ?? 30,
+    retries: retries?.integer() ?? 3,
+    startSeconds: start_period?.seconds() ?? 0,
   };
 }
 

@@ -84,20 +84,17 @@ function readDependencies(cursor: Cursor | undefined): VendorDependency[] {
   if (cursor === undefined) return [];
   if (cursor.value.kind !== "map")
     return cursor.texts().map((service) => ({ service, condition: "started", missing: "refused" }));
-  return cursor.entries().flatMap(([service, entry]): VendorDependency[] => {
-    const { condition, required } = entry.empty ? {} : entry.mappedKeys("services.NAME.depends_on.NAME");
-    const words = { service_started: "started", service_healthy: "healthy" } as const;
+  return cursor.entries().map(([service, entry]) => {
+    const { condition, required } = entry.mappedKeys("services.NAME.depends_on.NAME");
     const word = condition?.oneOf(
       ["service_started", "service_healthy"],
       "run the task from the dependent service itself, because one-off services are not supported",
     );
-    return [
-      {
-        service,
-        condition: words[word ?? "service_started"],
-        missing: required?.flag() === false ? "allowed" : "refused",
-      },
-    ];
+    return {
+      service,
+      condition: word === "service_healthy" ? "healthy" : "started",
+      missing: required?.flag() === false ? "allowed" : "refused",
+    };
   });
 }
 
@@ -109,21 +106,13 @@ function readPlatform(cursor: Cursor): "amd64" | "arm64" | undefined {
     "linux/arm64/v8": "arm64",
     "linux/aarch64": "arm64",
   } as const;
-  const word = cursor.oneOf(
-    ["linux/amd64", "linux/x86_64", "linux/arm64", "linux/arm64/v8", "linux/aarch64"],
-    "use one of the allowed values",
-  );
+  const platforms = Object.keys(architectures) as (keyof typeof architectures)[];
+  const word = cursor.oneOf(platforms, "use one of the allowed values");
   return word === undefined ? undefined : architectures[word];
 }
 
-/** A service's resource limits, from `deploy` or the legacy keys. */
-interface Resources {
-  readonly memoryMiB?: number;
-  readonly cpus?: number;
-}
-
 /** Reads the limits in `deploy`. Rejects multiple replicas and disabled restarts. */
-function readDeploy(cursor: Cursor): Resources {
+function readDeploy(cursor: Cursor): VendorService["limits"] {
   const { resources, restart_policy, replicas, mode } = cursor.mappedKeys("services.NAME.deploy");
   if (replicas !== undefined) requireSingleReplica(replicas);
   mode?.oneOf(["replicated"], "remove it");
@@ -137,12 +126,9 @@ function readDeploy(cursor: Cursor): Resources {
 }
 
 /** Reads memory and CPU limits. As in Docker, 0 means unlimited. */
-function limitsOf(memory: Cursor | undefined, cpus: Cursor | undefined): Resources {
+function limitsOf(memory: Cursor | undefined, cpus: Cursor | undefined): VendorService["limits"] {
   const [memoryMiB, cpuLimit] = [memory?.mebibytes(), cpus?.number()];
-  return {
-    ...(memoryMiB === undefined || memoryMiB === 0 ? {} : { memoryMiB }),
-    ...(cpuLimit === undefined || cpuLimit === 0 ? {} : { cpus: cpuLimit }),
-  };
+  return { ...(memoryMiB ? { memoryMiB } : {}), ...(cpuLimit ? { cpus: cpuLimit } : {}) };
 }
 
 /** Rejects any replica count other than 1. */
