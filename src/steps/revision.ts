@@ -32,7 +32,6 @@ export type RevisionStore = RecordReplica<Revision>;
 
 const revisionRecord: RecordType = {
   name: "revision",
-  operations: { read: "reading the revision", write: "writing the revision", remove: "writing the revision" },
   timeoutSeconds: 30,
   // A power cut may truncate the file. The next update rewrites it.
   ignoreCorrupt: true,

@@ -9,14 +9,7 @@ import { heightsOf } from "../../topology/quorum/heights.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
 import { mergeNetworkRecords, readRecord, writeRecord } from "./server-records.js";
 
-const hibernation: RecordType = {
-  name: "hibernation",
-  operations: {
-    read: "reading the hibernation record",
-    write: "recording the heights",
-    remove: "removing the hibernation record",
-  },
-};
+const hibernation: RecordType = { name: "hibernation" };
 
 /** Returns the quorums whose members store a ledger. */
 export function ledgersOf({ quorums }: Pick<Plan, "quorums">): PlannedQuorum[] {

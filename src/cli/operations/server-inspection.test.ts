@@ -3,9 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { writeHibernation } from "../../steps/gates/hibernation.js";
-import type { Migration } from "../../steps/gates/migration.js";
-import { serverRecord } from "../../steps/gates/server-record.js";
+import { writeRecordScript } from "../../steps/gates/server-record.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import { inspectionScript, parseInspection } from "./server-inspection.js";
@@ -166,7 +164,7 @@ esac`);
     mkdirSync(join(bin, "var/lib/consortium/dev"), { recursive: true });
     writeFileSync(join(bin, "var/lib/consortium/dev/owner"), "3f9a\n");
     const record = { network: "3f9a", since: "2026-01-02T03:04:05.000Z", by: "anna@desk", heights: {} };
-    execFileSync("sh", ["-s"], { input: writeHibernation("dev", record, bin) });
+    execFileSync("sh", ["-s"], { input: writeRecordScript("hibernation", "dev", record, bin) });
     expect(probe("exit 0").sleep).toEqual({ since: "2026-01-02T03:04:05.000Z", by: "anna@desk" });
     expect(probe("exit 1")).toMatchObject({
       engineProblem: "no response within 20 s",
@@ -178,8 +176,9 @@ esac`);
     mkdirSync(join(bin, "var/lib/consortium/dev"), { recursive: true });
     writeFileSync(join(bin, "var/lib/consortium/dev/owner"), "3f9a\n");
     const begun = { since: "2026-01-02T03:04:05.000Z", by: "anna@desk", way: "to raft", phase: "copy" };
-    const { write } = serverRecord<Migration>("migration");
-    execFileSync("sh", ["-s"], { input: write("dev", { network: "3f9a", ...begun }, bin) });
+    execFileSync("sh", ["-s"], {
+      input: writeRecordScript("migration", "dev", { network: "3f9a", ...begun }, bin),
+    });
     expect(probe("exit 0").migration).toEqual(begun);
   });
 

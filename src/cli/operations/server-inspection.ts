@@ -5,8 +5,9 @@ import { inspectContainersCommand, toObservedContainer } from "../../runtime/doc
 import { limits } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import { parseHibernation, readHibernation } from "../../steps/gates/hibernation.js";
+import type { Hibernation } from "../../steps/gates/hibernation.js";
 import { type Migration, showMigration } from "../../steps/gates/migration.js";
+import { parseRecord, readRecordScript } from "../../steps/gates/server-record.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { networkTypes } from "../../topology/networks.js";
@@ -72,7 +73,7 @@ export function inspectionScript(
     `said=$(${docker} version --format '{{.Server.Version}}' 2>&1 >/dev/null) || { down=yes; printf 'down %s\\n' "$(printf '%s' "\${said:-no response within ${answerSeconds} s}" | tr '\\n' ' ')"; }`,
     `echo "now $(date +%s)"`,
     // A subshell, so that its first failure does not abort the script.
-    `(\n${readHibernation(stack, root)})`,
+    `(\n${readRecordScript("hibernation", stack, root)})`,
     showMigration(stack, root),
     showMemory,
     // Report a reboot only if it happened after the stack was first deployed to this server.
@@ -130,7 +131,7 @@ export function parseInspection(printed: string): ObservedServer {
     } else if (word !== "network" && word !== "record")
       throw new Error(`unexpected line in the inspection output: ${line.slice(0, 80)}`);
   }
-  const { network, record } = parseHibernation(printed);
+  const { network, record } = parseRecord<Hibernation>(printed);
   return {
     ...machine,
     containers,

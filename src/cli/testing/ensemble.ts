@@ -7,7 +7,7 @@ import { type BrokerServer, serveBroker } from "../../runtime/ssh/broker.js";
 import type { Connection, ExecOptions, ExecResult } from "../../runtime/ssh/index.js";
 import type { SshPool } from "../../runtime/ssh/pool.js";
 import type { SshTarget } from "../../runtime/ssh/target.js";
-import { forgetHibernation, readHibernation } from "../../steps/gates/hibernation.js";
+import { readRecordScript, writeRecordScript } from "../../steps/gates/server-record.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
 import type { CommandContext } from "../operations/command-context.js";
@@ -105,7 +105,7 @@ export class FakeServers {
   #runScript(script: string): ExecResult {
     const { stack } = this.context.plan;
     const ok = { code: 0, stdout: "", stderr: "" };
-    if (script === readHibernation(stack)) {
+    if (script === readRecordScript("hibernation", stack)) {
       const record = this.record === undefined ? "" : `record ${this.record}\n`;
       return { ...ok, stdout: `network 3f9a\n${record}` };
     }
@@ -114,7 +114,9 @@ export class FakeServers {
     this.writes.push(script);
     if (script.includes("lease-")) return ok;
     this.record =
-      script === forgetHibernation(stack) ? undefined : /^printf .* '(\{.*\})' >/m.exec(script)?.[1];
+      script === writeRecordScript("hibernation", stack, undefined)
+        ? undefined
+        : /^printf .* '(\{.*\})' >/m.exec(script)?.[1];
     return ok;
   }
 

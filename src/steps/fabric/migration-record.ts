@@ -6,11 +6,4 @@ import type { RecordType } from "../records/record-store.js";
 export type MigrationRecord = Migration & Progress;
 
 /** The stored record. */
-export const migrationRecord: RecordType = {
-  name: "migration",
-  operations: {
-    read: "reading the migration record",
-    write: "recording the migration",
-    remove: "removing the migration record",
-  },
-};
+export const migrationRecord: RecordType = { name: "migration" };

@@ -3,13 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import {
-  forgetHibernation,
-  type Hibernation,
-  parseHibernation,
-  readHibernation,
-  writeHibernation,
-} from "./hibernation.js";
+import type { Hibernation } from "./hibernation.js";
+import { parseRecord, readRecordScript, writeRecordScript } from "./server-record.js";
 
 let root = "";
 beforeEach(() => {
@@ -29,8 +24,11 @@ const record: Hibernation = {
 
 test("a record with special characters is read back unchanged, and only its owner may read it", () => {
   writeFileSync(join(root, "var/lib/consortium/prod/owner"), "3f9a\n");
-  run(writeHibernation("prod", record, root));
-  expect(parseHibernation(run(readHibernation("prod", root)))).toEqual({ network: "3f9a", record });
+  run(writeRecordScript("hibernation", "prod", record, root));
+  expect(parseRecord<Hibernation>(run(readRecordScript("hibernation", "prod", root)))).toEqual({
+    network: "3f9a",
+    record,
+  });
   const folder = join(root, "var/lib/consortium/prod");
   expect(readdirSync(folder).sort()).toEqual(["hibernation.json", "owner"]);
   expect(statSync(join(folder, "hibernation.json")).mode & 0o777).toBe(0o600);
@@ -38,13 +36,15 @@ test("a record with special characters is read back unchanged, and only its owne
 
 test("a provisioned server that is not hibernated has no hibernation record", () => {
   writeFileSync(join(root, "var/lib/consortium/prod/owner"), "3f9a\n");
-  expect(parseHibernation(run(readHibernation("prod", root)))).toEqual({ network: "3f9a" });
-  expect(parseHibernation("")).toEqual({});
+  expect(parseRecord<Hibernation>(run(readRecordScript("hibernation", "prod", root)))).toEqual({
+    network: "3f9a",
+  });
+  expect(parseRecord<Hibernation>("")).toEqual({});
 });
 
 test("removing a record is idempotent", () => {
-  run(writeHibernation("prod", record, root));
-  run(forgetHibernation("prod", root));
-  run(forgetHibernation("prod", root));
-  expect(parseHibernation(run(readHibernation("prod", root)))).toEqual({});
+  run(writeRecordScript("hibernation", "prod", record, root));
+  run(writeRecordScript("hibernation", "prod", undefined, root));
+  run(writeRecordScript("hibernation", "prod", undefined, root));
+  expect(parseRecord<Hibernation>(run(readRecordScript("hibernation", "prod", root)))).toEqual({});
 });

@@ -1,5 +1,6 @@
+import { storedPaths } from "../../runtime/stored-names.js";
 import type { Heights } from "../../topology/quorum/rules.js";
-import { type RecordFound, serverRecord } from "./server-record.js";
+import type { RecordFound } from "./server-record.js";
 
 /** The record of a hibernated network. Each server stores it until `wake` has verified the block heights. */
 export interface Hibernation {
@@ -15,11 +16,7 @@ export interface Hibernation {
 /** The ID of the network that owns a server, and the server's hibernation record, if any. */
 export type HibernationFound = RecordFound<Hibernation>;
 
-/** Scripts that read, write and remove the hibernation record. */
-export const {
-  file: hibernationFile,
-  read: readHibernation,
-  parse: parseHibernation,
-  write: writeHibernation,
-  forget: forgetHibernation,
-} = serverRecord<Hibernation>("hibernation");
+/** Returns the path of the hibernation record on a server. */
+export function hibernationFile(stack: string, root = ""): string {
+  return storedPaths(stack, root).record("hibernation");
+}

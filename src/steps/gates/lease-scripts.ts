@@ -23,11 +23,6 @@ interface LeaseLocation {
   readonly root?: string;
 }
 
-/** Returns the path of the event log of quorum changes: one JSON object per line, readable only by root. */
-export function eventsFile({ stack, root = "" }: LeaseLocation): string {
-  return storedPaths(stack, root).events;
-}
-
 /** Returns a script prelude that takes an exclusive file lock. It exits early on an unprovisioned server. */
 function lockPrelude({ stack, root = "" }: LeaseLocation, quorums: readonly string[]): string[] {
   return [
@@ -47,14 +42,14 @@ function lockPrelude({ stack, root = "" }: LeaseLocation, quorums: readonly stri
  * @param seconds how long the lease lasts unless it is renewed, measured by the server's clock
  */
 export function acquireScript(
-  place: LeaseLocation,
+  location: LeaseLocation,
   quorums: readonly string[],
   holder: Holder,
   seconds: number,
 ): string {
   const { id, process, ...event } = holder;
   return [
-    ...lockPrelude(place, quorums),
+    ...lockPrelude(location, quorums),
     "now=$(date +%s)",
     `store() { printf '%s %s\\n%s\\n' "$((now + ${seconds}))" "$1" "$2" >.lease.new; mv .lease.new "lease-$quorum"; }`,
     "new=",
@@ -70,15 +65,15 @@ export function acquireScript(
     '  new="$new $quorum"',
     "done",
     `for quorum; do store ${quote(id)} ${quote(JSON.stringify(holder))}; done`,
-    `[ -z "$new" ] || printf '%s,"quorums":"%s"}\\n' ${quote(JSON.stringify(event).slice(0, -1))} "\${new# }" >>${quote(eventsFile(place))}`,
+    `[ -z "$new" ] || printf '%s,"quorums":"%s"}\\n' ${quote(JSON.stringify(event).slice(0, -1))} "\${new# }" >>${quote(storedPaths(location.stack, location.root).events)}`,
     "",
   ].join("\n");
 }
 
 /** Returns a script that releases the lease of these quorums, unless another operator holds it. */
-export function releaseScript(place: LeaseLocation, quorums: readonly string[], { id }: Holder): string {
+export function releaseScript(location: LeaseLocation, quorums: readonly string[], { id }: Holder): string {
   return [
-    ...lockPrelude(place, quorums),
+    ...lockPrelude(location, quorums),
     "for quorum; do",
     '  [ -f "lease-$quorum" ] || continue',
     '  read -r until holder <"lease-$quorum" || continue',
@@ -110,13 +105,11 @@ export function parseHolder(json: string): Holder {
   const fields = parseJsonFields(json);
   const field = (name: string) => (typeof fields[name] === "string" ? fields[name] : "unknown");
   return {
-    ...{
-      id: field("id"),
-      verb: field("verb"),
-      user: field("user"),
-      host: field("host"),
-      time: field("time"),
-    },
+    id: field("id"),
+    verb: field("verb"),
+    user: field("user"),
+    host: field("host"),
+    time: field("time"),
     ...(typeof fields.process === "string" ? { process: fields.process } : {}),
   };
 }

@@ -7,9 +7,9 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { tryRun } from "../../runtime/process.js";
 import { type Connection, SshError } from "../../runtime/ssh/index.js";
+import { storedPaths } from "../../runtime/stored-names.js";
 import type { Lease } from "../records/record-store.js";
 import { createCommandLease, createUpLease, requireLease, withLease } from "./lease.js";
-import { eventsFile } from "./lease-scripts.js";
 
 /* Each server is a local directory, in which the real scripts run. */
 let base = "";
@@ -157,7 +157,7 @@ test("the servers log the operator and quorums once per run", async () => {
   await withLease(createUpLease(kafka), connections, "pass on", async () => {});
   await withLease(createUpLease(kafka), connections, "give back", async () => {});
   await hold(command("restart", kafka, quorum("zookeeper", "s1")));
-  const file = eventsFile({ stack: "dev", root: join(base, "s1") });
+  const file = storedPaths("dev", join(base, "s1")).events;
   const events = (await readFile(file, "utf8")).trim().split("\n");
   expect(events.map((line) => JSON.parse(line))).toEqual([
     {

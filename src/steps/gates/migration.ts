@@ -1,5 +1,5 @@
 import { quote } from "../../runtime/ssh/quote.js";
-import { serverRecord } from "./server-record.js";
+import { storedPaths } from "../../runtime/stored-names.js";
 
 /** The record of a network-wide migration that runs in phases. It is stored on each server. */
 export interface Migration {
@@ -15,7 +15,8 @@ export interface Migration {
 }
 
 /** Path of the record on a server. */
-export const migrationFile = serverRecord<Migration>("migration").file;
+export const migrationFile = (stack: string, root = ""): string =>
+  storedPaths(stack, root).record("migration");
 
 /** Returns a shell command that prints a server's record, if any, after the word `migration`. */
 export function showMigration(stack: string, root = ""): string {

@@ -5,7 +5,7 @@ import type { SshError } from "../../runtime/ssh/index.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { BootstrapMarker, StoredQuorumState } from "../gates/bootstrap-marker.js";
 import type { AcquireResult, Holder } from "../gates/lease-scripts.js";
-import type { RecordFound } from "../gates/server-record.js";
+import type { RecordFound, RecordName } from "../gates/server-record.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
 
 /** A network's records outside the Pulumi state: files on its servers, or one ConfigMap in its namespace. */
@@ -30,10 +30,7 @@ export interface RecordStore {
 
 /** A network-wide JSON record. */
 export interface RecordType {
-  /** The stored name: the file name without `.json`, or the ConfigMap key. */
-  readonly name: "hibernation" | "migration" | "revision";
-  /** The descriptions of the read, write and remove operations, for error messages. */
-  readonly operations: Readonly<Record<"read" | "write" | "remove", string>>;
+  readonly name: RecordName;
   /** Timeout of one operation on a server. Default: that of any SSH command. */
   readonly timeoutSeconds?: number;
   /** Treat a file that is not valid JSON as absent. Default: reading it fails. */

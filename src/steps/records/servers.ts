@@ -14,7 +14,7 @@ import {
 } from "../gates/bootstrap-marker.js";
 import { hibernationFile } from "../gates/hibernation.js";
 import { acquireScript, parseAcquireResult, releaseScript } from "../gates/lease-scripts.js";
-import { serverRecord } from "../gates/server-record.js";
+import { parseRecord, readRecordScript, writeRecordScript } from "../gates/server-record.js";
 import type { GateQuorum } from "../specs.js";
 import {
   type Lease,
@@ -33,7 +33,7 @@ export function serverRecordStore(
 ): RecordStore {
   return {
     async acquireLease(lease, seconds) {
-      const responses = await onServers(lease, connections, (names) =>
+      const responses = await onServers(lease, connections, "acquiring the lease", (names) =>
         acquireScript(lease, names, lease.holder, seconds),
       );
       const taken = responses.map(({ server, printed = "" }) => ({ server, ...parseAcquireResult(printed) }));
@@ -41,7 +41,9 @@ export function serverRecordStore(
       return taken;
     },
     async releaseLease(lease) {
-      await onServers(lease, connections, (names) => releaseScript(lease, names, lease.holder));
+      await onServers(lease, connections, "releasing the lease", (names) =>
+        releaseScript(lease, names, lease.holder),
+      );
     },
     readEvents() {
       const file = quote(storedPaths(stack).events);
@@ -62,26 +64,26 @@ export function serverRecordStore(
 }
 
 function fileReplica<Value>(
-  { name, operations, timeoutSeconds, ignoreCorrupt }: RecordType,
+  { name, timeoutSeconds, ignoreCorrupt }: RecordType,
   stack: string,
   server: Host,
   connections: ConnectionPool,
 ): RecordReplica<Value> {
-  const file = serverRecord<Value>(name);
-  const run = (what: string, script: string) => connections.runAsRoot(server, what, script, timeoutSeconds);
+  const run = (action: string, script: string) =>
+    connections.runAsRoot(server, `${action} the ${name} record`, script, timeoutSeconds);
   return {
     name: server.name,
     async read() {
-      const printed = await run(operations.read, file.read(stack));
+      const printed = await run("reading", readRecordScript(name, stack));
       try {
-        return file.parse(printed);
+        return parseRecord(printed);
       } catch (error) {
         if (!ignoreCorrupt) throw error;
-        return file.parse(printed.split("\n", 1).join());
+        return parseRecord(printed.split("\n", 1).join());
       }
     },
     write: (value) =>
-      value ? run(operations.write, file.write(stack, value)) : run(operations.remove, file.forget(stack)),
+      run(value === undefined ? "removing" : "writing", writeRecordScript(name, stack, value)),
   };
 }
 
@@ -150,10 +152,11 @@ function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]):
     if (failure && !failure.unreachable) process.stderr.write(`${failure.reason}\n`);
 }
 
-/** Runs a script on each server with members of the quorums, in parallel. */
+/** Runs a script on each server with members of the quorums, in parallel. @param what used in error messages */
 async function onServers(
   { quorums }: Lease,
   connections: ConnectionPool,
+  what: string,
   script: (quorums: readonly string[]) => string,
 ): Promise<Reply[]> {
   const servers = distinctServers(quorums.flatMap(({ members }) => members));
@@ -164,7 +167,7 @@ async function onServers(
         .map(({ name }) => name);
       const query = async () => ({
         server: server.name,
-        printed: await connections.runAsRoot(server, "acquiring the lease", script(names)),
+        printed: await connections.runAsRoot(server, what, script(names)),
       });
       const seconds = limits.leaseAnswerSeconds;
       const late = {
