@@ -1,4 +1,4 @@
-import type { ConnectionPool } from "./connection-pool.js";
+import { ConnectionPool, type PoolPolicy } from "./connection-pool.js";
 import { dockerPlatform, dockerRuntime } from "./docker/runtime.js";
 import { podPlatform } from "./kubernetes/platform.js";
 import { type HostOrPod, isPod } from "./pod.js";
@@ -12,6 +12,11 @@ export function createRuntime(connections: Pick<ConnectionPool, "to">): Runtime 
         ? (await import("./kubernetes/runtime.js")).podServiceHandle(server, container)
         : dockerRuntime(connections).to({ container, server }),
   };
+}
+
+/** Runs `work` with a runtime and its connections, which are closed afterwards. */
+export function withRuntime<T>(work: (runtime: Runtime, connections: ConnectionPool) => Promise<T>, policy: PoolPolicy = {}): Promise<T> {
+  return ConnectionPool.during((connections) => work(createRuntime(connections), connections), policy);
 }
 
 /** Returns the platform of a server or pod. */

@@ -19,18 +19,6 @@ export interface RunOptions {
   readonly onLine?: (line: string) => void;
 }
 
-/** A process exited with a non-zero status. The message includes its last output lines. */
-class ProcessError extends Error {
-  readonly finished: ProcessResult;
-
-  constructor(argv: readonly string[], finished: ProcessResult) {
-    const last = lastLines(`${finished.stdout}\n${finished.stderr}`, 12);
-    super(`${argv.join(" ")}: exit status ${finished.code}\n${last}`);
-    this.name = "ProcessError";
-    this.finished = finished;
-  }
-}
-
 /** Returns the last `count` non-empty lines, indented by two spaces. */
 export function lastLines(text: string, count: number): string {
   return text
@@ -47,36 +35,31 @@ export function tryRun(
   options: RunOptions = {},
 ): Promise<ProcessResult> {
   const [program, ...args] = argv;
+  const { stdin, timeoutSeconds, onLine } = options;
   return new Promise((resolve) => {
     const child = spawn(program, args, {
       cwd: options.cwd,
       env: { ...process.env, ...options.env },
-      stdio: [options.stdin === undefined ? "ignore" : "pipe", "pipe", "pipe"],
+      stdio: [stdin === undefined ? "ignore" : "pipe", "pipe", "pipe"],
     });
     // Avoid Node's `timeout` option, because it keeps this process alive if the program does not exist.
-    const { timeoutSeconds } = options;
     const timer =
       timeoutSeconds === undefined ? undefined : setTimeout(() => child.kill(), timeoutSeconds * 1000);
-    let stdout = "";
-    let stderr = "";
-    const lines = lineSplitter(options.onLine);
-    child.stdout?.setEncoding("utf8").on("data", (text: string) => {
-      stdout += text;
-      lines(text);
-    });
-    child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      stderr += text;
-      lines(text);
-    });
+    const output = { stdout: "", stderr: "" };
+    const lines = new Lines(/[\r\n]/);
+    for (const stream of ["stdout", "stderr"] as const)
+      child[stream]?.setEncoding("utf8").on("data", (text: string) => {
+        output[stream] += text;
+        if (onLine) for (const line of lines.push(text)) if (line.trim() !== "") onLine(line.trim());
+      });
     child.on("error", (error) => {
       clearTimeout(timer);
-      resolve({ code: 127, stdout, stderr: `${stderr}${error.message}\n` });
+      resolve({ code: 127, ...output, stderr: `${output.stderr}${error.message}\n` });
     });
     child.on("close", (code, signal) => {
       clearTimeout(timer);
-      resolve({ code: code ?? (signal === "SIGKILL" ? 137 : 143), stdout, stderr });
+      resolve({ code: code ?? (signal === "SIGKILL" ? 137 : 143), ...output });
     });
-    const { stdin } = options;
     if (stdin !== undefined && child.stdin) {
       // A process may exit before it has read all its input. Its exit status is still reported.
       child.stdin.on("error", () => undefined);
@@ -86,17 +69,9 @@ export function tryRun(
   });
 }
 
-/** Like {@link tryRun}, but throws {@link ProcessError} unless the status is 0. Returns standard output. */
+/** Like {@link tryRun}, but returns standard output. @throws Error with the last output lines unless the status is 0 */
 export async function run(argv: readonly [string, ...string[]], options: RunOptions = {}): Promise<string> {
-  const finished = await tryRun(argv, options);
-  if (finished.code !== 0) throw new ProcessError(argv, finished);
-  return finished.stdout;
-}
-
-function lineSplitter(onLine: ((line: string) => void) | undefined): (text: string) => void {
-  const lines = new Lines(/[\r\n]/);
-  return (text) => {
-    if (!onLine) return;
-    for (const line of lines.push(text)) if (line.trim() !== "") onLine(line.trim());
-  };
+  const { code, stdout, stderr } = await tryRun(argv, options);
+  if (code === 0) return stdout;
+  throw new Error(`${argv.join(" ")}: exit status ${code}\n${lastLines(`${stdout}\n${stderr}`, 12)}`);
 }

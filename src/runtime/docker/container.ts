@@ -8,6 +8,8 @@ import { type InspectedContainer, toContainerState } from "./inspect.js";
 /** Docker's socket on every server. */
 export const dockerSocket = "/var/run/docker.sock";
 
+type DockerApi = Pick<Connection, "connectUnix">;
+
 /** Number of log lines that a gate shows for a failing service. */
 const logLines = 15;
 
@@ -23,25 +25,23 @@ const healthLines = 3;
  * @throws Error if Docker does not respond.
  */
 export async function containerState(
-  connection: Pick<Connection, "connectUnix">,
+  connection: DockerApi,
   name: string,
 ): Promise<ContainerState> {
   const inspected = await inspect(connection, name);
   return inspected ? toContainerState(inspected) : { status: "absent", restarts: 0 };
 }
 
-async function inspect(
-  connection: Pick<Connection, "connectUnix">,
-  name: string,
-): Promise<InspectedContainer | undefined> {
-  const { status, body } = await httpGet(
-    await connection.connectUnix(dockerSocket),
-    "docker",
-    `/containers/${encodeURIComponent(name)}/json`,
-  );
+function inspect(connection: DockerApi, name: string): Promise<InspectedContainer | undefined> {
+  return getJson(connection, `/containers/${encodeURIComponent(name)}/json`);
+}
+
+/** Sends a GET request to the Docker API. Returns undefined if the object does not exist. */
+async function getJson<T>(connection: DockerApi, path: string): Promise<T | undefined> {
+  const { status, body } = await httpGet(await connection.connectUnix(dockerSocket), "docker", path);
   if (status === 404) return undefined;
   if (status !== 200) throw new Error(`Docker returned ${status}: ${body.trim()}`);
-  return JSON.parse(body) as InspectedContainer;
+  return JSON.parse(body) as T;
 }
 
 /** Returns this service's auxiliary containers with the given role. @throws Error if Docker does not respond */
@@ -55,9 +55,8 @@ export async function listAuxiliaryContainers(
     label: [`${labelKey.network}=${own[labelKey.network]}`, `${labelKey.role}=${role}`],
   });
   const path = `/containers/json?${new URLSearchParams({ all: "1", filters })}`;
-  const { status, body } = await httpGet(await connection.connectUnix(dockerSocket), "docker", path);
-  if (status !== 200) throw new Error(`Docker returned ${status}: ${body.trim()}`);
-  const listed = JSON.parse(body) as { readonly Id: string; readonly Labels: typeof own }[];
+  const listed = await getJson<{ readonly Id: string; readonly Labels: typeof own }[]>(connection, path);
+  if (!listed) throw new Error("Docker cannot list the containers");
   const auxiliaries = await Promise.all(
     listed
       .filter(({ Labels }) => Labels[labelKey.service]?.endsWith(`-${own[labelKey.service]}`))
@@ -92,9 +91,8 @@ export async function runHealthCheck(connection: Connection, name: string): Prom
   const { Id } = JSON.parse(created.body) as { readonly Id: string };
   // The response ends when the command exits.
   await post(`/exec/${Id}/start`, { Detach: false });
-  const { body } = await httpGet(await connection.connectUnix(dockerSocket), "docker", `/exec/${Id}/json`);
-  const { Running, ExitCode } = JSON.parse(body) as { readonly Running: boolean; readonly ExitCode: number };
-  return !Running && ExitCode === 0;
+  const exec = await getJson<Pick<InspectedContainer["State"], "Running" | "ExitCode">>(connection, `/exec/${Id}/json`);
+  return exec?.ExitCode === 0 && !exec.Running;
 }
 
 /** Returns the command that Docker runs for a health check. */

@@ -1,3 +1,4 @@
+import { outputSinks, type OutputSinks } from "./output.js";
 import { connect, type Socket } from "node:net";
 import { type Duplex, Readable } from "node:stream";
 import { limits, noLimit } from "../limits.js";
@@ -5,7 +6,6 @@ import type { BrokerRequest, BrokerResponse } from "./broker.js";
 import { messageOf, SshError } from "./errors.js";
 import { FrameReader, frame, readLine, writeFrame } from "./frames.js";
 import { onAbort } from "./on-abort.js";
-import { CollectedOutput, type Sinks, sinksOf } from "./output.js";
 import { describeTarget, type SshTarget } from "./target.js";
 import type { Connection, ExecOptions, ExecResult } from "./types.js";
 
@@ -57,7 +57,7 @@ async function exec(
     ...(seconds === noLimit ? {} : { timeoutSeconds: seconds }),
     ...(options.env === undefined ? {} : { env: options.env }),
   });
-  const collected = new CollectedOutput(server);
+  const sinks = outputSinks(options, server);
   let unwatch = () => {};
   // The broker stops the command when this client disconnects.
   const cancelled = new Promise<never>((_, reject) => {
@@ -65,10 +65,10 @@ async function exec(
   });
   feed(socket, options.stdin);
   try {
-    const code = await Promise.race([deliver(socket, sinksOf(options, collected)), cancelled]);
+    const code = await Promise.race([deliver(socket, sinks), cancelled]);
     if (code === undefined)
       throw new SshError("lost", `${server}: the SSH broker disconnected while a command was running`);
-    return { code, ...collected.text() };
+    return { code, ...sinks.text() };
   } finally {
     unwatch();
     socket.destroy();
@@ -80,7 +80,7 @@ function aborted(server: string): SshError {
 }
 
 /** Forwards the output with backpressure. Returns the exit status, or undefined if the broker disconnected first. */
-async function deliver(socket: Socket, sinks: Sinks): Promise<number | undefined> {
+async function deliver(socket: Socket, sinks: OutputSinks): Promise<number | undefined> {
   const reader = new FrameReader();
   const pieces = socket[Symbol.asyncIterator]();
   for (;;) {

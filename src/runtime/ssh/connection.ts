@@ -8,7 +8,6 @@ import { ChannelStream } from "./channel-stream.js";
 import { messageOf, SshError } from "./errors.js";
 import { onAbort } from "./on-abort.js";
 import { quote } from "./quote.js";
-import { Semaphore } from "./semaphore.js";
 import { attach, type Streams } from "./streams.js";
 import type { ExecOptions, ExecResult } from "./types.js";
 
@@ -254,5 +253,29 @@ export class SshConnection {
       clearTimeout(timer);
       release();
     }
+  }
+}
+
+/** A first-in, first-out counting semaphore. */
+class Semaphore {
+  #free: number;
+  readonly #waiting: (() => void)[] = [];
+
+  constructor(count: number) {
+    this.#free = count;
+  }
+
+  /** Waits for a slot. Call the returned function to release it. */
+  async take(): Promise<() => void> {
+    if (this.#free > 0) this.#free -= 1;
+    else await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    let given = false;
+    return () => {
+      if (given) return;
+      given = true;
+      const next = this.#waiting.shift();
+      if (next === undefined) this.#free += 1;
+      else next();
+    };
   }
 }

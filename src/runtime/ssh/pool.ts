@@ -5,7 +5,7 @@ import { connect } from "./connect.js";
 import { SshConnection } from "./connection.js";
 import { isRetryable, SshError } from "./errors.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
-import type { Connection, ExecOptions, ExecResult } from "./types.js";
+import type { Connection } from "./types.js";
 
 /** The retry policy for connecting to a server. */
 export interface DialPolicy {
@@ -30,22 +30,15 @@ export interface ConnectionOptions extends DialPolicy {
  */
 export class SshPool {
   readonly #connections = new Map<string, Promise<SshConnection>>();
-  readonly #handshakes = new Map<string, number>();
   readonly #stop = new AbortController();
-
-  /** Number of finished handshakes so far, by server. */
-  get handshakes(): ReadonlyMap<string, number> {
-    return this.#handshakes;
-  }
 
   /** Returns a handle that connects on first use. It lasts as long as the pool, so closing it has no effect. */
   link(target: SshTarget, options: ConnectionOptions = {}): Connection {
     const now = () => this.connection(target, options);
     return {
-      exec: async (command: string, exec?: ExecOptions): Promise<ExecResult> =>
-        (await now()).exec(command, exec),
-      connectTcp: async (host: string, port: number): Promise<Duplex> => (await now()).connectTcp(host, port),
-      connectUnix: async (path: string): Promise<Duplex> => (await now()).connectUnix(path),
+      exec: async (command, exec) => (await now()).exec(command, exec),
+      connectTcp: async (host, port) => (await now()).connectTcp(host, port),
+      connectUnix: async (path) => (await now()).connectUnix(path),
       close: async () => {},
     };
   }
@@ -60,13 +53,12 @@ export class SshPool {
       if (this.#connections.get(key) === known) this.#connections.delete(key);
       return this.connection(target, options);
     }
-    const created = this.#dial(target, options, () => {
+    const forget = () => {
       if (this.#connections.get(key) === created) this.#connections.delete(key);
-    });
+    };
+    const created = this.#dial(target, options, forget);
     this.#connections.set(key, created);
-    created.catch(() => {
-      if (this.#connections.get(key) === created) this.#connections.delete(key);
-    });
+    created.catch(forget);
     return created;
   }
 
@@ -102,7 +94,11 @@ export class SshPool {
 
   async #through(jump: SshTarget, target: SshTarget, options: ConnectionOptions): Promise<Duplex> {
     const connection = await this.connection(jump, jumpOptions(options));
-    return connection.connectTcp(target.host, target.port).catch(viaJump(target));
+    return connection.connectTcp(target.host, target.port).catch((cause: unknown) => {
+      if (!(cause instanceof SshError) || !["channel", "timeout"].includes(cause.failure)) throw cause;
+      // A failed forward on the jump host means that the target is unreachable.
+      throw new SshError("unreachable", `${describeTarget(target)}: cannot be reached: ${cause.message}`, { cause });
+    });
   }
 
   async #dialOnce(target: SshTarget, options: ConnectionOptions, closed: () => void): Promise<SshConnection> {
@@ -113,9 +109,7 @@ export class SshPool {
       ...(options.perDialSeconds === undefined ? {} : { timeoutSeconds: options.perDialSeconds }),
       ...(sock === undefined ? {} : { sock }),
     });
-    const server = describeTarget(target);
-    this.#handshakes.set(server, (this.#handshakes.get(server) ?? 0) + 1);
-    return new SshConnection(client, server, closed);
+    return new SshConnection(client, describeTarget(target), closed);
   }
 }
 
@@ -123,17 +117,6 @@ export class SshPool {
 function jumpOptions({ credentials, jumpCredentials, ...policy }: ConnectionOptions): ConnectionOptions {
   const login = jumpCredentials ?? credentials;
   return login === undefined ? policy : { ...policy, credentials: login };
-}
-
-/** Returns a `catch` handler that reports a failed forward on the jump host as an unreachable target server. */
-function viaJump(target: SshTarget): (error: unknown) => never {
-  return (error) => {
-    if (error instanceof SshError && (error.failure === "channel" || error.failure === "timeout"))
-      throw new SshError("unreachable", `${describeTarget(target)}: cannot be reached: ${error.message}`, {
-        cause: error,
-      });
-    throw error;
-  };
 }
 
 /**

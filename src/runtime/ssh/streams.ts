@@ -1,7 +1,7 @@
+import { outputSinks } from "./output.js";
 import { constants } from "node:os";
 import { Readable } from "node:stream";
 import type { ClientChannel } from "ssh2";
-import { CollectedOutput, sinksOf } from "./output.js";
 import type { ExecOptions, ExecResult } from "./types.js";
 
 /** The output and status of a started command. */
@@ -24,12 +24,11 @@ export function attach(
     code = status ?? 128 + (constants.signals[signal as NodeJS.Signals] ?? 127);
   });
   channel.on("error", () => {});
-  const collected = new CollectedOutput(server);
-  const sinks = sinksOf(options, collected);
+  const sinks = outputSinks(options, server);
   deliver(channel, sinks.stdout, stop);
   deliver(channel.stderr, sinks.stderr, stop);
   feed(channel, options.stdin);
-  return { code: () => code, text: () => collected.text() };
+  return { code: () => code, text: sinks.text };
 }
 
 /** Forwards incoming data, and pauses the stream while the receiver is busy. */
