@@ -15,7 +15,10 @@ export function createRuntime(connections: Pick<ConnectionPool, "to">): Runtime 
 }
 
 /** Runs `work` with a runtime and its connections, which are closed afterwards. */
-export function withRuntime<T>(work: (runtime: Runtime, connections: ConnectionPool) => Promise<T>, policy: PoolPolicy = {}): Promise<T> {
+export function withRuntime<T>(
+  work: (runtime: Runtime, connections: ConnectionPool) => Promise<T>,
+  policy: PoolPolicy = {},
+): Promise<T> {
   return ConnectionPool.during((connections) => work(createRuntime(connections), connections), policy);
 }
 

@@ -1,3 +1,4 @@
+import { shortReason } from "./exchange.js";
 /** The time at which a wait times out. */
 export class Deadline {
   readonly seconds: number;
@@ -48,6 +49,11 @@ export async function poll<T>(
 
 /** The result of one attempt: the value, or the state observed instead. */
 export type Attempt<T> = { readonly done: T } | { readonly instead: string };
+
+/** Converts the error of a request to a failed attempt. */
+export function failedAttempt(error: unknown): { readonly instead: string } {
+  return { instead: shortReason(error) };
+}
 
 /** Polls with backoff (250 ms to 2 s) until an attempt succeeds. @throws TimeoutError */
 export async function pollUntil<T>(

@@ -1,7 +1,7 @@
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
-import type { QuorumProbe } from "./gates/quorum-probe.js";
+import type { QuorumProbe } from "./gates/observe-members.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";

@@ -3,7 +3,7 @@ import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
 import { fabricSteps } from "./fabric/index.js";
 import { fiscoSteps } from "./fisco/index.js";
-import type { QuorumProbe } from "./gates/quorum-probe.js";
+import type { QuorumProbe } from "./gates/observe-members.js";
 import type { NetworkSteps } from "./network-type.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";

@@ -1,5 +1,5 @@
 import { limits } from "../../../src/runtime/limits.js";
-import { CollectedOutput } from "../../../src/runtime/ssh/output.js";
+import { outputSinks } from "../../../src/runtime/ssh/output.js";
 import type { SshPool } from "../../../src/runtime/ssh/pool.js";
 import { describeTarget } from "../../../src/runtime/ssh/target.js";
 import type { Connection } from "../../../src/runtime/ssh/types.js";
@@ -33,7 +33,7 @@ async function runRemotely(pool: SshPool, run: Run): Promise<CommandOutcome> {
   const environment = run.inputs.textMap("environment") ?? {};
   await checkEnvironment(conn, server(connection), environment);
   const stdin = run.inputs.text("stdin");
-  const collected = new CollectedOutput(server(connection));
+  const collected = outputSinks({}, server(connection));
   const { code } = await conn.exec(run.command, {
     env: { ...run.previous, ...environment },
     signal: run.operation.signal,

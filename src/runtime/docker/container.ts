@@ -24,10 +24,7 @@ const healthLines = 3;
  * the Docker CLI that often would use more CPU than the container does.
  * @throws Error if Docker does not respond.
  */
-export async function containerState(
-  connection: DockerApi,
-  name: string,
-): Promise<ContainerState> {
+export async function containerState(connection: DockerApi, name: string): Promise<ContainerState> {
   const inspected = await inspect(connection, name);
   return inspected ? toContainerState(inspected) : { status: "absent", restarts: 0 };
 }
@@ -91,7 +88,10 @@ export async function runHealthCheck(connection: Connection, name: string): Prom
   const { Id } = JSON.parse(created.body) as { readonly Id: string };
   // The response ends when the command exits.
   await post(`/exec/${Id}/start`, { Detach: false });
-  const exec = await getJson<Pick<InspectedContainer["State"], "Running" | "ExitCode">>(connection, `/exec/${Id}/json`);
+  const exec = await getJson<Pick<InspectedContainer["State"], "Running" | "ExitCode">>(
+    connection,
+    `/exec/${Id}/json`,
+  );
   return exec?.ExitCode === 0 && !exec.Running;
 }
 

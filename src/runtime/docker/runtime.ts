@@ -6,7 +6,13 @@ import type { Action, ActionTarget, Platform, Runtime, ServiceHandle } from "../
 import { dockerOf, outputOf, rootShell } from "../shell.js";
 import { type Connection, commandLine, describeTarget } from "../ssh/index.js";
 import { quote } from "../ssh/quote.js";
-import { containerState, failedHealthCheck, lastLogLines, listAuxiliaryContainers, runHealthCheck } from "./container.js";
+import {
+  containerState,
+  failedHealthCheck,
+  lastLogLines,
+  listAuxiliaryContainers,
+  runHealthCheck,
+} from "./container.js";
 import { dockerLogs } from "./logs.js";
 
 /** Returns the runtime for Docker containers, accessed over SSH. */

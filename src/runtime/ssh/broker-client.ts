@@ -1,4 +1,3 @@
-import { outputSinks, type OutputSinks } from "./output.js";
 import { connect, type Socket } from "node:net";
 import { type Duplex, Readable } from "node:stream";
 import { limits, noLimit } from "../limits.js";
@@ -6,6 +5,7 @@ import type { BrokerRequest, BrokerResponse } from "./broker.js";
 import { messageOf, SshError } from "./errors.js";
 import { FrameReader, frame, readLine, writeFrame } from "./frames.js";
 import { onAbort } from "./on-abort.js";
+import { type OutputSinks, outputSinks } from "./output.js";
 import { describeTarget, type SshTarget } from "./target.js";
 import type { Connection, ExecOptions, ExecResult } from "./types.js";
 

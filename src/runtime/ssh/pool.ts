@@ -97,7 +97,9 @@ export class SshPool {
     return connection.connectTcp(target.host, target.port).catch((cause: unknown) => {
       if (!(cause instanceof SshError) || !["channel", "timeout"].includes(cause.failure)) throw cause;
       // A failed forward on the jump host means that the target is unreachable.
-      throw new SshError("unreachable", `${describeTarget(target)}: cannot be reached: ${cause.message}`, { cause });
+      throw new SshError("unreachable", `${describeTarget(target)}: cannot be reached: ${cause.message}`, {
+        cause,
+      });
     });
   }
 

@@ -1,7 +1,7 @@
-import { outputSinks } from "./output.js";
 import { constants } from "node:os";
 import { Readable } from "node:stream";
 import type { ClientChannel } from "ssh2";
+import { outputSinks } from "./output.js";
 import type { ExecOptions, ExecResult } from "./types.js";
 
 /** The output and status of a started command. */

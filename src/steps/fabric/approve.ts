@@ -1,47 +1,44 @@
 import { pollUntil } from "../../runtime/poll.js";
 import { desiredDefinition } from "../../topology/fabric/definition.js";
-import type { Step } from "../step.js";
 import { approveAction } from "./actions.js";
 import { retryableFailures } from "./failures.js";
 import { approve, queryApproved, queryCommitted, usesPackage } from "./lifecycle.js";
-import { OrganizationClient } from "./organization-client.js";
-import type { ApproveSpec, Secrets } from "./specs.js";
+import { adminStep } from "./organization-client.js";
+import type { ApproveSpec } from "./specs.js";
 
 /** Approves the definition for the organisation, unless it is already approved with the same package. */
-export const approveChaincode: Step<ApproveSpec, Secrets> = {
-  run({ place, channel, chaincode, packageId, peer: node }, secrets) {
+export const approveChaincode = adminStep(
+  async (client, { place, channel, chaincode, packageId, peer: node }: ApproveSpec) => {
     const { mspId, tlsCaCertificate } = place.organization;
     const own = { mspId, node, tlsCaCertificate };
     const desired = { ...desiredDefinition(chaincode), packageId };
-    return OrganizationClient.use(place, secrets, async (client) => {
-      let sent = false;
-      await pollUntil(client.deadline, `the approval of ${chaincode.name}`, async () => {
-        const [committed, approved] = await Promise.all([
-          queryCommitted(client, own, channel, chaincode.name),
-          queryApproved(client, own, channel, chaincode),
-        ]);
-        const action = approveAction(desired, {
-          committed,
-          approved: approved === "lost" ? undefined : approved,
-        });
-        if (action.action === "nothing") return { done: true };
-        if (action.action === "refuse") throw client.error(`chaincode ${chaincode.name}`, action.reason);
-        if (approved === "lost") {
-          const inForce = committed?.sequence === desired.sequence;
-          if (inForce && (await usesPackage(client, own, channel, { name: chaincode.name, packageId })))
-            return { done: true };
-          throw client.error(
-            `${node.name} was rebuilt and lacks the approval of ${chaincode.name} at sequence ${desired.sequence}, so it cannot change that approval`,
-            `if the organisation has another peer, run pulumi up again in a few minutes${inForce ? `; otherwise set sequence: ${desired.sequence + 1}` : ""}`,
-          );
-        }
-        sent = true;
-        const refused = await approve(client, own, channel, chaincode, packageId);
-        if (refused && !retryableFailures.includes(refused.failure))
-          throw client.error(`approving ${chaincode.name}`, refused.reason);
-        return { instead: refused?.reason ?? "the approval is not visible yet" };
+    let sent = false;
+    await pollUntil(client.deadline, `the approval of ${chaincode.name}`, async () => {
+      const [committed, approved] = await Promise.all([
+        queryCommitted(client, own, channel, chaincode.name),
+        queryApproved(client, own, channel, chaincode),
+      ]);
+      const action = approveAction(desired, {
+        committed,
+        approved: approved === "lost" ? undefined : approved,
       });
-      return { approved: sent ? "now" : "before" };
+      if (action.action === "nothing") return { done: true };
+      if (action.action === "refuse") throw client.error(`chaincode ${chaincode.name}`, action.reason);
+      if (approved === "lost") {
+        const inForce = committed?.sequence === desired.sequence;
+        if (inForce && (await usesPackage(client, own, channel, { name: chaincode.name, packageId })))
+          return { done: true };
+        throw client.error(
+          `${node.name} was rebuilt and lacks the approval of ${chaincode.name} at sequence ${desired.sequence}, so it cannot change that approval`,
+          `if the organisation has another peer, run pulumi up again in a few minutes${inForce ? `; otherwise set sequence: ${desired.sequence + 1}` : ""}`,
+        );
+      }
+      sent = true;
+      const refused = await approve(client, own, channel, chaincode, packageId);
+      if (refused && !retryableFailures.includes(refused.failure))
+        throw client.error(`approving ${chaincode.name}`, refused.reason);
+      return { instead: refused?.reason ?? "the approval is not visible yet" };
     });
+    return { approved: sent ? "now" : "before" };
   },
-};
+);

@@ -1,17 +1,7 @@
-import type { ServiceHandle } from "../../runtime/runtime.js";
 import { type BftResponse, type BftView, bftRules } from "../../topology/fabric/ordering/bft/quorum-rules.js";
 import { tlsExpiry } from "../gates/client-port.js";
-import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
-import type { GateMember } from "../specs.js";
-import { byLabel, queryFabricNode, readHeights, unreachableResponse } from "./ledger.js";
-
-/** Queries a BFT orderer for its heights and the channels in which it is a consenter. Never throws. */
-function queryBftConsenter(service: ServiceHandle, member: GateMember): Promise<MemberResponse<BftResponse>> {
-  return queryFabricNode(service, member, async (metrics) => ({
-    heights: readHeights(metrics),
-    consents: readBftConsents(metrics),
-  }));
-}
+import type { QuorumProbe } from "../gates/observe-members.js";
+import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
 
 /**
  * Parses an orderer's metrics and returns its view of each channel in which it is a consenter. The `consensus_BFT`
@@ -38,6 +28,7 @@ function readBftConsents(metrics: string): Record<string, BftView> {
 export const bftProbe: QuorumProbe<BftResponse> = {
   rules: bftRules,
   silent: unreachableResponse,
-  query: queryBftConsenter,
+  query: (service, member) =>
+    queryFabricNode(service, member, (metrics) => ({ consents: readBftConsents(metrics) })),
   expiry: tlsExpiry,
 };

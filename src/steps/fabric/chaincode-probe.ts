@@ -1,7 +1,7 @@
 import type { HostOrPod } from "../../runtime/pod.js";
 import { asUser } from "./as-user.js";
-import { callOf } from "./calls.js";
 import type { RequestFailure } from "./organization-client.js";
+import { callOf } from "./peers.js";
 import type { Call, OperatedOrganization, Operations } from "./specs.js";
 import { targetsIn } from "./targets.js";
 

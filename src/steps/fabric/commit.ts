@@ -1,29 +1,24 @@
 import { type Attempt, pollUntil } from "../../runtime/poll.js";
 import { type Definition, desiredDefinition, initRequired } from "../../topology/fabric/definition.js";
-import type { Step } from "../step.js";
 import { commitAction } from "./actions.js";
-import { callOf } from "./calls.js";
 import { type Failure, retryableFailures } from "./failures.js";
 import { commit, queryCommitReadiness, queryCommitted } from "./lifecycle.js";
-import { OrganizationClient } from "./organization-client.js";
-import type { CommitSpec, Secrets } from "./specs.js";
+import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { callOf } from "./peers.js";
+import type { CommitSpec } from "./specs.js";
 import { firstPeers, type Target } from "./targets.js";
 
 /** Commits the definition once all organisations have approved it, then calls `init` if it was never called. */
-export const commitChaincode: Step<CommitSpec, Secrets> = {
-  run(spec, secrets) {
-    return OrganizationClient.use(spec.place, secrets, async (client) => {
-      const endorsers = firstPeers(spec.organizations);
-      const { mspId } = spec.place.organization;
-      const own = endorsers.find((one) => one.mspId === mspId);
-      if (!own) throw client.error(`no peer of ${mspId} in the channel`);
-      const committed = await commitOnce(client, spec, own, endorsers);
-      await Promise.all(endorsers.map((one) => waitForCommittedSequence(client, spec, one)));
-      const initialized = await initializeOnce(client, spec, own, endorsers);
-      return { committed, initialized };
-    });
-  },
-};
+export const commitChaincode = adminStep(async (client, spec: CommitSpec) => {
+  const endorsers = firstPeers(spec.organizations);
+  const { mspId } = spec.place.organization;
+  const own = endorsers.find((one) => one.mspId === mspId);
+  if (!own) throw client.error(`no peer of ${mspId} in the channel`);
+  const committed = await commitOnce(client, spec, own, endorsers);
+  await Promise.all(endorsers.map((one) => waitForCommittedSequence(client, spec, one)));
+  const initialized = await initializeOnce(client, spec, own, endorsers);
+  return { committed, initialized };
+});
 
 async function commitOnce(
   client: OrganizationClient,

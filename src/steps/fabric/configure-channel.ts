@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { channelRoot, configOf, planChanges } from "../../topology/fabric/blocks/index.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
@@ -16,9 +15,7 @@ export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecret
   run(spec, secrets) {
     const last = process.env.PULUMI_COMMAND_STDOUT;
     const applied = last ? (JSON.parse(last) as Applied) : undefined;
-    return ConnectionPool.during((connections) =>
-      updateChannel(spec, secrets, applied, createRuntime(connections)),
-    );
+    return withRuntime((runtime) => updateChannel(spec, secrets, applied, runtime));
   },
 };
 

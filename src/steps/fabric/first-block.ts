@@ -1,32 +1,32 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
-import { shortReason } from "../../runtime/exchange.js";
-import { type Attempt, Deadline, pollUntil } from "../../runtime/poll.js";
-import { readBlock } from "../../topology/fabric/blocks/index.js";
+import { randomBytes } from "node:crypto";
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { type Attempt, Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
+import { genesisBlock, readBlock } from "../../topology/fabric/blocks/index.js";
 import type { Step } from "../step.js";
 import { ChannelReader } from "./channel-reader.js";
-import { genesis } from "./genesis.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
-import type { ConfigureChannelSecrets, FirstBlockSpec } from "./specs.js";
+import type { ConfigureChannelSecrets, FirstBlockSpec, GenesisSpec } from "./specs.js";
+
+/** Creates the genesis block of a new network. Every run creates a different block, so the result must be stored. */
+export const genesis: Step<GenesisSpec> = {
+  async run(spec) {
+    const block = genesisBlock(spec.genesis, { timestamp: new Date(), nonce: randomBytes(24) });
+    return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
+  },
+};
 
 /** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
 export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">> = {
   run: (spec, { sender }) =>
-    ConnectionPool.during(async (connections) => {
-      const runtime = createRuntime(connections);
+    withRuntime(async (runtime) => {
       const { channel } = spec.genesis;
       const deadline = new Deadline(spec.deadlineSeconds);
       const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, sender, runtime));
-      const found = await pollUntil(
-        deadline,
-        `the orderers to report whether ${channel} exists`,
-        async () => {
-          try {
-            return firstDeliveredBlock(await Promise.all(clients.map((client) => client.block(channel, 0))));
-          } catch (error) {
-            return { instead: shortReason(error) };
-          }
-        },
+      const found = await pollUntil(deadline, `the orderers to report whether ${channel} exists`, () =>
+        Promise.all(clients.map((client) => client.block(channel, 0))).then(
+          firstDeliveredBlock,
+          failedAttempt,
+        ),
       );
       if (found === "none") return genesis.run(spec, {});
       const block = await new ChannelReader({ channel }, clients, deadline).genesisBlock();
@@ -46,10 +46,8 @@ export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
 
 export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "sender">> = {
   run: ({ channel, created, recorded, orderers, deadlineSeconds }, { sender }) =>
-    ConnectionPool.during(async (connections) => {
-      const clients = orderers.map(
-        (orderer) => new OrdererClient(orderer, sender, createRuntime(connections)),
-      );
+    withRuntime(async (runtime) => {
+      const clients = orderers.map((orderer) => new OrdererClient(orderer, sender, runtime));
       const reader = new ChannelReader({ channel }, clients, new Deadline(deadlineSeconds));
       const block = await reader.genesisBlock(recorded ?? created);
       const hash = block ? readBlock(block).hash : created;

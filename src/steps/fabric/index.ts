@@ -9,10 +9,11 @@ export const fabricSteps: NetworkSteps = {
     "couchdb-ready": async () => (await import("./couchdb.js")).couchdbReady,
     "kafka-rights": async () => (await import("./kafka-acls.js")).kafkaAcls,
     "kafka-partitions": async () => (await import("./kafka-partitions.js")).kafkaPartitions,
-    founding: async () => (await import("./genesis-settings.js")).genesisSettingsStep,
+    // Records when the network was created. Pulumi stores the step's input, which holds the genesis settings.
+    founding: async () => ({ run: async () => ({ at: new Date().toISOString() }) }),
     migrated: async () => (await import("./migrated.js")).migrated,
     "no-system-channel": async () => (await import("./no-system-channel.js")).noSystemChannel,
-    genesis: async () => (await import("./genesis.js")).genesis,
+    genesis: async () => (await import("./first-block.js")).genesis,
     "first-block": async () => (await import("./first-block.js")).firstBlock,
     "genesis-hash": async () => (await import("./first-block.js")).genesisHash,
     channel: async () => (await import("./channel.js")).channel,

@@ -1,31 +1,26 @@
 import { Deadline, pollUntil, sleep } from "../../runtime/poll.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
-import type { Step } from "../step.js";
 import { joinAction } from "./actions.js";
-import { OrganizationClient } from "./organization-client.js";
+import { adminStep, type OrganizationClient } from "./organization-client.js";
 import { joinedChannels, payloadOf, queryPeerHeight, systemCall } from "./peers.js";
-import type { JoinSpec, Secrets } from "./specs.js";
+import type { JoinSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
-export const join: Step<JoinSpec, Secrets> = {
-  run({ place, channel, genesisHash, peers }, secrets) {
-    return OrganizationClient.use(place, secrets, async (client) => {
-      const block = await client.reader({ channel, genesisHash }).genesisBlock();
-      if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
-      const goal = await client.orderedHeight(channel);
-      const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
-        const { name } = target.node;
-        const ledger = await readPeerGenesisHash(client, target, channel);
-        const action = joinAction({ ledger, orderers: readBlock(block).hash });
-        if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
-        if (action.action === "join") await joinPeer(client, target, block);
-        return [name, await catchUp(client, target, channel, goal)] as const;
-      });
-      return { heights: Object.fromEntries(await Promise.all(joined)) };
-    });
-  },
-};
+export const join = adminStep(async (client, { place, channel, genesisHash, peers }: JoinSpec) => {
+  const block = await client.reader({ channel, genesisHash }).genesisBlock();
+  if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
+  const goal = await client.orderedHeight(channel);
+  const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
+    const { name } = target.node;
+    const ledger = await readPeerGenesisHash(client, target, channel);
+    const action = joinAction({ ledger, orderers: readBlock(block).hash });
+    if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
+    if (action.action === "join") await joinPeer(client, target, block);
+    return [name, await catchUp(client, target, channel, goal)] as const;
+  });
+  return { heights: Object.fromEntries(await Promise.all(joined)) };
+});
 
 /** Waits for the peer to catch up, because later steps query it. Each new block resets the deadline. */
 async function catchUp(

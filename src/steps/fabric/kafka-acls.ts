@@ -1,10 +1,9 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
-import { exchange } from "../../runtime/exchange.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { type GateSecrets, openClientPort, withClient } from "../gates/client-port.js";
+import { type GateSecrets, withClient } from "../gates/client-port.js";
 import type { Step } from "../step.js";
-import { encodeArray, encodeRequest, encodeString, responseLength, responseTo } from "./kafka-wire.js";
+import { send } from "./kafka.js";
+import { encodeArray, encodeRequest, encodeString, responseTo } from "./kafka-wire.js";
 import type { KafkaAclsSpec } from "./specs.js";
 
 /** CreateAcls, version 1. Creating an existing ACL is not an error. */
@@ -59,14 +58,12 @@ export function readCreateAclsResponse(bytes: Buffer, correlation: number): void
 /** Restricts the brokers' clients with ACLs. See {@link KafkaAclsSpec}. */
 export const kafkaAcls: Step<KafkaAclsSpec, GateSecrets> = {
   run: (spec, secrets) =>
-    ConnectionPool.during(async (connections) => {
-      const runtime = createRuntime(connections);
+    withRuntime(async (runtime) => {
       const problems: string[] = [];
       // Any broker can write the ACLs for the whole cluster.
       for (const member of withClient(spec, secrets).members) {
         try {
-          const broker = await openClientPort(await runtime.to(member), member);
-          readCreateAclsResponse(await exchange(broker, createAclsRequest(1), responseLength), 1);
+          readCreateAclsResponse(await send(await runtime.to(member), member, createAclsRequest(1)), 1);
           return { rights: clientAcls.length };
         } catch (error) {
           problems.push(`${member.name}: ${messageOf(error)}`);

@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { agreedPartitions, type Partition } from "../../topology/fabric/ordering/kafka/broker-rules.js";
@@ -21,8 +20,7 @@ import type { KafkaPartitionsSpec } from "./specs.js";
  */
 export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
   run: (spec, secrets) =>
-    ConnectionPool.during(async (connections) => {
-      const runtime = createRuntime(connections);
+    withRuntime(async (runtime) => {
       const quorum = withClient(spec.quorum, secrets);
       for (let moved = 0; ; moved += 1) {
         const { controller, partitions } = await waitForStableReplicas(quorum, runtime);

@@ -7,7 +7,7 @@ import {
   type Partition,
 } from "../../topology/fabric/ordering/kafka/broker-rules.js";
 import { mutualTlsExpiry, openClientPort } from "../gates/client-port.js";
-import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
+import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 import { encodeArray, encodeRequest, encodeString, int32, responseLength, responseTo } from "./kafka-wire.js";
 

@@ -8,7 +8,7 @@ import {
   peerRules,
 } from "../../topology/fabric/quorums/ledgers.js";
 import { tlsExpiry } from "../gates/client-port.js";
-import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
+import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 import { probeTls } from "../tls-over.js";
 
@@ -23,10 +23,7 @@ function queryOrderer(service: ServiceHandle, member: GateMember): Promise<Membe
     const waiting = channelsNotConnected(metrics);
     // These metrics are updated only once a minute, so also check the log since the last start.
     const done = waiting.length === 0 ? [] : readStarted(await service.searchLog(started));
-    return {
-      heights: readHeights(metrics),
-      starting: waiting.filter((channel) => !done.includes(channel)),
-    };
+    return { starting: waiting.filter((channel) => !done.includes(channel)) };
   });
 }
 
@@ -43,33 +40,27 @@ export async function queryPeer(
   } catch (error) {
     return { ...unreachableResponse, problem: shortReason(error) };
   }
-  return queryFabricNode(service, member, async (metrics) => ({
-    heights: readHeights(metrics),
+  return queryFabricNode(service, member, (metrics) => ({
     peersKnown: byLabel(metrics, "gossip_membership_total_peers_known", "channel"),
   }));
 }
 
-/** Checks that a node's client port accepts connections, and parses its metrics with `read`. Never throws. */
-export async function queryFabricNode<Read extends Pick<LedgerResponse, "heights">>(
+/** Checks that a node's client port accepts connections, and parses its heights and, with `read`, other metrics. Never throws. */
+export async function queryFabricNode<Read>(
   service: ServiceHandle,
   member: GateMember,
-  read: (metrics: string) => Promise<Read>,
-): Promise<MemberResponse<LedgerResponse> | (Read & Pick<LedgerResponse, "serves">)> {
+  read: (metrics: string) => Read | Promise<Read>,
+): Promise<MemberResponse<LedgerResponse> | (Read & MemberResponse<LedgerResponse>)> {
   if (!member.operations)
     throw new Error(`${member.name} has no operations endpoint, which its gate requires`);
   const { host, port } = member.operations;
   try {
     (await service.dial(member.server.address, member.port)).destroy();
     const { status, body } = await httpGet(await service.dial(host, port), host, "/metrics");
-    if (status !== 200)
-      return {
-        serves: false,
-        heights: {},
-        problem: `/metrics returned ${status}; is the metrics provider prometheus?`,
-      };
-    return { serves: true, ...(await read(body)) };
+    if (status !== 200) throw new Error(`/metrics returned ${status}; is the metrics provider prometheus?`);
+    return { serves: true, heights: readHeights(body), ...(await read(body)) };
   } catch (error) {
-    return { serves: false, heights: {}, problem: shortReason(error) };
+    return { ...unreachableResponse, problem: shortReason(error) };
   }
 }
 

@@ -102,6 +102,14 @@ export function commit(
   return client.order(endorsers, lifecycleCall(channel, "CommitChaincodeDefinition", args));
 }
 
+/** Queries the packages that are installed on a peer. */
+export async function queryInstalled(client: OrganizationClient, target: Target) {
+  const call = lifecycleCall("", "QueryInstalledChaincodes", new QueryInstalledChaincodesArgs());
+  const response = await client.queryWithRetry(target, call);
+  const payload = payloadOf(client, target, "the list of installed packages", response);
+  return QueryInstalledChaincodesResult.deserializeBinary(payload).getInstalledChaincodesList();
+}
+
 /** Checks whether a peer runs a committed chaincode from this package. This works even if the approval is `lost`. */
 export async function usesPackage(
   client: OrganizationClient,
@@ -109,13 +117,7 @@ export async function usesPackage(
   channel: string,
   { name, packageId }: { readonly name: string; readonly packageId: string },
 ): Promise<boolean> {
-  const what = "QueryInstalledChaincodes";
-  const response = await client.queryWithRetry(
-    target,
-    lifecycleCall("", what, new QueryInstalledChaincodesArgs()),
-  );
-  return QueryInstalledChaincodesResult.deserializeBinary(payloadOf(client, target, what, response))
-    .getInstalledChaincodesList()
+  return (await queryInstalled(client, target))
     .filter((installed) => installed.getPackageId() === packageId)
     .flatMap((installed) => installed.getReferencesMap().get(channel)?.getChaincodesList() ?? [])
     .some((chaincode) => chaincode.getName() === name);

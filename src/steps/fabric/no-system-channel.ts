@@ -1,7 +1,5 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
-import { shortReason } from "../../runtime/exchange.js";
-import { Deadline, pollUntil } from "../../runtime/poll.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
+import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
 import { stateChange } from "../../topology/fabric/migration/changes.js";
@@ -28,8 +26,7 @@ interface OrdererChannels {
  */
 export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
-    ConnectionPool.during(async (connections) => {
-      const runtime = createRuntime(connections);
+    withRuntime(async (runtime) => {
       const reported: OrdererChannels[] = [];
       for (const orderer of spec.orderers) {
         const admin = adminPortOf(orderer, secrets.clients, runtime);
@@ -60,14 +57,9 @@ export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets>
         await waitUntilHealthy();
         process.stderr.write(`removing ${orderer.name} from ${system}\n`);
         // The orderer responds only after its channels have restarted, which can exceed the request timeout.
-        await pollUntil(new Deadline(deadlineSeconds), `${orderer.name} to leave ${system}`, async () => {
-          try {
-            await admin.leave(system);
-            return { done: true };
-          } catch (error) {
-            return { instead: shortReason(error) };
-          }
-        });
+        await pollUntil(new Deadline(deadlineSeconds), `${orderer.name} to leave ${system}`, () =>
+          admin.leave(system).then((done) => ({ done }), failedAttempt),
+        );
       }
       if (withSystemChannel.length > 0) await waitUntilHealthy();
       return { orderers: quorum.members.map(({ name }) => name) };

@@ -1,8 +1,6 @@
 import { randomBytes } from "node:crypto";
-import type { Duplex } from "node:stream";
 import { type common, gateway, peer } from "@hyperledger/fabric-protos";
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
 import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
@@ -20,9 +18,9 @@ import {
   unexpectedLifecycleWrites,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
+import type { Step } from "../step.js";
 import { tlsOver } from "../tls-over.js";
 import { ChannelReader } from "./channel-reader.js";
-import { AdminError, logsHint } from "./errors.js";
 import { classify, type Failure } from "./failures.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { AdminContext, FabricNode, PinnedChannel, Secrets } from "./specs.js";
@@ -63,14 +61,14 @@ export class OrganizationClient {
     this.#runtime = runtime;
   }
 
-  /** Runs `work` as an identity, then closes all connections. @throws AdminError, SshError */
+  /** Runs `work` as an identity, then closes all connections. @throws Error, SshError */
   static use<T>(
     place: AdminContext,
     identity: Secrets,
     work: (client: OrganizationClient) => Promise<T>,
   ): Promise<T> {
-    return ConnectionPool.during(async (connections) => {
-      const client = new OrganizationClient(place, identity, createRuntime(connections));
+    return withRuntime(async (runtime) => {
+      const client = new OrganizationClient(place, identity, runtime);
       try {
         return await work(client);
       } catch (error) {
@@ -80,8 +78,15 @@ export class OrganizationClient {
   }
 
   /** Creates an error that names the organisation and the server. */
-  error(what: string, ...details: readonly string[]): AdminError {
-    return new AdminError(this.place, what, details);
+  error(what: string, ...details: readonly string[]): Error {
+    const { organization, server } = this.place;
+    const title = `${organization.name} on ${platformOf(server).unit} ${server.name}: ${what}`;
+    return new Error([title, ...details].join("\n  "));
+  }
+
+  /** Returns a hint with the command that shows a node's log. */
+  logsHint(node: FabricNode): string {
+    return platformOf(this.place.server).logHint(this.place.stack, node);
   }
 
   /** Evaluates a chaincode call once on this peer. Submits no transaction. */
@@ -100,7 +105,7 @@ export class OrganizationClient {
       const response = await this.query(target, call);
       return "payload" in response || response.failure !== "unreachable"
         ? { done: response }
-        : { instead: `${response.reason} (${logsHint(this.place, target.node)})` };
+        : { instead: `${response.reason} (${this.logsHint(target.node)})` };
     });
   }
 
@@ -130,9 +135,9 @@ export class OrganizationClient {
     if (sent) return sent;
     const evaluated = await Promise.all(
       endorsers.map((one) =>
-        this.#clientOf(one)
-          .commitStatus(call.channel, proposal.transactionId, blockSeconds)
-          .catch((error: unknown) => ({ unseen: `${one.node.name}: ${shortReason(error)}` })),
+        this.#commitStatus(one, call.channel, proposal.transactionId).catch((error: unknown) => ({
+          unseen: `${one.node.name}: ${shortReason(error)}`,
+        })),
       ),
     );
     for (const one of evaluated) {
@@ -175,13 +180,10 @@ export class OrganizationClient {
     return proposalOf(call, this.#identity, { timestamp: new Date(), nonce: randomBytes(24) });
   }
 
-  async #endorse(
-    target: Target,
-    proposal: ReturnType<typeof proposalOf>,
-    seconds: number,
-  ): Promise<Endorsed> {
+  async #endorse(target: Target, { signed }: Proposal, seconds: number): Promise<Endorsed> {
     try {
-      const response = await this.#clientOf(target).endorse(proposal, seconds);
+      const bytes = await this.#callPeer(target, "/protos.Endorser/ProcessProposal", signed, seconds);
+      const response = peer.ProposalResponse.deserializeBinary(bytes);
       const { status, message } = response.getResponse()?.toObject() ?? { status: 500, message: "no result" };
       // Fabric treats a status of 400 or above as an error.
       return status < 400 ? { response } : { refused: { failure: classify(message), reason: message } };
@@ -198,21 +200,35 @@ export class OrganizationClient {
   ): Promise<RequestFailure | undefined> {
     const how = { deadline: this.deadline, what, first: this.#turn };
     this.#turn += 1;
-    const response = await sendToAnyOrderer(
-      this.#orderers(),
-      how,
-      async (one) => (await send(one)) ?? "taken",
-    );
-    if (response === "taken" || response instanceof Uint8Array) return undefined;
+    const response = await sendToAnyOrderer(this.#orderers(), how, send);
+    if (!response) return undefined;
     const reason = `${response.status} ${response.info}`.trim();
     return { failure: classify(reason), reason };
   }
 
-  #clientOf(target: Target): PeerClient {
-    return new PeerClient(target, this.#identity, async () => {
-      const { address, port } = target.node;
-      return (await this.#runtime.to(this.#located(target.node))).dial(address, port);
-    });
+  /** Waits until a peer has committed a transaction. @returns Fabric's validation code, e.g. `VALID` */
+  async #commitStatus(target: Target, channel: string, transactionId: string): Promise<string> {
+    const request = new gateway.CommitStatusRequest();
+    request.setChannelId(channel);
+    request.setTransactionId(transactionId);
+    request.setIdentity(creatorOf(this.#identity));
+    const bytes = request.serializeBinary();
+    const envelope = new gateway.SignedCommitStatusRequest();
+    envelope.setRequest(bytes);
+    envelope.setSignature(signContent(bytes, this.#identity));
+    const method = "/gateway.Gateway/CommitStatus";
+    const response = await this.#callPeer(target, method, envelope.serializeBinary(), blockSeconds);
+    const code = gateway.CommitStatusResponse.deserializeBinary(response).getResult();
+    return Object.entries(peer.TxValidationCode).find(([, value]) => value === code)?.[0] ?? String(code);
+  }
+
+  async #callPeer(target: Target, method: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
+    const { node, tlsCaCertificate } = target;
+    const stream = await (await this.#runtime.to(this.#located(node))).dial(node.address, node.port);
+    const socket = await tlsOver(stream, node.name, { ca: tlsCaCertificate }, "h2");
+    const [response] = await grpcCall(socket, method, message, () => true, seconds);
+    if (!response) throw new Error("empty response");
+    return response;
   }
 
   #orderers(): OrdererClient[] {
@@ -234,52 +250,18 @@ export class OrganizationClient {
   }
 }
 
+/** Returns a step that runs `work` as the identity in the step's secrets. */
+export function adminStep<Spec extends { readonly place: AdminContext }>(
+  work: (client: OrganizationClient, spec: Spec) => Promise<unknown>,
+): Step<Spec, Secrets> {
+  return {
+    run: (spec, secrets) => OrganizationClient.use(spec.place, secrets, (client) => work(client, spec)),
+  };
+}
+
 /** gRPC status UNAVAILABLE: the server is unreachable or shutting down. */
 const unavailable = 14;
 
 type Endorsed =
   | { readonly response: peer.ProposalResponse; readonly refused?: undefined }
   | { readonly refused: RequestFailure; readonly response?: undefined };
-
-/** A client for a peer's client port, acting as one identity. The private key is never sent to a server. */
-class PeerClient {
-  readonly #target: Target;
-  readonly #identity: SigningIdentity;
-  readonly #dial: () => Promise<Duplex>;
-
-  /** @param dial opens a connection to the peer's client port */
-  constructor(target: Target, identity: SigningIdentity, dial: () => Promise<Duplex>) {
-    this.#target = target;
-    this.#identity = identity;
-    this.#dial = dial;
-  }
-
-  /** Returns the peer's signed proposal response. @throws GrpcError, or Error on a timeout */
-  async endorse({ signed }: Proposal, seconds: number): Promise<peer.ProposalResponse> {
-    const response = await this.#call("/protos.Endorser/ProcessProposal", signed, seconds);
-    return peer.ProposalResponse.deserializeBinary(response);
-  }
-
-  /** Waits until the peer has committed a transaction. @returns Fabric's validation code, e.g. `VALID` */
-  async commitStatus(channel: string, transactionId: string, seconds: number): Promise<string> {
-    const request = new gateway.CommitStatusRequest();
-    request.setChannelId(channel);
-    request.setTransactionId(transactionId);
-    request.setIdentity(creatorOf(this.#identity));
-    const bytes = request.serializeBinary();
-    const envelope = new gateway.SignedCommitStatusRequest();
-    envelope.setRequest(bytes);
-    envelope.setSignature(signContent(bytes, this.#identity));
-    const response = await this.#call("/gateway.Gateway/CommitStatus", envelope.serializeBinary(), seconds);
-    const code = gateway.CommitStatusResponse.deserializeBinary(response).getResult();
-    return Object.entries(peer.TxValidationCode).find(([, value]) => value === code)?.[0] ?? String(code);
-  }
-
-  async #call(method: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
-    const { node, tlsCaCertificate } = this.#target;
-    const socket = await tlsOver(await this.#dial(), node.name, { ca: tlsCaCertificate }, "h2");
-    const [response] = await grpcCall(socket, method, message, () => true, seconds);
-    if (!response) throw new Error("empty response");
-    return response;
-  }
-}

@@ -1,7 +1,9 @@
 import { common, peer } from "@hyperledger/fabric-protos";
+import { type Attempt, pollUntil } from "../../runtime/poll.js";
 import type { ChaincodeCall } from "../../topology/fabric/blocks/index.js";
-import { logsHint } from "./errors.js";
+import type { Failure } from "./failures.js";
 import type { ChaincodeResponse, OrganizationClient } from "./organization-client.js";
+import type { Call } from "./specs.js";
 import type { Target } from "./targets.js";
 
 /** Builds a call to a system chaincode. Without a channel, the call applies to the peer itself. */
@@ -12,7 +14,7 @@ export const systemCall = (
   channel = "",
 ): ChaincodeCall => ({ channel, chaincode, function: name, args });
 
-/** Returns the payload of a response. @throws AdminError when the call was rejected */
+/** Returns the payload of a response. @throws Error when the call was rejected */
 export function payloadOf(
   client: OrganizationClient,
   target: Target,
@@ -24,7 +26,7 @@ export function payloadOf(
   throw client.error(
     `the request to ${name} failed (${what})`,
     response.reason,
-    logsHint(client.place, target.node),
+    client.logsHint(target.node),
   );
 }
 
@@ -58,4 +60,34 @@ export async function queryEachPeer<T>(
   return Object.fromEntries(
     await Promise.all(targets.map(async (target) => [target.node.name, await query(target)] as const)),
   );
+}
+
+/** Builds a call to a chaincode in a channel. */
+export const callOf = (channel: string, chaincode: string, call: Call): ChaincodeCall => ({
+  channel,
+  chaincode,
+  ...call,
+});
+
+/** Queries a chaincode. Retries while the peer or the chaincode server is unavailable. */
+export function queryChaincodeWithRetry(
+  client: OrganizationClient,
+  target: Target,
+  call: ChaincodeCall,
+): Promise<string> {
+  const waitFor: readonly Failure[] = [
+    "unreachable",
+    "chaincode-away",
+    "not-initialized",
+    "no-channel",
+    "no-definition",
+  ];
+  const { name } = target.node;
+  return pollUntil(client.deadline, `${call.chaincode} on ${name}`, async (): Promise<Attempt<string>> => {
+    const response = await client.query(target, call);
+    if ("payload" in response) return { done: response.payload.toString().trimEnd() };
+    if (waitFor.includes(response.failure))
+      return { instead: `${response.reason} (${client.logsHint(target.node)})` };
+    throw client.error(`calling ${call.function} of ${call.chaincode} on ${name}`, response.reason);
+  });
 }

@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -31,9 +30,8 @@ export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" |
 /** The last step of a revocation: adds the CRLs to every channel on the orderers that lacks them. */
 export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
-    ConnectionPool.during(async (connections) => {
+    withRuntime(async (runtime) => {
       const { quorum } = spec;
-      const runtime = createRuntime(connections);
       let reported: string[] = [];
       await waitForHealth(
         {

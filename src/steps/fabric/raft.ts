@@ -1,24 +1,11 @@
-import type { ServiceHandle } from "../../runtime/runtime.js";
 import {
   type ConsenterView,
   type RaftResponse,
   raftRules,
 } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { tlsExpiry } from "../gates/client-port.js";
-import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
-import type { GateMember } from "../specs.js";
-import { byLabel, queryFabricNode, readHeights, unreachableResponse } from "./ledger.js";
-
-/** Queries a Raft orderer for its heights and the channels in which it is a consenter. Never throws. */
-function queryRaftConsenter(
-  service: ServiceHandle,
-  member: GateMember,
-): Promise<MemberResponse<RaftResponse>> {
-  return queryFabricNode(service, member, async (metrics) => ({
-    heights: readHeights(metrics),
-    consents: readConsents(metrics),
-  }));
-}
+import type { QuorumProbe } from "../gates/observe-members.js";
+import { byLabel, queryFabricNode, unreachableResponse } from "./ledger.js";
 
 /** Parses an orderer's metrics and returns its view of each channel in which it is currently a consenter. */
 export function readConsents(metrics: string): Record<string, ConsenterView> {
@@ -45,6 +32,7 @@ export function readConsents(metrics: string): Record<string, ConsenterView> {
 export const raftProbe: QuorumProbe<RaftResponse> = {
   rules: raftRules,
   silent: unreachableResponse,
-  query: queryRaftConsenter,
+  query: (service, member) =>
+    queryFabricNode(service, member, (metrics) => ({ consents: readConsents(metrics) })),
   expiry: tlsExpiry,
 };

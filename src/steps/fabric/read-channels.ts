@@ -19,7 +19,7 @@ export type ObservedByOrganization = Readonly<Record<string, ObservedChannel>>;
 /**
  * Queries one organisation's peers and the orderers about its channels, as the organisation's admin. Read-only.
  * @param peers names of the peers to query. Omit stopped peers, because the call would wait for them.
- * @throws AdminError or SshError if the peers or orderers do not respond within a minute.
+ * @throws Error or SshError if the peers or orderers do not respond within a minute.
  */
 export function readChannels(
   operations: Operations,

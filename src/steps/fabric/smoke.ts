@@ -1,35 +1,29 @@
 import { pollUntil } from "../../runtime/poll.js";
-import type { Step } from "../step.js";
-import { callOf, queryChaincodeWithRetry } from "./calls.js";
 import { queryCommitted } from "./lifecycle.js";
-import { OrganizationClient } from "./organization-client.js";
-import { queryEachPeer, queryPeerHeight } from "./peers.js";
-import type { Secrets, SmokeSpec } from "./specs.js";
+import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { callOf, queryChaincodeWithRetry, queryEachPeer, queryPeerHeight } from "./peers.js";
+import type { SmokeSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
 
 /**
  * Runs a read-only end-to-end check: all peers have the same height and chaincode definitions, and return the same
  * responses.
  */
-export const smoke: Step<SmokeSpec, Secrets> = {
-  run(spec, secrets) {
-    return OrganizationClient.use(spec.place, secrets, async (client) => {
-      const targets = spec.organizations.flatMap(targetsIn);
-      const height = await waitForSameHeight(client, targets, spec.channel);
-      const responses: Record<string, Record<string, string>> = {};
-      for (const { name, sequence, check } of spec.chaincodes) {
-        await requireDefinition(client, targets, spec.channel, name, sequence);
-        if (!check) continue;
-        const given = await queryEachPeer(targets, (target) =>
-          queryChaincodeWithRetry(client, target, callOf(spec.channel, name, check)),
-        );
-        requireSameResponses(client, name, given);
-        responses[name] = given;
-      }
-      return { height, answers: responses };
-    });
-  },
-};
+export const smoke = adminStep(async (client, spec: SmokeSpec) => {
+  const targets = spec.organizations.flatMap(targetsIn);
+  const height = await waitForSameHeight(client, targets, spec.channel);
+  const responses: Record<string, Record<string, string>> = {};
+  for (const { name, sequence, check } of spec.chaincodes) {
+    await requireDefinition(client, targets, spec.channel, name, sequence);
+    if (!check) continue;
+    const given = await queryEachPeer(targets, (target) =>
+      queryChaincodeWithRetry(client, target, callOf(spec.channel, name, check)),
+    );
+    requireSameResponses(client, name, given);
+    responses[name] = given;
+  }
+  return { height, answers: responses };
+});
 
 /** Waits until every peer reaches the greatest height observed in the first query. */
 async function waitForSameHeight(

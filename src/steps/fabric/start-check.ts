@@ -1,5 +1,5 @@
-import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
@@ -26,8 +26,7 @@ export const startCheck: Step<StartCheckSpec> = { run: checkStart };
 
 /** See {@link startCheck}. @throws Error that names the blocks and the remedy */
 export function checkStart(spec: StartCheckSpec): Promise<void> {
-  return ConnectionPool.during(async (connections) => {
-    const runtime = createRuntime(connections);
+  return withRuntime(async (runtime, connections) => {
     const states = await Promise.allSettled(
       spec.orderers.map(async (one) => (await runtime.to(one)).state()),
     );

@@ -6,8 +6,8 @@ import { sendToAnyOrderer } from "./through-orderers.js";
 const refusal = { status: "BAD_REQUEST", info: "channel does not exist" };
 
 test.each([
-  { answers: ["accepts", "refuses", "refuses"], result: "taken", sent: 1 },
-  { answers: ["refuses", "unreachable", "accepts"], result: "taken", sent: 3 },
+  { answers: ["accepts", "refuses", "refuses"], result: undefined, sent: 1 },
+  { answers: ["refuses", "unreachable", "accepts"], result: undefined, sent: 3 },
   { answers: ["refuses", "refuses", "unreachable"], result: refusal, sent: 3 },
   { answers: ["refuses"], result: refusal, sent: 1 },
 ])("a rejection is final only after every orderer was tried: $answers", async ({ answers, result, sent }) => {
@@ -15,11 +15,11 @@ test.each([
   let count = 0;
   const response = await sendToAnyOrderer(
     orderers,
-    { deadline: new Deadline(30), what: "create the channel" },
+    { deadline: new Deadline(30), what: "create the channel", first: 0 },
     async ({ orderer }) => {
       count += 1;
       if (orderer.name === "unreachable") throw new Error("connection refused");
-      return orderer.name === "accepts" ? "taken" : refusal;
+      return orderer.name === "accepts" ? undefined : refusal;
     },
   );
   expect([response, count]).toEqual([result, sent]);

@@ -9,9 +9,8 @@ import {
   signerInRole,
 } from "../../topology/fabric/blocks/index.js";
 import { asUser } from "./as-user.js";
-import { callOf, queryChaincodeWithRetry } from "./calls.js";
 import type { OrganizationClient } from "./organization-client.js";
-import { queryPeerHeight } from "./peers.js";
+import { callOf, queryChaincodeWithRetry, queryPeerHeight } from "./peers.js";
 import type { OperatedChaincode, OperatedOrganization, Operations } from "./specs.js";
 import { firstPeers, type Target, targetsIn } from "./targets.js";
 

@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { httpGet } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { compareVersions } from "../../topology/engine-range.js";
@@ -10,8 +9,7 @@ import type { VersionsSpec } from "./specs.js";
 /** Fails unless every node runs at least the given version. Read-only. */
 export const versions: Step<VersionsSpec> = {
   run: ({ version, nodes }) =>
-    ConnectionPool.during(async (connections) => {
-      const runtime = createRuntime(connections);
+    withRuntime(async (runtime) => {
       const observed = await Promise.all(
         nodes.map(async (node) => ({ name: node.name, runs: await queryNodeVersion(node, runtime) })),
       );

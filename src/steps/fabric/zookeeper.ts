@@ -5,7 +5,7 @@ import {
   zookeeperRules,
 } from "../../topology/fabric/ordering/kafka/zookeeper-rules.js";
 import { mutualTlsExpiry, openClientPort } from "../gates/client-port.js";
-import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
+import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 
 /**

@@ -13,7 +13,7 @@ import {
 import { nodeDirectory } from "../../topology/fisco/node.js";
 import type { SealerResponse } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
-import type { MemberResponse, QuorumProbe } from "../gates/quorum-probe.js";
+import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 
 /** Each node's first response after it started or became reachable. Progress is measured against this baseline. */

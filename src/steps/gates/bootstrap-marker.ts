@@ -32,17 +32,13 @@ export interface StoredQuorumState {
   readonly migrating?: true;
 }
 
-function directory(stack: string, root: string): string {
-  return storedPaths(stack, root).bootstrapMarkers;
-}
-
 /** Returns a script that records the operator's consent to start a member with an empty volume. */
 export function acceptScript(
   { stack, name }: Pick<GateQuorum, "stack" | "name">,
   member: string,
   root = "",
 ): string {
-  const kept = directory(stack, root);
+  const kept = storedPaths(stack, root).bootstrapMarkers;
   return [
     "set -eu",
     "umask 077",
@@ -57,7 +53,7 @@ export function acceptScript(
  * @param root prefix of the stack's directory: "" on a server, a temporary directory in tests.
  */
 export function readScript(quorum: GateQuorum, volumes: readonly string[], root = ""): string {
-  const kept = `${directory(quorum.stack, root)}/${quorum.name}`;
+  const kept = `${storedPaths(quorum.stack, root).bootstrapMarkers}/${quorum.name}`;
   return [
     "set -eu",
     `if [ -f ${quote(`${kept}.json`)} ]; then echo "stamp $(cat ${quote(`${kept}.json`)})"; fi`,
@@ -85,30 +81,21 @@ export function volumeState(volume: string): string {
 export function parseStoredState(printed: string): StoredQuorumState {
   const volumes: Record<string, "absent" | "empty" | "data"> = {};
   const accepted: string[] = [];
-  let stamp: BootstrapMarker | undefined;
-  let hibernated = false;
-  let migrating = false;
+  const state: { stamp?: BootstrapMarker; hibernated?: true; migrating?: true } = {};
   for (const line of printed.split("\n")) {
     const at = line.indexOf(" ");
     const [word, rest] = [line.slice(0, at), line.slice(at + 1)];
-    if (word === "stamp") stamp = JSON.parse(rest) as BootstrapMarker;
+    if (word === "stamp") state.stamp = JSON.parse(rest) as BootstrapMarker;
     else if (word === "accepted") accepted.push(rest);
-    else if (word === "hibernated") hibernated = true;
-    else if (word === "migrating") migrating = true;
+    else if (word === "hibernated" || word === "migrating") state[word] = true;
     else if (word === "absent" || word === "empty" || word === "data") volumes[rest] = word;
   }
-  return {
-    volumes,
-    accepted,
-    ...(stamp ? { stamp } : {}),
-    ...(hibernated ? { hibernated } : {}),
-    ...(migrating ? { migrating } : {}),
-  };
+  return { volumes, accepted, ...state };
 }
 
 /** Returns a script that writes the bootstrap marker atomically and revokes any consent to start with empty volumes. */
 export function writeScript(quorum: GateQuorum, stamp: BootstrapMarker, root = ""): string {
-  const kept = `${directory(quorum.stack, root)}/${quorum.name}`;
+  const kept = `${storedPaths(quorum.stack, root).bootstrapMarkers}/${quorum.name}`;
   return [
     "set -eu",
     "umask 077",

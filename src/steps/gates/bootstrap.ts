@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
 import type { Health } from "../../topology/quorum/rules.js";
@@ -16,10 +15,10 @@ import { waitForQuorum } from "./wait-for-quorum.js";
 /** Waits until the quorum is healthy, then writes the bootstrap marker on its servers. See {@link BootstrapGateSpec}. */
 export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
   run: (spec, secrets) =>
-    ConnectionPool.during(async (connections) => {
+    withRuntime(async (runtime, connections) => {
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
-      const waitUntilHealthy = () => waitUntilQuorumHealthy(quorum, createRuntime(connections));
+      const waitUntilHealthy = () => waitUntilQuorumHealthy(quorum, runtime);
       // A quorum that is still bootstrapping needs no lease: no other operator acts on it.
       await (isBootstrapping(found)
         ? waitUntilHealthy()
@@ -39,9 +38,7 @@ export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
 /** Waits until the quorum is healthy after members were restarted. Writes no marker. See {@link HealthyGateSpec}. */
 export const healthyGate: Step<HealthyGateSpec, GateSecrets> = {
   run: (spec, secrets) =>
-    ConnectionPool.during((connections) =>
-      waitUntilQuorumHealthy(withClient(spec.quorum, secrets), createRuntime(connections)),
-    ),
+    withRuntime((runtime) => waitUntilQuorumHealthy(withClient(spec.quorum, secrets), runtime)),
 };
 
 /** Waits until every member is up and all replicas are in sync. @throws Error with the unmet conditions */
@@ -51,14 +48,6 @@ export function waitUntilQuorumHealthy(
   options: Pick<QuorumWait, "again"> = {},
 ): Promise<void> {
   const evaluate = (health: Health) => unmetQuorumConditions(quorum, health);
-  return waitForQuorum(
-    {
-      title: `${quorum.name} is not healthy`,
-      goal: `${quorum.name} is healthy`,
-      quorum,
-      evaluate,
-      ...options,
-    },
-    runtime,
-  );
+  const messages = { title: `${quorum.name} is not healthy`, goal: `${quorum.name} is healthy` };
+  return waitForQuorum({ ...messages, quorum, evaluate, ...options }, runtime);
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { platformOf } from "../../runtime/create-runtime.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
-import { failureText, type Watched } from "./failure.js";
 import { quorum } from "./testing.js";
+import { failureText, type Watched } from "./wait-or-explain.js";
 
 const logCommand = ({ server, container }: Watched) => platformOf(server).logCommand(container);
 

@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
 import { notInSync, plannedAfter, rolloutBlockers } from "../../topology/quorum/in-sync.js";
@@ -15,16 +14,14 @@ import { waitForQuorum } from "./wait-for-quorum.js";
 /** Checks that this member has recovered and that the next one may be replaced. See {@link InSyncSpec}. */
 export const inSync: Step<InSyncSpec, GateSecrets> = {
   run: ({ member, container, ...spec }, secrets) =>
-    ConnectionPool.during(async (connections) => {
+    withRuntime(async (runtime, connections) => {
       if (isAlreadyVerified(container, process.env.PULUMI_COMMAND_STDOUT))
         return { member, state: "kept", container };
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
       if (isBootstrapping(found)) return { member, state: "being born", container };
       const back = { quorum, member, after: plannedAfter(quorum, member, spec.order) };
-      await withLease(createUpLease(quorum), connections, "pass on", () =>
-        waitUntilRecovered(back, createRuntime(connections)),
-      );
+      await withLease(createUpLease(quorum), connections, "pass on", () => waitUntilRecovered(back, runtime));
       return { member, state: "in sync", container };
     }),
 };
@@ -51,7 +48,7 @@ export interface MemberRecovery {
   /** The member's heights before it stopped, if known. It must reach these and the heights of the other members. */
   readonly before?: Heights;
   /** The action to take if the member does not recover. Default: run pulumi up again. */
-  readonly again?: string;
+  readonly again?: string | undefined;
 }
 
 /** Waits until a member has recovered and the next ones can stop safely. @throws Error with the unmet conditions */
@@ -75,7 +72,7 @@ export async function waitUntilRecovered(
           after: after.filter((name) => changing.includes(name)),
         });
       },
-      ...(again === undefined ? {} : { again }),
+      again,
     },
     runtime,
   );

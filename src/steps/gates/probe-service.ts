@@ -4,50 +4,43 @@ import { isPod } from "../../runtime/pod.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/index.js";
 import type { ReadyCheck } from "../../topology/model/service.js";
-import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import type { ServiceReadySpec } from "../specs.js";
 import { type ProbeResult, timeoutForObstacles } from "./wait.js";
+import { type Watched, waitOrExplain } from "./wait-or-explain.js";
 
 /** Probes the readiness of a service outside a quorum. @throws SshError for a wrong host key or a rejected login */
 export async function probeService(
   { name, container, server, checks }: Pick<ServiceReadySpec, "name" | "container" | "server" | "checks">,
   runtime: Runtime,
 ): Promise<ProbeResult> {
-  const missing = (condition: string): UnmetCondition => ({ member: name, condition });
+  const missing = (condition: string) => ({ member: name, condition });
+  const notReady = (condition: string, restarts = {}) => ({ unmet: [missing(condition)], restarts });
   let service: ServiceHandle;
   try {
     service = await runtime.to({ container, server });
   } catch (error) {
     if (!isUnreachable(error)) throw error;
-    return { unmet: [missing(`its server is unreachable (${shortReason(error)})`)], restarts: {} };
+    return notReady(`its server is unreachable (${shortReason(error)})`);
   }
   try {
     const { status, restarts, health, outOfMemory, obstacle } = await service.state();
     const observed = { [name]: restarts };
     if (obstacle)
       return {
-        unmet: [missing(`its pod is not running: ${obstacle.says}`)],
-        restarts: observed,
+        ...notReady(`its pod is not running: ${obstacle.says}`, observed),
         ...timeoutForObstacles([obstacle]),
       };
-    if (status === "exited" && isPod(server))
-      return {
-        unmet: [
-          missing(
-            `it was stopped: run ./consortium start ${name}, or ./consortium wake if the network is hibernated`,
-          ),
-        ],
-        restarts: observed,
-        deadlineSeconds: 0,
-      };
+    if (status === "exited" && isPod(server)) {
+      const remedy = `run ./consortium start ${name}, or ./consortium wake if the network is hibernated`;
+      return { ...notReady(`it was stopped: ${remedy}`, observed), deadlineSeconds: 0 };
+    }
     const memory = outOfMemory ? " (its memory limit was reached)" : "";
-    if (status !== "running")
-      return { unmet: [missing(`its container is ${status}${memory}`)], restarts: observed };
+    if (status !== "running") return notReady(`its container is ${status}${memory}`, observed);
     const checked =
       health === undefined ||
       health === "healthy" ||
       (health === "starting" && (await service.checkPasses()));
-    if (!checked) return { unmet: [missing(`its health status is ${health}`)], restarts: observed };
+    if (!checked) return notReady(`its health status is ${health}`, observed);
     const failed = await Promise.all(checks.map((check) => runReadyCheck(service, check)));
     return {
       unmet: failed.flatMap((why) => (why === undefined ? [] : [missing(`${why}${memory}`)])),
@@ -55,7 +48,7 @@ export async function probeService(
     };
   } catch (error) {
     if (error instanceof SshError && error.failure === "host-key") throw error;
-    return { unmet: [missing(shortReason(error))], restarts: {} };
+    return notReady(shortReason(error));
   }
 }
 
@@ -99,4 +92,22 @@ async function runReadyCheck(service: ServiceHandle, check: ReadyCheck): Promise
 
 function lastLine(text: string): string {
   return text.trim().split("\n").at(-1) || "no output";
+}
+
+/** The parameters for waiting until a service outside a quorum is ready. */
+export interface ServiceWait extends Watched {
+  readonly checks: readonly ReadyCheck[];
+  readonly deadlineSeconds: number;
+  /** The word for the awaited state in messages. Default: `ready`. */
+  readonly state?: "ready" | "serving";
+  /** The action to take after the cause of a failure is fixed. Default: run `pulumi up` again. */
+  readonly again?: string | undefined;
+}
+
+/** Waits until a service is ready. @throws Error with the unmet conditions and its last log lines */
+export async function waitForService(service: ServiceWait, runtime: Runtime): Promise<void> {
+  const { name, deadlineSeconds, state = "ready", again } = service;
+  const messages = { title: `${name} is not ${state}`, goal: `${name} is ${state}`, again };
+  const probe = () => probeService(service, runtime);
+  await waitOrExplain({ ...messages, deadlineSeconds, probe, watched: [service] }, runtime);
 }

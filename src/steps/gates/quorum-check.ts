@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
+import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { isUp } from "../../topology/quorum/health.js";
 import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
@@ -23,8 +22,7 @@ export interface QuorumCheckSpec {
 /** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
 export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
   run: ({ member, precaution, ...spec }, secrets) =>
-    ConnectionPool.during(async (connections) => {
-      const runtime = createRuntime(connections);
+    withRuntime(async (runtime, connections) => {
       const planned = withClient(spec.quorum, secrets);
       if (isBootstrapping(await readStoredState(planned, connections))) return;
       await platformOf(member.server).requireDurableVolumes();

@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder, startingLast } from "../../topology/quorum/rollout.js";
@@ -10,13 +9,13 @@ import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { runContainerAction } from "./container-action.js";
-import { failureText } from "./failure.js";
 import { createUpLease, withLease } from "./lease.js";
 import { heldMembers } from "./member.js";
 import { migrationFile } from "./migration.js";
 import { observe } from "./observe.js";
 import { bootstrapMarkersIn, isBootstrapping, readStoredState, refuseHibernated } from "./stored-state.js";
 import { WaitError, waitUntil } from "./wait.js";
+import { failureText } from "./wait-or-explain.js";
 
 /** A member counts as down if it is not serving and has made no progress for this long. */
 const settleSeconds = 20;
@@ -24,8 +23,7 @@ const settleSeconds = 20;
 /** Checks that the outdated quorum members can be replaced safely, one at a time. See {@link ReadySpec}. */
 export const ready: Step<ReadySpec, GateSecrets> = {
   run: (spec, secrets) =>
-    ConnectionPool.during(async (connections) => {
-      const runtime = createRuntime(connections);
+    withRuntime(async (runtime, connections) => {
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
       refuseHibernated(quorum, found);
@@ -42,7 +40,7 @@ export const ready: Step<ReadySpec, GateSecrets> = {
       if (spec.scope === "creations")
         return {
           stopped: await withLease(createUpLease(quorum), connections, "pass on", () =>
-            stopBroken(quorum, joining, connections),
+            stopBroken(quorum, joining, runtime),
           ),
         };
       // The gates that follow the members renew and release the lease.
@@ -64,9 +62,9 @@ export const ready: Step<ReadySpec, GateSecrets> = {
 async function stopBroken(
   quorum: GateQuorum<SpecifiedMember>,
   joining: readonly string[],
-  connections: ConnectionPool,
+  runtime: Runtime,
 ): Promise<string[]> {
-  const health = await observe(quorum, createRuntime(connections));
+  const health = await observe(quorum, runtime);
   const statusOf = (name: string) => health.members[name]?.container.status ?? "unknown";
   const last = startingLast(health, joining);
   const changing = changingMembers(quorum, health).filter((name) => !last.includes(name));
@@ -78,8 +76,7 @@ async function stopBroken(
   const running = quorum.members.filter(
     ({ name }) => changing.includes(name) && (statusOf(name) === "restarting" || idle?.has(name)),
   );
-  for (const member of running)
-    await runContainerAction("stop", { ...member, stopSeconds: 60 }, createRuntime(connections));
+  for (const member of running) await runContainerAction("stop", { ...member, stopSeconds: 60 }, runtime);
   return [...stopped, ...running.map(({ name }) => name)];
 }
 

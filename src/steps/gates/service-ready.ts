@@ -1,16 +1,15 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { asHost } from "../../runtime/pod.js";
 import type { ServiceReadySpec } from "../specs.js";
 import type { Step } from "../step.js";
 import { markVolumesScript } from "./data-loss.js";
-import { waitForService } from "./wait-for-service.js";
+import { waitForService } from "./probe-service.js";
 
 /** Waits until a service is ready. A failure shows the unmet conditions and logs. See {@link ServiceReadySpec}. */
 export const serviceReady: Step<ServiceReadySpec> = {
   run: (spec) =>
-    ConnectionPool.during(async (connections) => {
-      await waitForService({ ...spec, says: ["is ready", "is not ready"] }, createRuntime(connections));
+    withRuntime(async (runtime, connections) => {
+      await waitForService(spec, runtime);
       if (spec.data)
         await connections.runAsRoot(
           asHost(spec.server),

@@ -4,7 +4,8 @@ import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection } from "../../runtime/ssh/index.js";
 import type { PlannedService, ReadyCheck } from "../../topology/model/service.js";
 import { bridgedService, plainService } from "../../topology/testing/bridged.js";
-import { describeReadiness, probeStandaloneService } from "./standalone-service.js";
+import { probeService } from "./probe-service.js";
+import { checksOf, describeReadiness } from "./standalone-service.js";
 
 const server = {
   name: "p1",
@@ -44,9 +45,8 @@ async function missing(one: PlannedService, prints = ""): Promise<string[]> {
     },
     exec: async () => ({ code: 0, stdout: prints, stderr: "" }),
   };
-  const probe = await probeStandaloneService(
-    one,
-    server,
+  const probe = await probeService(
+    { name: one.name, container: one.container, server, checks: checksOf(one) },
     dockerRuntime({ to: async () => connection as Connection }),
   );
   return probe.unmet.map(({ condition }) => condition);

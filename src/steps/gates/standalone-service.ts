@@ -3,9 +3,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import type { PlannedService, ReadyCheck } from "../../topology/model/service.js";
 import { readyChecksOf } from "../networks.js";
 import { deadlineSeconds } from "./member.js";
-import { probeService } from "./probe-service.js";
-import type { ProbeResult } from "./wait.js";
-import { waitForService } from "./wait-for-service.js";
+import { waitForService } from "./probe-service.js";
 
 /** Waits until a service outside a quorum is ready. @throws Error with the unmet conditions */
 export async function waitUntilServing(
@@ -14,26 +12,16 @@ export async function waitUntilServing(
   again: string,
   runtime: Runtime,
 ): Promise<void> {
-  const { name, container } = service;
   const checks = checksOf(service);
+  const { name, container } = service;
   await waitForService(
-    { name, container, server, checks, deadlineSeconds, says: ["is serving", "is not serving"], again },
+    { name, container, server, checks, deadlineSeconds, state: "serving", again },
     runtime,
   );
 }
 
-/** Probes once, with the same checks as `pulumi up`. @throws SshError for a wrong host key or a rejected login */
-export function probeStandaloneService(
-  service: PlannedService,
-  server: HostOrPod,
-  runtime: Runtime,
-): Promise<ProbeResult> {
-  const { name, container } = service;
-  return probeService({ name, container, server, checks: checksOf(service) }, runtime);
-}
-
 /** Returns a service's checks. A service without its own checks must listen on its planned ports. */
-function checksOf(service: PlannedService): readonly ReadyCheck[] {
+export function checksOf(service: PlannedService): readonly ReadyCheck[] {
   return (
     readyChecksOf(service) ?? service.ports.map(({ address, port }) => ({ kind: "tcp", host: address, port }))
   );

@@ -1,7 +1,7 @@
 import type { Runtime } from "../../runtime/runtime.js";
 import type { Health, UnmetCondition } from "../../topology/quorum/rules.js";
 import type { WatchedQuorum } from "../specs.js";
-import { timeoutForObstacles } from "./wait.js";
+import { type ProbeResult, timeoutForObstacles } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
 /** The shorter timeout that applies while a member is stopped, because no restart policy will start it again. */
@@ -22,7 +22,7 @@ export interface QuorumWait {
   /** Returns the conditions that do not hold yet. */
   readonly evaluate: (health: Health) => readonly UnmetCondition[];
   /** The action to take after the cause of a failure is fixed. Default: run pulumi up again. */
-  readonly again?: string;
+  readonly again?: string | undefined;
 }
 
 /**
@@ -35,28 +35,19 @@ export async function waitForHealth(
   probe: () => Promise<Health>,
   runtime: Runtime,
 ): Promise<void> {
-  await waitOrExplain(
-    {
-      title,
-      goal,
-      deadlineSeconds: quorum.deadlineSeconds,
-      probe: async () => {
-        const health = await probe();
-        const unmet = evaluate(health);
-        const obstacles = unmet.map(({ member }) => health.members[member]?.container.obstacle);
-        const any = (status: string) =>
-          unmet.some(({ member }) => health.members[member]?.container.status === status);
-        const seconds = any("exited") ? stoppedSeconds : stopping && any("absent") && absentSeconds;
-        const deadline = seconds
-          ? { deadlineSeconds: Math.min(seconds, quorum.deadlineSeconds) }
-          : timeoutForObstacles(obstacles);
-        return { unmet, restarts: restartsIn(health), ...deadline };
-      },
-      watched: quorum.members,
-      ...(again === undefined ? {} : { again }),
-    },
-    runtime,
-  );
+  const { deadlineSeconds, members } = quorum;
+  const probeOnce = async (): Promise<ProbeResult> => {
+    const health = await probe();
+    const unmet = evaluate(health);
+    const containers = unmet.map(({ member }) => health.members[member]?.container);
+    const any = (status: string) => containers.some((container) => container?.status === status);
+    const seconds = any("exited") ? stoppedSeconds : stopping && any("absent") && absentSeconds;
+    const deadline = seconds
+      ? { deadlineSeconds: Math.min(seconds, deadlineSeconds) }
+      : timeoutForObstacles(containers.map((container) => container?.obstacle));
+    return { unmet, restarts: restartsIn(health), ...deadline };
+  };
+  await waitOrExplain({ title, goal, deadlineSeconds, probe: probeOnce, watched: members, again }, runtime);
 }
 
 /** Returns the restart counts of the containers whose state is known. */

@@ -1,5 +1,7 @@
-import type { Runtime } from "../../runtime/runtime.js";
-import { type Failure, failureText } from "./failure.js";
+import { platformOf } from "../../runtime/create-runtime.js";
+import { shortReason } from "../../runtime/exchange.js";
+import type { Runtime, ServiceLocation } from "../../runtime/runtime.js";
+import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import { type Wait, WaitError, waitUntil } from "./wait.js";
 
 /** The parameters of a wait, with the texts for its progress and error messages. */
@@ -31,7 +33,68 @@ export async function waitOrExplain(
   } catch (error) {
     if (!(error instanceof WaitError)) throw error;
     const { message: reason, unmet } = error;
-    const failure = { title, reason, unmet, watched, ...(again === undefined ? {} : { again }) };
-    throw new Error(await failureText(failure, runtime), { cause: error });
+    throw new Error(await failureText({ title, reason, unmet, watched, again }, runtime), { cause: error });
   }
+}
+
+/** A container whose logs can be included in an error message. */
+export interface Watched extends ServiceLocation {
+  readonly name: string;
+}
+
+/** Maximum number of members whose logs one message shows. Further members usually fail for the same reason. */
+const shownLogs = 3;
+
+/** The details of a failed wait. */
+export interface Failure {
+  /** The condition that does not hold. */
+  readonly title: string;
+  /** The reason why the wait ended. */
+  readonly reason: string;
+  readonly unmet: readonly UnmetCondition[];
+  /** Containers whose logs may be shown. */
+  readonly watched: readonly Watched[];
+  /** The action to take after the cause is fixed. Default: {@link upAgain}. */
+  readonly again?: string | undefined;
+}
+
+/** The action to take after a failed gate of `pulumi up`. */
+const upAgain = "run pulumi up again to resume";
+
+/** Formats the error of a failed gate: the title, the unmet conditions, the last log lines and the command to run. */
+export async function failureText(
+  { title, reason, unmet, watched, again = upAgain }: Failure,
+  runtime: Runtime,
+): Promise<string> {
+  // Loaded lazily: a gate that passes does not need the network types.
+  const { explainExitLog: meaningOf } = await import("../../topology/networks.js");
+  const concerned = watched.filter(({ name }) => unmet.some(({ member }) => member === name));
+  const logs = await Promise.all(
+    concerned.slice(0, shownLogs).map(async ({ name, container, server }) => {
+      const [lines, check] = await runtime
+        .to({ container, server })
+        .then((service) => Promise.all([service.lastLines(), service.failedCheck()]))
+        .catch((error: unknown) => [`(cannot be read: ${shortReason(error)})`, undefined] as const);
+      const meaning = meaningOf(lines);
+      return [
+        ...(meaning === undefined ? [] : [`  ${name}: ${meaning}`]),
+        `last log lines of ${container} on ${server.name}:\n${indented(lines)}`,
+        ...(check === undefined ? [] : [`the container's last health check failed:\n${indented(check)}`]),
+      ].join("\n");
+    }),
+  );
+  const [first] = concerned;
+  return [
+    `${title}: ${reason}`,
+    ...unmet.map(({ member, condition }) => {
+      const at = watched.find(({ name }) => name === member);
+      return `  ${member}${at ? ` on ${at.server.name}` : ""}: ${condition}`;
+    }),
+    ...logs,
+    ...(first ? [`Next: ${platformOf(first.server).logCommand(first.container)}   then ${again}.`] : []),
+  ].join("\n");
+}
+
+function indented(lines: string): string {
+  return lines.replaceAll(/^/gm, "    ");
 }

@@ -1,6 +1,8 @@
 import type { Readable } from "node:stream";
+import { isDeepStrictEqual } from "node:util";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
-import { type Connection, commandLine, dial } from "../../runtime/ssh/index.js";
+import { type Connection, commandLine } from "../../runtime/ssh/index.js";
 import type { ArchiveImage } from "../../topology/images/archive-image.js";
 import type { Step } from "../step.js";
 import { formatTransfer, progress } from "./progress.js";
@@ -9,14 +11,7 @@ import type { DeliveryResult, LoadImageSpec } from "./specs.js";
 
 /** Loads images from archives into one server's Docker Engine. An image whose ID is already present is not sent. */
 export const loadImage: Step<LoadImageSpec> = {
-  async run(spec): Promise<DeliveryResult> {
-    const connection = await dial(spec.server.ssh);
-    try {
-      return await loadImages(connection, spec);
-    } finally {
-      await connection.close();
-    }
-  },
+  run: (spec) => ConnectionPool.during(async (pool) => loadImages(await pool.to(spec.server), spec)),
 };
 
 /** Runs the step over an open connection. @throws Error with the server, the image and the engine's last output */
@@ -55,11 +50,6 @@ export async function loadImages(
   return { pushed, skipped, bytes };
 }
 
-interface Inspected {
-  readonly id: string;
-  readonly layers: readonly string[];
-}
-
 /**
  * Checks whether a name in Docker Engine refers to this image. Image IDs are compared, because images with equal layers
  * can have different configurations. The containerd image store assigns its own IDs, so there the layers are compared.
@@ -70,32 +60,16 @@ async function engineHasImage(
   name: string,
   image: ArchiveImage,
 ): Promise<boolean> {
-  const found = await inspect(connection, server, name);
-  if (!found || found.id === image.id) return found !== undefined;
-  const layers = image.layers.map(({ diffId }) => diffId);
-  return (
-    JSON.stringify(found.layers) === JSON.stringify(layers) && (await hasContainerdStore(connection, server))
-  );
-}
-
-async function hasContainerdStore(connection: Connection, server: string): Promise<boolean> {
+  const words = ["image", "inspect", "--format", "{{.Id}} {{json .RootFS.Layers}}", name];
+  const { code, stdout, stderr } = await connection.exec(commandLine(["docker", ...words]));
+  if (code !== 0 && /no such image/i.test(stderr)) return false;
+  if (code !== 0) throw new Error(failure(server, words, code, stderr));
+  const [id, layers = "null"] = stdout.trim().split(" ");
+  if (id === image.id) return true;
+  const diffIds = image.layers.map(({ diffId }) => diffId);
+  if (!isDeepStrictEqual(JSON.parse(layers) ?? [], diffIds)) return false;
   const status = await docker(connection, server, ["info", "--format", "{{json .DriverStatus}}"]);
   return status.includes("io.containerd.snapshotter");
-}
-
-async function inspect(
-  connection: Connection,
-  server: string,
-  reference: string,
-): Promise<Inspected | undefined> {
-  const command = ["docker", "image", "inspect", "--format", "{{.Id}} {{json .RootFS.Layers}}", reference];
-  const { code, stdout, stderr } = await connection.exec(commandLine(command));
-  if (code !== 0) {
-    if (/no such image/i.test(stderr)) return undefined;
-    throw new Error(failure(server, command.slice(1), code, stderr));
-  }
-  const [id = "", layers = "null"] = stdout.trim().split(" ");
-  return { id, layers: (JSON.parse(layers) ?? []) as string[] };
 }
 
 /** Runs a Docker command on the server and returns its standard output. */

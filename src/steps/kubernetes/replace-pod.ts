@@ -1,5 +1,4 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { specAnnotation } from "../../runtime/kubernetes/names.js";
 import { deletePodAndWait, findPod, scale } from "../../runtime/kubernetes/pods.js";
 import type { Pod } from "../../runtime/pod.js";
@@ -29,7 +28,7 @@ export interface ReplacePodSpec {
  */
 export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
   run: ({ member, pod, spec, container, ...rest }, secrets) =>
-    ConnectionPool.during(async (connections) => {
+    withRuntime(async (runtime, connections) => {
       if (isAlreadyVerified(container, process.env.PULUMI_COMMAND_STDOUT)) return { container };
       const quorum = withClient(rest.quorum, secrets);
       const kept = await readStoredState(quorum, connections);
@@ -40,7 +39,7 @@ export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
         if (isBootstrapping(kept)) await deletePodAndWait(pod, old);
         else
           await withLease(createUpLease(quorum), connections, "pass on", async () => {
-            await waitUntilStoppable(quorum, member, createRuntime(connections));
+            await waitUntilStoppable(quorum, member, runtime);
             await deletePodAndWait(pod, old);
           });
       }

@@ -83,14 +83,8 @@ export function reportCells(reports: readonly PreflightReport[]): ReportCells[] 
     [...rows]
       .sort((a, b) => rank[a.verdict] - rank[b.verdict])
       .map(({ check, subject, verdict, found, wanted, remedy }): ReportCells => {
-        return [
-          server,
-          verdict,
-          subject === undefined ? check : `${check} ${subject}`,
-          found,
-          wanted,
-          remedy,
-        ];
+        const name = subject === undefined ? check : `${check} ${subject}`;
+        return [server, verdict, name, found, wanted, remedy];
       }),
   );
 }

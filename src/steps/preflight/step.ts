@@ -15,7 +15,8 @@ export interface PreflightResult {
  */
 export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }> = {
   async run({ servers }) {
-    const due = dueServers(servers, previousResult(process.env.PULUMI_COMMAND_STDOUT));
+    const last = process.env.PULUMI_COMMAND_STDOUT;
+    const due = dueServers(servers, last ? (JSON.parse(last) as PreflightResult) : undefined);
     const reports = await Promise.all(due.map(runPreflight));
     const open = openReports(reports);
     const table = open.length === 0 ? "" : `${renderReports(open)}\n`;
@@ -34,11 +35,6 @@ export function dueServers(
   previous: PreflightResult | undefined,
 ): readonly PreflightSpec[] {
   return servers.filter((spec) => previous?.passed[spec.server.name] !== digestOf(spec));
-}
-
-/** Parses the output of the last successful run; undefined in the first run. */
-function previousResult(stdout: string | undefined): PreflightResult | undefined {
-  return stdout === undefined || stdout === "" ? undefined : (JSON.parse(stdout) as PreflightResult);
 }
 
 /** Returns the digest of a server's preflight spec. */

@@ -1,5 +1,5 @@
 import type { Host } from "../../runtime/host.js";
-import { outputOf } from "../../runtime/shell.js";
+import { dockerOf, outputOf } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
@@ -22,7 +22,7 @@ export interface TeardownSpec {
  * behind by a killed run, and are removed first.
  */
 export function removeVolumesCommand(stack: string, network: string, user: string): string {
-  const docker = user === "root" ? "docker" : "sudo -n docker";
+  const docker = dockerOf(user);
   const filters = [`${labelKey.stack}=${stack}`, `${labelKey.network}=${network}`]
     .map((label) => `--filter ${quote(`label=${label}`)}`)
     .join(" ");
