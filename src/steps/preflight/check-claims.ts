@@ -1,7 +1,7 @@
 import { labelKey } from "../../runtime/stored-names.js";
+import { addressText, overlaps, parseNetwork } from "../../topology/ipv4.js";
 import type { PreflightService, PreflightSpec } from "../specs.js";
-import { checkBridges } from "./check-bridges.js";
-import type { Container, Facts, Listener } from "./facts.js";
+import type { Container, DockerNetwork, Facts, Listener } from "./facts.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "./report.js";
 
 /** Checks for conflicting ports, names and data, and that the required servers are reachable from this one. */
@@ -18,6 +18,7 @@ export function checkClaims(spec: PreflightSpec, facts: Facts): PreflightRow[] {
 
 const otherState =
   "use the Pulumi state that created that network, remove that network from the server first, or rename this stack";
+const unmanaged = "exists and is not managed by this stack";
 
 function checkOwner({ stack, network }: PreflightSpec, { owner }: Facts): PreflightRow {
   const desired =
@@ -47,26 +48,17 @@ function checkPorts(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   const taken = ports.flatMap(({ service, name, address, port }) => {
     const holder = listeners.find(
       (one) =>
-        one.port === port && overlaps(one.address, address) && !isOwnListener(spec, service, one, facts),
+        one.port === port && coversAddress(one.address, address) && !isOwnListener(spec, service, one, facts),
     );
-    return holder === undefined
-      ? []
-      : [
-          withSubject(
-            port,
-            fail(
-              "port",
-              `taken by ${describeHolder(holder, containers)}`,
-              `free on ${address} for ${service.name} ${name}`,
-              `stop that process, or give ${service.name} another port`,
-            ),
-          ),
-        ];
+    if (holder === undefined) return [];
+    const found = `taken by ${describeHolder(holder, containers)}`;
+    const remedy = `stop that process, or give ${service.name} another port`;
+    return withSubject(port, fail("port", found, `free on ${address} for ${service.name} ${name}`, remedy));
   });
   return taken.length > 0 ? taken : [pass("port", "free or owned by this stack", desired)];
 }
 
-function overlaps(listening: string, desired: string): boolean {
+function coversAddress(listening: string, desired: string): boolean {
   return listening === "*" || desired === "0.0.0.0" || desired === "::" || listening === desired;
 }
 
@@ -97,19 +89,13 @@ function checkContainers({ stack, network, services }: PreflightSpec, { containe
   const foreign = containers
     .filter(({ name }) => services.some((service) => service.container === name))
     .filter((one) => one.stack !== stack || one.network !== network)
-    .map((one) =>
-      withSubject(
-        one.name,
-        fail(
-          "container",
-          one.network === ""
-            ? "exists and is not managed by this stack"
-            : `belongs to network ${one.network}`,
-          desired,
-          one.network === "" ? `rename the container, or run docker rm ${one.name}` : otherState,
-        ),
-      ),
-    );
+    .map(({ name, network: owner }) => {
+      const row =
+        owner === ""
+          ? fail("container", unmanaged, desired, `rename the container, or run docker rm ${name}`)
+          : fail("container", `belongs to network ${owner}`, desired, otherState);
+      return withSubject(name, row);
+    });
   return foreign.length > 0 ? foreign : [pass("container", "names free or owned by this stack", desired)];
 }
 
@@ -124,49 +110,93 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
     const owner = labels[labelKey.network];
     const plan = planned.find((one) => one.name === name);
     const ours = owner !== undefined && owner === network;
-    if (!ours && (plan !== undefined || labels[labelKey.stack] === stack))
-      return [
-        fail(
-          "volume",
-          owner === undefined ? "exists and is not managed by this stack" : `holds data of network ${owner}`,
-          desired,
-          owner === undefined ? "back up the volume, then remove it with docker volume rm" : otherState,
-        ),
-      ].map((row) => withSubject(name, row));
+    if (!ours && (plan !== undefined || labels[labelKey.stack] === stack)) {
+      const row =
+        owner === undefined
+          ? fail("volume", unmanaged, desired, "back up the volume, then remove it with docker volume rm")
+          : fail("volume", `holds data of network ${owner}`, desired, otherState);
+      return withSubject(name, row);
+    }
     return Object.entries(plan?.frozen ?? {})
       .filter(([key]) => key !== derived)
       .map(([key, value]) => ({ key, value, was: labels[`consortium.frozen.${key}`] }))
       .filter(({ value, was }) => was !== undefined && was !== value)
-      .map(({ key, value, was }) =>
-        withSubject(
-          name,
-          fail(
-            "volume",
-            `the data was created with ${key} ${was}`,
-            `${key} ${value}`,
-            `set ${key} back to ${was}; this setting cannot change while the data is retained`,
-          ),
-        ),
-      );
+      .map(({ key, value, was }) => {
+        const found = `the data was created with ${key} ${was}`;
+        const remedy = `set ${key} back to ${was}; this setting cannot change while the data is retained`;
+        return withSubject(name, fail("volume", found, `${key} ${value}`, remedy));
+      });
   });
   return wrong.length > 0 ? wrong : [pass("volume", "names free or owned by this stack", desired)];
 }
 
-function checkReachability({ dials }: PreflightSpec, { runtime }: Facts): PreflightRow[] {
+function checkReachability({ dials }: PreflightSpec, { reachability }: Facts): PreflightRow[] {
   if (dials.length === 0) return [];
   const desired = dials.map(({ name }) => name).join(", ");
   // A refused connection is a response from the server itself, so it is reachable.
-  const missed = dials.filter(({ name }) => runtime[name] !== "open" && runtime[name] !== "refused");
-  if (missed.length === 0) return [pass("reach", "all", desired)];
-  return missed.map(({ name, address }) =>
-    withSubject(
-      name,
-      fail(
-        "reach",
-        runtime[name] ?? "not tried",
-        `${address} responds`,
-        `check servers.${name}.address, and the routes and firewalls between the two servers`,
-      ),
-    ),
+  const missed = dials.filter(
+    ({ name }) => reachability[name] !== "open" && reachability[name] !== "refused",
   );
+  if (missed.length === 0) return [pass("reach", "all", desired)];
+  return missed.map(({ name, address }) => {
+    const remedy = `check servers.${name}.address, and the routes and firewalls between the two servers`;
+    return withSubject(name, fail("reach", reachability[name] ?? "not tried", `${address} responds`, remedy));
+  });
+}
+
+/**
+ * Checks the subnets of planned bridge networks. A subnet that overlaps a route or another Docker network would capture
+ * unrelated traffic, or Docker would reject it in the middle of a run (WeFe documentation, 7.12).
+ */
+export function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] {
+  const planned = spec.bridges ?? [];
+  if (planned.length === 0) return [];
+  const others = facts.networks.filter((one) => !isManagedNetwork(spec, one));
+  const taken = planned.flatMap(({ name, subnet }) => {
+    const sameName = others.find((one) => one.name === name);
+    const remedy = "choose another subnet in the stack file, or remove the conflicting route or network";
+    return [
+      ...(sameName ? [withSubject(name, nameTaken(sameName))] : []),
+      ...findOverlaps(subnet, others, facts)
+        .map((user) => fail("docker network", `overlaps ${user}`, `free for Docker network ${name}`, remedy))
+        .map((row) => withSubject(subnet, row)),
+    ];
+  });
+  const desired = planned.map(({ subnet }) => subnet).join(", ");
+  return taken.length > 0 ? taken : [pass("docker network", "free or owned by this stack", desired)];
+}
+
+/** Checks whether an earlier run of this stack created this planned network. Its subnet may be about to change. */
+function isManagedNetwork({ stack, network, bridges = [] }: PreflightSpec, one: DockerNetwork): boolean {
+  return one.stack === stack && one.network === network && bridges.some(({ name }) => name === one.name);
+}
+
+function nameTaken({ network }: DockerNetwork): PreflightRow {
+  const desired = "absent or owned by this stack";
+  return network === ""
+    ? fail("docker network", unmanaged, desired, "remove the Docker network with docker network rm")
+    : fail("docker network", `belongs to network ${network}`, desired, otherState);
+}
+
+/** Returns the networks and routes that the subnet overlaps. Ignores the default route, which covers every address. */
+function findOverlaps(
+  subnet: string,
+  others: readonly DockerNetwork[],
+  { networks, routes }: Facts,
+): string[] {
+  const desired = parseNetwork(subnet);
+  if (!desired) return [];
+  const clashes = (text: string) => {
+    const network = parseNetwork(text);
+    return network !== undefined && overlaps(network, desired);
+  };
+  const bridges = new Set(networks.map(({ device }) => device));
+  return [
+    ...others.flatMap(({ name, subnets }) =>
+      subnets.filter(clashes).map((taken) => `Docker network ${name} (${taken})`),
+    ),
+    ...routes
+      .filter(({ to, device }) => to.bits > 0 && !bridges.has(device) && overlaps(to, desired))
+      .map(({ to, device }) => `the route to ${addressText(to.first)}/${to.bits} via ${device}`),
+  ];
 }

@@ -2,7 +2,7 @@ import { quote } from "../../runtime/ssh/index.js";
 import { compareVersions } from "../../topology/engine-range.js";
 import type { PreflightSpec } from "../specs.js";
 import type { ConnectionFacts, Facts } from "./facts.js";
-import { fail, type PreflightRow, pass, warn } from "./report.js";
+import { fail, type PreflightRow, pass, passIf, warn } from "./report.js";
 
 /** Checks the user's privileges, SSH forwarding, and that a supported Docker Engine is reachable or installable. */
 export function checkDocker(spec: PreflightSpec, facts: Facts, connection: ConnectionFacts): PreflightRow[] {
@@ -42,31 +42,22 @@ function checkPrivileges({ user, root, groups }: Facts): PreflightRow[] {
 }
 
 function checkTcpForwarding({ tcpForwarding }: ConnectionFacts): PreflightRow {
-  return tcpForwarding === undefined
-    ? pass("ssh TCP forwarding", "allowed", "allowed")
-    : fail(
-        "ssh TCP forwarding",
-        tcpForwarding,
-        "allowed",
-        "set AllowTcpForwarding yes in the server's sshd_config and reload sshd",
-      );
+  const remedy = "set AllowTcpForwarding yes in the server's sshd_config and reload sshd";
+  return passIf(
+    tcpForwarding === undefined,
+    "ssh TCP forwarding",
+    tcpForwarding ?? "allowed",
+    "allowed",
+    remedy,
+  );
 }
 
 /** Checks sshd's configuration, because a denied Unix socket forwarding looks like a socket without a listener. */
 function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
   const option = sshd.allowstreamlocalforwarding;
   if (option === undefined) return [];
-  const desired = "yes or local";
-  return [
-    option === "yes" || option === "local"
-      ? pass("ssh socket forwarding", option, desired)
-      : fail(
-          "ssh socket forwarding",
-          option,
-          desired,
-          "set AllowStreamLocalForwarding yes in the server's sshd_config and reload sshd",
-        ),
-  ];
+  const remedy = "set AllowStreamLocalForwarding yes in the server's sshd_config and reload sshd";
+  return [passIf(["yes", "local"].includes(option), "ssh socket forwarding", option, "yes or local", remedy)];
 }
 
 function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, facts: Facts): PreflightRow {
@@ -95,30 +86,18 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
   const found = `${version}, ${state}`;
   if (compareVersions(version, minimum) < 0)
     return fail("engine", found, desired, `upgrade Docker Engine to ${minimum} or later`);
-  if (below !== undefined && compareVersions(version, below) >= 0)
-    return fail(
-      "engine",
-      found,
-      desired,
-      `install a Docker Engine version below ${below} and pin it with apt-mark hold`,
-    );
-  return pass("engine", found, desired);
+  const supported = below === undefined || compareVersions(version, below) < 0;
+  const remedy = `install a Docker Engine version below ${below} and pin it with apt-mark hold`;
+  return passIf(supported, "engine", found, desired, remedy);
 }
 
 /** Checks that the SSH user can reach the Docker API. Skipped if Docker is not running. */
 function checkApi({ running, user, groups }: Facts, { dockerApi }: ConnectionFacts): PreflightRow[] {
   if (running === undefined) return [];
   const desired = "responds through SSH";
-  if (dockerApi === undefined) return [pass("docker API", "responds", desired)];
-  const member = user === "root" || groups.includes("docker");
-  return [
-    fail(
-      "docker API",
-      dockerApi,
-      desired,
-      member
-        ? "check /var/run/docker.sock and AllowStreamLocalForwarding; new group memberships take effect at the next login"
-        : "add the user to the docker group (see the docker group check)",
-    ),
-  ];
+  const remedy =
+    user === "root" || groups.includes("docker")
+      ? "check /var/run/docker.sock and AllowStreamLocalForwarding; new group memberships take effect at the next login"
+      : "add the user to the docker group (see the docker group check)";
+  return [passIf(dockerApi === undefined, "docker API", dockerApi ?? "responds", desired, remedy)];
 }

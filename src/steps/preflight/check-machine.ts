@@ -3,7 +3,7 @@ import { labelKey } from "../../runtime/stored-names.js";
 import { runNetworkPreflights } from "../networks.js";
 import type { PreflightSpec } from "../specs.js";
 import type { ConnectionFacts, Facts } from "./facts.js";
-import { fail, type PreflightRow, pass, warn } from "./report.js";
+import { fail, type PreflightRow, pass, passIf, warn } from "./report.js";
 
 /** Allowance for firmware and metadata, which make reported memory and disk sizes smaller than nominal. */
 const tolerance = 0.07;
@@ -33,22 +33,20 @@ export function checkMachine(spec: PreflightSpec, facts: Facts, connection: Conn
 }
 
 function checkSystem({ os }: Facts): PreflightRow {
-  const desired = "Debian or Ubuntu";
-  return /^(debian|ubuntu)\b/.test(os)
-    ? pass("system", os, desired)
-    : fail("system", os || "unknown", desired, "use a server with Debian or Ubuntu");
+  const supported = /^(debian|ubuntu)\b/.test(os);
+  return passIf(
+    supported,
+    "system",
+    os || "unknown",
+    "Debian or Ubuntu",
+    "use a server with Debian or Ubuntu",
+  );
 }
 
 function checkArchitecture({ arch, server }: PreflightSpec, facts: Facts): PreflightRow {
   const desired = architectures[arch];
-  return facts.arch === desired
-    ? pass("architecture", facts.arch, desired)
-    : fail(
-        "architecture",
-        facts.arch,
-        desired,
-        `correct servers.${server.name}.arch and provide images for that architecture`,
-      );
+  const remedy = `correct servers.${server.name}.arch and provide images for that architecture`;
+  return passIf(facts.arch === desired, "architecture", facts.arch, desired, remedy);
 }
 
 /** Checks the Arm architecture version. Software built for a later one crashes with "illegal instruction". */
@@ -56,51 +54,29 @@ function checkArmLevel({ armLevel, server }: PreflightSpec, { arch, features }: 
   if (armLevel === undefined || arch !== architectures.arm64) return [];
   const found = armLevelOf(features);
   const desired = `ARM${armLevel} or later`;
-  return [
-    found >= armLevel
-      ? pass("processor level", `ARM${found}`, desired)
-      : fail(
-          "processor level",
-          `ARM${found}`,
-          desired,
-          `set servers.${server.name}.arch to arm64-${found} to select matching images, or use a newer CPU`,
-        ),
-  ];
+  const remedy = `set servers.${server.name}.arch to arm64-${found} to select matching images, or use a newer CPU`;
+  return [passIf(found >= armLevel, "processor level", `ARM${found}`, desired, remedy)];
 }
 
 function checkCpus({ cpus, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {
   const desired = `${cpus} (services need ${needs.cpus}: ${rows.join(", ")})`;
-  return facts.cpus >= cpus
-    ? pass("processors", String(facts.cpus), desired)
-    : fail(
-        "processors",
-        String(facts.cpus),
-        desired,
-        `correct servers.${server.name}.cpus or use a bigger server`,
-      );
+  const remedy = `correct servers.${server.name}.cpus or use a bigger server`;
+  return passIf(facts.cpus >= cpus, "processors", String(facts.cpus), desired, remedy);
 }
 
 function checkMemory({ memoryMiB, server, needs, rows }: PreflightSpec, facts: Facts): PreflightRow {
   const found = gib(facts.memoryMiB);
   const desired = `${gib(memoryMiB)} (services need ${gib(needs.memoryMiB)}: ${rows.join(", ")})`;
-  return facts.memoryMiB >= memoryMiB * (1 - tolerance)
-    ? pass("memory", found, desired)
-    : fail("memory", found, desired, `correct servers.${server.name}.memory or use a bigger server`);
+  const remedy = `correct servers.${server.name}.memory or use a bigger server`;
+  return passIf(facts.memoryMiB >= memoryMiB * (1 - tolerance), "memory", found, desired, remedy);
 }
 
 function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[] {
   if (!disk) return [fail("disk size", "unknown", gib(spec.diskMiB), "fix the df command on the server")];
   const { totalMiB, freeMiB, path } = disk;
-  const sizeWanted = gib(spec.diskMiB);
-  const size =
-    totalMiB >= spec.diskMiB * (1 - tolerance)
-      ? pass("disk size", `${gib(totalMiB)} at ${path}`, sizeWanted)
-      : fail(
-          "disk size",
-          `${gib(totalMiB)} at ${path}`,
-          sizeWanted,
-          `correct servers.${spec.server.name}.disk, or set dataRoot to a bigger file system`,
-        );
+  const fits = totalMiB >= spec.diskMiB * (1 - tolerance);
+  const remedy = `correct servers.${spec.server.name}.disk, or set dataRoot to a bigger file system`;
+  const size = passIf(fits, "disk size", `${gib(totalMiB)} at ${path}`, gib(spec.diskMiB), remedy);
   // A vendor package specifies the total disk size, not the free space.
   const usesFraction = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);
   return [size, usesFraction ? checkFreeFraction(totalMiB, freeMiB) : checkFreeSpace(spec, freeMiB)];
@@ -112,9 +88,8 @@ function holdsStackData({ network }: PreflightSpec, volumes: Facts["volumes"]): 
 
 function checkFreeSpace({ needs, rows }: PreflightSpec, freeMiB: number): PreflightRow {
   const desired = `${gib(needs.diskMiB)} (${rows.join(", ")})`;
-  return freeMiB >= needs.diskMiB
-    ? pass("disk free", gib(freeMiB), desired)
-    : fail("disk free", gib(freeMiB), desired, "free up space or use a bigger disk");
+  const remedy = "free up space or use a bigger disk";
+  return passIf(freeMiB >= needs.diskMiB, "disk free", gib(freeMiB), desired, remedy);
 }
 
 function checkFreeFraction(totalMiB: number, freeMiB: number): PreflightRow {

@@ -307,15 +307,19 @@ describe("ports, names, data and reachability", () => {
     },
     {
       title: "a server that is reachable but refuses the connection",
-      facts: { runtime: { zk1: "refused" } },
+      facts: { reachability: { zk1: "refused" } },
       says: [],
     },
     {
       title: "a server that does not respond",
-      facts: { runtime: { zk1: "timeout" } },
+      facts: { reachability: { zk1: "timeout" } },
       says: ["fail reach zk1: timeout"],
     },
-    { title: "a server that was not tried", facts: { runtime: {} }, says: ["fail reach zk1: not tried"] },
+    {
+      title: "a server that was not tried",
+      facts: { reachability: {} },
+      says: ["fail reach zk1: not tried"],
+    },
   ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
 
   test("the port check warns when ss is not installed", () => {

@@ -94,7 +94,7 @@ describe("the script's output", () => {
       ],
       owner: "3f9a",
       sshd: { allowtcpforwarding: "yes", allowstreamlocalforwarding: "no" },
-      runtime: { zk1: "open", zk2: "No route to host" },
+      reachability: { zk1: "open", zk2: "No route to host" },
     });
   });
 
@@ -115,7 +115,7 @@ test("the script runs to completion in a POSIX shell", () => {
     encoding: "utf8",
   });
   expect(status).toBe(0);
-  const { arch, runtime, routes } = parseFacts(stdout);
-  expect({ arch, runtime }).toEqual({ arch: expect.stringMatching(/x86_64|aarch64/), runtime: {} });
+  const { arch, reachability, routes } = parseFacts(stdout);
+  expect({ arch, reachability }).toEqual({ arch: expect.stringMatching(/x86_64|aarch64/), reachability: {} });
   for (const { to } of routes) expect(to.bits).toBeLessThanOrEqual(32);
 });

@@ -41,7 +41,7 @@ export interface Facts {
   /** The options of the server's sshd, in lower case. */
   readonly sshd: Readonly<Record<string, string>>;
   /** The result of connecting to each other server, by name: `open`, `refused`, `timeout` or an error message. */
-  readonly runtime: Readonly<Record<string, string>>;
+  readonly reachability: Readonly<Record<string, string>>;
 }
 
 export interface Listener {
@@ -148,7 +148,7 @@ export function parseFacts(printed: string): Facts {
     }),
     ...optional("owner", "owner"),
     sshd: Object.fromEntries(all("sshd").map((line) => line.split(" ", 2) as [string, string])),
-    runtime: Object.fromEntries(
+    reachability: Object.fromEntries(
       all("reach").map((line) => {
         const at = line.indexOf(" ");
         return [line.slice(0, at), line.slice(at + 1)];

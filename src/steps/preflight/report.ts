@@ -36,6 +36,17 @@ export function fail(check: CheckName, found: string, desired: string, remedy: s
   return { check, verdict: "fail", found, wanted: desired, remedy };
 }
 
+/** Creates a passing row if the condition holds, and otherwise a failing row with the remedy. */
+export function passIf(
+  condition: boolean,
+  check: CheckName,
+  found: string,
+  desired: string,
+  remedy: string,
+): PreflightRow {
+  return condition ? pass(check, found, desired) : fail(check, found, desired, remedy);
+}
+
 /** Adds the subject to a row, e.g. `port 9092`. */
 export function withSubject(subject: string | number, row: PreflightRow): PreflightRow {
   return { ...row, subject: String(subject) };

@@ -50,7 +50,7 @@ export const facts: Facts = {
   published: [],
   routes: [],
   sshd: { allowtcpforwarding: "yes", allowstreamlocalforwarding: "yes" },
-  runtime: { zk1: "open" },
+  reachability: { zk1: "open" },
 };
 
 export const link: ConnectionFacts = { clock: { aheadSeconds: 0.01, uncertainSeconds: 0.02 } };

@@ -1,5 +1,5 @@
 import { labelKey } from "../../../runtime/stored-names.js";
-import { fail, type PreflightRow, pass, warn } from "../../preflight/report.js";
+import { fail, type PreflightRow, pass, passIf, warn } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
@@ -62,25 +62,15 @@ export function checkPermissions({ denied, refusals: [refusal] }: ClusterFacts):
   const desired = "the permissions of the edit role";
   if (denied.length > 0) {
     const found = `cannot ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
-    return [
-      fail(
-        "rights",
-        found,
-        desired,
-        "request the missing permissions from the cluster administrator; see docs/networks/kubernetes.md",
-      ),
-    ];
+    const remedy =
+      "request the missing permissions from the cluster administrator; see docs/networks/kubernetes.md";
+    return [fail("rights", found, desired, remedy)];
   }
+  const remedy =
+    "change cluster.user, the tier or the images to comply with the admission policy, or ask the cluster administrator to change the policy";
   return [
     pass("rights", "all required permissions", desired),
-    refusal === undefined
-      ? pass("admission", "no pod is rejected", "pods are admitted")
-      : fail(
-          "admission",
-          refusal,
-          "pods are admitted",
-          "change cluster.user, the tier or the images to comply with the admission policy, or ask the cluster administrator to change the policy",
-        ),
+    passIf(refusal === undefined, "admission", refusal ?? "no pod is rejected", "pods are admitted", remedy),
   ];
 }
 
@@ -92,33 +82,25 @@ export function checkGateway(
   if (outside?.type !== "TLSRoute") return [];
   const name = `${outside.gateway.namespace}/${outside.gateway.name}`;
   const desired = "a TLS passthrough listener";
+  const refuse = (found: string, remedy: string) => [fail("gateway", found, desired, remedy)];
   if (!hasRoutes)
-    return [
-      fail(
-        "gateway",
-        "the cluster has no TLSRoute v1",
-        desired,
-        "install Gateway API 1.5, or choose another cluster.outside.type",
-      ),
-    ];
+    return refuse(
+      "the cluster has no TLSRoute v1",
+      "install Gateway API 1.5, or choose another cluster.outside.type",
+    );
   if (gateway === "hidden")
     return [
       warn("gateway", `no permission to read ${name}`, desired, "run ./consortium status after the update"),
     ];
-  if (!gateway) return [fail("gateway", `no gateway ${name}`, desired, "correct cluster.outside.gateway")];
+  if (!gateway) return refuse(`no gateway ${name}`, "correct cluster.outside.gateway");
   const fits = gateway.spec.listeners.some(
     ({ tls, allowedRoutes }) =>
       tls?.mode === "Passthrough" &&
       (outside.gateway.namespace === target.namespace || allowedRoutes?.namespaces?.from !== "Same"),
   );
-  return [
-    fits
-      ? pass("gateway", name, desired)
-      : fail(
-          "gateway",
-          `${name} has no matching listener for namespace ${target.namespace}`,
-          desired,
-          "add a listener: protocol TLS, mode Passthrough, with allowedRoutes for the stack's namespace",
-        ),
-  ];
+  if (fits) return [pass("gateway", name, desired)];
+  return refuse(
+    `${name} has no matching listener for namespace ${target.namespace}`,
+    "add a listener: protocol TLS, mode Passthrough, with allowedRoutes for the stack's namespace",
+  );
 }

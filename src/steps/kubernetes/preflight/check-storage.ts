@@ -16,6 +16,7 @@ export function checkClass(
   { classes, volumes, drivers, claims }: ClusterFacts,
 ): PreflightRow {
   const desired = "a class that provides volumes";
+  const refuse = (found: string, remedy: string) => fail("storage class", found, desired, remedy);
   const bound = claims.filter((claim) => claim.spec?.volumeName).map(({ metadata }) => metadata?.name);
   const open = Object.entries(spec.claims).flatMap(([name, size]) => (bound.includes(name) ? [] : size));
   if (open.length === 0) return pass("storage class", "every claim is bound", desired);
@@ -28,10 +29,8 @@ export function checkClass(
     .flatMap(({ metadata: { name = "" } = {} }) => (name in spec.claims ? name : []));
   if (stuck.length > 0) {
     const removal = commandLine([...kubectlOf(spec.target), "delete", "pvc", ...stuck]);
-    return fail(
-      "storage class",
+    return refuse(
       `${stuck.length} claims are pending with a different storage class`,
-      desired,
       `delete these claims, which hold no data: ${removal}, then run pulumi up --refresh`,
     );
   }
@@ -48,12 +47,7 @@ export function checkClass(
       known === ""
         ? "install a CSI driver and a StorageClass"
         : `set cluster.storageClass to one of: ${known}`;
-    return fail(
-      "storage class",
-      `no class ${spec.storageClass ?? "is marked as the default"}`,
-      desired,
-      remedy,
-    );
+    return refuse(`no class ${spec.storageClass ?? "is marked as the default"}`, remedy);
   }
   const { provisioner, metadata: { name = "" } = {} } = chosen;
   if (provisioner === "kubernetes.io/no-provisioner" && volumes !== "hidden") {
@@ -62,10 +56,8 @@ export function checkClass(
       volumes.filter((one) => one.spec?.storageClassName === name),
     );
     if (lacking.length > 0)
-      return fail(
-        "storage class",
+      return refuse(
         `${name} has no provisioner, and too few volumes are available`,
-        desired,
         `create volumes of ${lacking.map(sizeQuantity).join(", ")}, or set another cluster.storageClass`,
       );
   }

@@ -77,19 +77,13 @@ async function queryDeniedPermissions(api: Api, spec: ClusterCheckSpec): Promise
   const requested = requiredRbacRules(spec).flatMap(({ apiGroups: [group], resources: names, verbs }) =>
     names.map(async (name) => {
       const [resource, subresource] = name.split("/");
-      for (const command of verbs) {
-        const resourceAttributes = {
-          namespace: spec.target.namespace,
-          group,
-          resource,
-          subresource,
-          verb: command,
-        };
+      for (const verb of verbs) {
+        const resourceAttributes = { namespace: spec.target.namespace, group, resource, subresource, verb };
         const path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
         const { status } = await api.send<k8s.V1SelfSubjectAccessReview>("POST", path, {
           spec: { resourceAttributes },
         });
-        if (!status?.allowed) return [`${command} ${name}`];
+        if (!status?.allowed) return [`${verb} ${name}`];
       }
       return [];
     }),

@@ -46,25 +46,13 @@ export async function checkCluster(
   try {
     const facts = await clusterFacts(spec);
     if (before === server || facts.records) return { server, rows: evaluateCluster(spec, facts) };
-    return {
-      server,
-      rows: [
-        fail(
-          "context",
-          "the network is not in this cluster",
-          "the cluster that holds the network's data",
-          `set cluster.context back to ${before}`,
-        ),
-      ],
-    };
+    const desired = "the cluster that holds the network's data";
+    const remedy = `set cluster.context back to ${before}`;
+    return { server, rows: [fail("context", "the network is not in this cluster", desired, remedy)] };
   } catch (error) {
     if (!(error instanceof ClusterError)) throw error;
-    return {
-      server,
-      rows: [
-        fail("context", error.message, "a reachable API server", `try: kubectl --context ${server} version`),
-      ],
-    };
+    const remedy = `try: kubectl --context ${server} version`;
+    return { server, rows: [fail("context", error.message, "a reachable API server", remedy)] };
   }
 }
 
