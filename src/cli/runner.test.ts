@@ -8,7 +8,7 @@ import type { StackInput } from "../config/schema.js";
 import type { BrokerServer } from "../runtime/ssh/broker.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import { newChain, storedNetwork } from "../steps/fabric/testing/stored-network.js";
-import { serverRecord } from "../steps/gates/server-record.js";
+import { readRecordScript } from "../steps/gates/server-record.js";
 import { connectionProfile } from "../topology/fabric/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
@@ -187,7 +187,7 @@ function interruptMigration(phase: string): void {
     way: "to raft",
     phase,
   };
-  const reading = serverRecord("migration").read("dev");
+  const reading = readRecordScript("migration", "dev");
   servers.read = (script) =>
     script === reading ? `network 3f9a\nrecord ${JSON.stringify(record)}\n` : undefined;
 }

@@ -70,10 +70,10 @@ export class Api {
   }
 
   /** Sends a write request. `PATCH` is a merge patch; `APPLY` is server-side apply. */
-  send<T>(verb: keyof typeof contentTypes, path: string, body: object): Promise<T> {
+  send<T>(operation: keyof typeof contentTypes, path: string, body: object): Promise<T> {
     const sent = JSON.stringify(body);
-    const headers = { "content-type": contentTypes[verb], "content-length": Buffer.byteLength(sent) };
-    return this.#json(path, { method: verb === "APPLY" ? "PATCH" : verb, headers }, sent);
+    const headers = { "content-type": contentTypes[operation], "content-length": Buffer.byteLength(sent) };
+    return this.#json(path, { method: operation === "APPLY" ? "PATCH" : operation, headers }, sent);
   }
 
   /** Requests foreground deletion of an object. A missing object is not an error. */

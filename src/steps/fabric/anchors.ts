@@ -1,31 +1,34 @@
 import { pollUntil } from "../../runtime/poll.js";
 import { anchorUpdate } from "../../topology/fabric/blocks/index.js";
-import { adminStep } from "./organization-client.js";
-import type { AnchorsSpec } from "./specs.js";
+import type { Step } from "../step.js";
+import { OrganizationClient } from "./organization-client.js";
+import type { AnchorsSpec, Secrets } from "./specs.js";
 
 /** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
-export const anchors = adminStep(
-  async (client, { place, channel, genesisHash, anchors, revision = 0 }: AnchorsSpec) => {
+export const anchors: Step<AnchorsSpec, Secrets> = {
+  run({ place, channel, genesisHash, anchors, revision = 0 }, secrets) {
     const last = process.env.PULUMI_COMMAND_STDOUT;
     // A certificate renewal also runs the step, and must not overwrite manually changed anchor peers.
     if (last && ((JSON.parse(last) as Partial<AnchorsSpec>).revision ?? 0) === revision)
-      return { changed: false, revision };
-    const reader = client.reader({ channel, genesisHash });
-    let changed = false;
-    await pollUntil(client.deadline, `the anchor peers in channel ${channel}`, async () => {
-      const block = await reader.configBlock();
-      if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
-      const update = anchorUpdate(block, place.organization.mspId, anchors);
-      if (!update) return { done: true };
-      // Resending is safe, because Fabric rejects a duplicate update as a version conflict.
-      const refused = await client.change(channel, update);
-      if (refused && refused.failure !== "outdated")
-        throw client.error(`cannot set the anchor peers in channel ${channel}`, refused.reason);
-      changed ||= refused === undefined;
-      return {
-        instead: refused ? "the channel was updated concurrently" : "the update is not ordered yet",
-      };
+      return Promise.resolve({ changed: false, revision });
+    return OrganizationClient.use(place, secrets, async (client) => {
+      const reader = client.reader({ channel, genesisHash });
+      let changed = false;
+      await pollUntil(client.deadline, `the anchor peers in channel ${channel}`, async () => {
+        const block = await reader.configBlock();
+        if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
+        const update = anchorUpdate(block, place.organization.mspId, anchors);
+        if (!update) return { done: true };
+        // Resending is safe, because Fabric rejects a duplicate update as a version conflict.
+        const refused = await client.change(channel, update);
+        if (refused && refused.failure !== "outdated")
+          throw client.error(`cannot set the anchor peers in channel ${channel}`, refused.reason);
+        changed ||= refused === undefined;
+        return {
+          instead: refused ? "the channel was updated concurrently" : "the update is not ordered yet",
+        };
+      });
+      return { changed, revision };
     });
-    return { changed, revision };
   },
-);
+};

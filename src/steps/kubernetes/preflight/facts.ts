@@ -77,13 +77,19 @@ async function queryDeniedPermissions(api: Api, spec: ClusterCheckSpec): Promise
   const requested = requiredRbacRules(spec).flatMap(({ apiGroups: [group], resources: names, verbs }) =>
     names.map(async (name) => {
       const [resource, subresource] = name.split("/");
-      for (const verb of verbs) {
-        const resourceAttributes = { namespace: spec.target.namespace, group, resource, subresource, verb };
+      for (const action of verbs) {
+        const resourceAttributes = {
+          namespace: spec.target.namespace,
+          group,
+          resource,
+          subresource,
+          verb: action,
+        };
         const path = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
         const { status } = await api.send<k8s.V1SelfSubjectAccessReview>("POST", path, {
           spec: { resourceAttributes },
         });
-        if (!status?.allowed) return [`${verb} ${name}`];
+        if (!status?.allowed) return [`${action} ${name}`];
       }
       return [];
     }),
