@@ -34,13 +34,9 @@ try {
 function report(error: unknown): number {
   // Commander has already written its message. Exit code 0 is --help.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-  if (error instanceof UsageError || error instanceof ClusterError || error instanceof LeaseError) {
-    process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
-    return 2;
-  }
-  if (error instanceof StaleStateError) {
-    process.stderr.write(`consortium: ${quotedText(error.message)}\n`);
-    return 1;
+  if ([UsageError, ClusterError, LeaseError, StaleStateError].some((type) => error instanceof type)) {
+    process.stderr.write(`consortium: ${quotedText(messageOf(error))}\n`);
+    return error instanceof StaleStateError ? 1 : 2;
   }
   if (error instanceof ConfigurationError) {
     process.stderr.write(`consortium: ${error.message}\n`);

@@ -29,6 +29,6 @@ export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuo
  * @throws UsageError when they are required and cannot be read
  */
 export async function readQuorumClients(plan: Plan, place: StackRef): Promise<QuorumClients> {
-  const found = await Promise.all(commandHooks.map((kind) => kind.clients?.(plan, place)));
+  const found = await Promise.all(commandHooks.map((hooks) => hooks.clients?.(plan, place)));
   return Object.assign({}, ...found);
 }

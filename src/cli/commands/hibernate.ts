@@ -80,14 +80,8 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
       .filter((name) => heights[name] === undefined);
     const services = running.map(({ name }) => name);
     const stopped: ServiceResult[] = [];
-    let report: HibernateReport = {
-      stack,
-      ...(record ? { since: record.since } : {}),
-      heights,
-      unread,
-      services,
-      stopped,
-    };
+    const recorded = record && { since: record.since };
+    let report: HibernateReport = { stack, ...recorded, heights, unread, services, stopped };
     if (isHibernated) {
       show(`stack ${stack} was already hibernated at ${record.since} by ${record.by}\n`);
       return { report };

@@ -87,14 +87,10 @@ export function psRows(
   const others = Object.entries(servers).flatMap(([server, { containers }]) =>
     containers
       .filter(({ name }) => !planned.has(`${server} ${name}`))
-      .map(
-        (found): PsRow => ({
-          server,
-          ...(found.role === undefined ? {} : { role: found.role }),
-          container: found.name,
-          ...stateOf(found),
-        }),
-      ),
+      .map((found): PsRow => {
+        const labelled = found.role === undefined ? {} : { role: found.role };
+        return { server, ...labelled, container: found.name, ...stateOf(found) };
+      }),
   );
   return [...rows, ...others];
 }

@@ -6,7 +6,7 @@ import { markerHashOf } from "../../topology/drift/marker.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import { acceptStaleState, readCurrentState } from "../operations/current-state.js";
-import { listLabelled, removeLabelled } from "../operations/labelled.js";
+import { type Labelled, listLabelled, removeLabelled } from "../operations/labelled.js";
 import { type Orphans, orphans, stuckImageDeletes } from "../operations/orphans.js";
 import { callBackend, runPulumi } from "../operations/pulumi.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
@@ -144,20 +144,14 @@ async function retainImagesInUse(place: StackRef): Promise<void> {
 
 function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) {
   // Container entries have no `kind`, for backward compatibility.
-  const kindOf = (kind: keyof FoundOrphans) => (kind === "container" ? {} : { kind });
+  const entry = (kind: keyof FoundOrphans, { server, name }: Labelled) =>
+    kind === "container" ? { server, name } : { kind, server, name };
   return {
     stack,
     network: networkOf(state) ?? null,
-    removed: kinds.flatMap((kind) =>
-      found[kind].remove.map(({ server, name }) => ({ ...kindOf(kind), server, name })),
-    ),
+    removed: kinds.flatMap((kind) => found[kind].remove.map((one) => entry(kind, one))),
     left: kinds.flatMap((kind) =>
-      found[kind].leave.map(({ found: { server, name }, reason }) => ({
-        ...kindOf(kind),
-        server,
-        name,
-        reason,
-      })),
+      found[kind].leave.map((one) => ({ ...entry(kind, one.found), reason: one.reason })),
     ),
   };
 }

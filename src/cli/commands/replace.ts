@@ -200,7 +200,7 @@ async function unreplicated(service: PlannedService, context: CommandContext): P
     }),
   );
   return commandHooks.flatMap(
-    (kind) => kind.unreplicated?.(context.plan, service, Object.fromEntries(up.flat())) ?? [],
+    (hooks) => hooks.unreplicated?.(context.plan, service, Object.fromEntries(up.flat())) ?? [],
   );
 }
 

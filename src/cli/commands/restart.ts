@@ -99,7 +99,7 @@ function stateRebuildTasks(
   const tasks = new Map<string, () => Promise<void>>();
   for (const service of services) {
     const drop = commandHooks
-      .map((kind) => kind.dropDerived?.(plan.stack, service))
+      .map((hooks) => hooks.dropDerived?.(plan.stack, service))
       .find((one) => one !== undefined);
     if (drop) tasks.set(service.name, () => operationsOf(plan).dropState(service, drop, connections));
   }

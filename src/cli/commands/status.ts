@@ -14,7 +14,7 @@ import { highestOf, networkStatusRules, statusOf } from "../../topology/status/e
 import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
-import type { QuorumClients } from "../command-hooks.js";
+import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
 import { quorumWithClient } from "../operations/command-context.js";
@@ -92,6 +92,12 @@ function collectStatus(
     const runtime = createRuntime(connections);
     const inspected = operationsOf(plan).inspect(connections, services, ["disks", "certificates"]);
     const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
+    const examine = (hooks: CommandHooks) =>
+      withVolumes(
+        connections,
+        "inspect",
+        async (open) => hooks.examine?.(plan, services, runtime, open) ?? [],
+      );
     const published = publicOutputs(place);
     const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
       inspected,
@@ -101,34 +107,24 @@ function collectStatus(
         .then((clients) => observeQuorums(runtime, plan, services, clients)),
       probeStandaloneServices(runtime, plan, services),
       published,
-      Promise.all(commandHooks.flatMap((kind) => kind.call?.(plan, place, running) ?? [])),
+      Promise.all(commandHooks.flatMap((hooks) => hooks.call?.(plan, place, running) ?? [])),
       Promise.all([
-        ...commandHooks.map((kind) =>
-          withVolumes(
-            connections,
-            "inspect",
-            async (open) => kind.examine?.(plan, services, runtime, open) ?? [],
-          ),
-        ),
+        ...commandHooks.map(examine),
         operationsOf(plan).findings(services),
         published.then(async (known) => externalAccessFindings(await running, known?.outside)),
       ]),
     ]);
-    return statusOf(
-      plan,
-      services,
-      {
-        ...servers,
-        ...quorums,
-        unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
-        answered: called.flatMap(({ answered }) => answered),
-        notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
-        ...(outputs ? { outputs } : {}),
-        away: { ...connections.unreachable, ...servers.away },
-        now: new Date(),
-      },
-      examined.flat(),
-    );
+    const observation: Observation = {
+      ...servers,
+      ...quorums,
+      unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
+      answered: called.flatMap(({ answered }) => answered),
+      notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
+      ...(outputs ? { outputs } : {}),
+      away: { ...connections.unreachable, ...servers.away },
+      now: new Date(),
+    };
+    return statusOf(plan, services, observation, examined.flat());
   }, failFast);
 }
 

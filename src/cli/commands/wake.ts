@@ -77,7 +77,11 @@ export const wake: CliCommand<WakeOptions> = {
     }
     const { absent } = await queryContainerStates(context.plan.services, context);
     const existing = context.plan.services.filter((service) => !absent.includes(service));
-    if (absent.length > 0) process.stderr.write(absentText(absent));
+    if (absent.length > 0)
+      logProgress(
+        `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. The other services will be started. Afterwards, run ./consortium wake --force ` +
+          "to end hibernation, then pulumi up --refresh to recreate the missing containers with their existing data",
+      );
     const { since } = record;
     const change: Change = {
       confirm: false,
@@ -100,14 +104,6 @@ export const wake: CliCommand<WakeOptions> = {
     return { report: { ...baseReport, since, services }, text, change };
   },
 };
-
-function absentText(absent: readonly PlannedService[]): string {
-  const names = absent.map(({ name }) => name).join(", ");
-  return (
-    `cannot start missing containers: ${names}. The other services will be started. Afterwards, run ./consortium wake --force ` +
-    "to end hibernation, then pulumi up --refresh to recreate the missing containers with their existing data\n"
-  );
-}
 
 async function wakeUp(
   context: CommandContext,

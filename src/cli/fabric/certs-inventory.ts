@@ -15,7 +15,7 @@ import type { FabricPlan } from "../../topology/fabric/types.js";
 import { UsageError } from "../cli-command.js";
 import { runPulumi } from "../operations/pulumi.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { nameIn, revealSecrets, type StateExport } from "../operations/state.js";
+import { nameIn, resourcesOf, revealSecrets } from "../operations/state.js";
 
 /** The certificates of a stack. */
 export interface CertificateInventory {
@@ -41,11 +41,8 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
     throw new UsageError(
       `stack ${place.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. If a key was stolen, see docs/guides/revocation.md`,
     );
-  const exported = await runPulumi(["stack", "export", "--show-secrets", "--non-interactive"], {
-    ...place,
-    timeoutSeconds: 120,
-  });
-  const state = ((JSON.parse(exported) as StateExport).deployment?.resources ?? [])
+  const args = ["stack", "export", "--show-secrets", "--non-interactive"];
+  const state = resourcesOf(JSON.parse(await runPulumi(args, { ...place, timeoutSeconds: 120 })))
     .filter((one) => one.delete !== true)
     .map((one) => ({
       ...one,

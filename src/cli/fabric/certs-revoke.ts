@@ -59,10 +59,8 @@ export function revokeIdentity(
       // Read again: another revocation may have been recorded while this one waited for confirmation.
       const present = (await loadPlan(place)).networks.fabric?.revoked ?? [];
       const file = realpathSync(place.file);
-      const text = withRevoked(
-        readFileSync(file, "utf8"),
-        mergeRevocations([...present, ...planned.revoked], []),
-      );
+      const merged = mergeRevocations([...present, ...planned.revoked], []);
+      const text = withRevoked(readFileSync(file, "utf8"), merged);
       writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
       renameSync(`${file}.${process.pid}`, file);
       return { report: { ...report, written: true }, notice: `Recorded ${next}` };

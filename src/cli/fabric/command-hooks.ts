@@ -19,6 +19,7 @@ import type { StatusFinding } from "../../topology/status/report.js";
 import type { CallResults, CommandHooks } from "../command-hooks.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { type StateExport, stepsOf } from "../operations/state.js";
+import { onOneLine } from "../output/output.js";
 import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
 
 /** Fabric's hooks for the generic commands. */
@@ -232,7 +233,7 @@ export async function probeChaincodes(
     try {
       return server ? await callChaincodes(reported, organization, serverOf(plan, server), own) : [];
     } catch (error) {
-      return `chaincode health of ${organization.name}: ${messageOf(error).replaceAll(/\s*\n\s*/g, ": ")}`;
+      return `chaincode health of ${organization.name}: ${onOneLine(messageOf(error))}`;
     }
   });
   const results = await Promise.all(calls);

@@ -117,7 +117,7 @@ async function resolveAnswer<T>(
   { text, assumed, read }: Question<T>,
   query: Prompt | undefined,
 ): Promise<T> {
-  if (given !== undefined) return parseOption(() => read(given), option);
+  if (given !== undefined) return asUsageError(() => read(given), `${option}: `);
   if (!query) {
     if (assumed === undefined)
       throw new UsageError(`${option} is required in non-interactive mode; see ./consortium init --help`);
@@ -134,11 +134,12 @@ async function resolveAnswer<T>(
   }
 }
 
-function parseOption<T>(work: () => T, option: string): T {
+/** Runs `work` and rethrows an AnswerError as a UsageError whose message starts with `prefix`. */
+export function asUsageError<T>(work: () => T, prefix = ""): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof AnswerError ? new UsageError(`${option}: ${error.message}`) : error;
+    throw error instanceof AnswerError ? new UsageError(prefix + error.message) : error;
   }
 }
 

@@ -6,7 +6,7 @@ import { loadStack, readStackFile } from "../../config/load.js";
 import { tryRun } from "../../runtime/process.js";
 import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
 import { checkStack } from "../../topology/check.js";
-import { AnswerError, type Answers, starterTopologies } from "../../topology/fabric/starter/answers.js";
+import { type Answers, starterTopologies } from "../../topology/fabric/starter/answers.js";
 import { placeStarter } from "../../topology/fabric/starter/placement.js";
 import { starterText } from "../../topology/fabric/starter/text.js";
 import { root } from "../checkout.js";
@@ -14,7 +14,7 @@ import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import { joinLines } from "../output/output.js";
 import { table } from "../output/table.js";
-import { collectAnswers, type InitOptions, openTerminalPrompt } from "./init-answers.js";
+import { asUsageError, collectAnswers, type InitOptions, openTerminalPrompt } from "./init-answers.js";
 
 const details = `
 Assigns the Fabric services to servers and reports the minimum size of each server. By default, the network uses Raft
@@ -89,7 +89,8 @@ export const init: CliCommand<InitOptions> = {
 
 function starterFile(responses: Answers, out: string): string {
   const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
-  return starterText(responses, scheduleStarterServices(responses), {
+  const placement = asUsageError(() => placeStarter(responses));
+  return starterText(responses, placement, {
     file: basename(out),
     schema: schema.startsWith(".") ? schema : `./${schema}`,
   });
@@ -107,14 +108,6 @@ export function writeStarter(responses: Answers, out: string, existing: "keep" |
   } catch (error) {
     if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
     throw new UsageError(`${out} already exists; choose another file or overwrite it with --force`);
-  }
-}
-
-function scheduleStarterServices(responses: Answers) {
-  try {
-    return placeStarter(responses);
-  } catch (error) {
-    throw error instanceof AnswerError ? new UsageError(error.message) : error;
   }
 }
 

@@ -10,7 +10,7 @@ import type { Plan } from "../../topology/model/plan.js";
 import { storedSteps } from "../../topology/model/state.js";
 import { UsageError } from "../cli-command.js";
 import { exportState, type StackRef } from "./stack-ref.js";
-import { networkOf, type StateExport } from "./state.js";
+import { networkOf, resourcesOf, type StateExport } from "./state.js";
 
 /**
  * Exports the stack's state and checks that it is current. Used by commands that make changes based on it.
@@ -54,6 +54,6 @@ export async function acceptStaleState(plan: Plan, state: StateExport): Promise<
 
 function revisionSpec(plan: Plan, state: StateExport): RevisionSpec | undefined {
   const network = networkOf(state);
-  const [last] = storedSteps(state.deployment?.resources ?? [], "revision");
+  const [last] = storedSteps(resourcesOf(state), "revision");
   return network === undefined ? undefined : { ...recordLocationOf(plan), network, revision: last?.stdout };
 }

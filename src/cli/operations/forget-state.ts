@@ -1,5 +1,5 @@
 import type { Host } from "../../runtime/host.js";
-import { nameIn, type StateExport, type StateResource, serverOf } from "./state.js";
+import { nameIn, resourcesOf, type StateExport, type StateResource, serverOf } from "./state.js";
 
 /** The state without a server, and the removed resources. */
 export interface ForgetResult {
@@ -11,7 +11,7 @@ const step = "command:local:Command";
 
 /** Returns the servers in the state, with their last known addresses. */
 export function serversIn(state: StateExport): readonly Host[] {
-  const teardown = state.deployment?.resources?.find(isTeardown);
+  const teardown = resourcesOf(state).find(isTeardown);
   return teardown ? ((specOf(teardown).servers ?? []) as readonly Host[]) : [];
 }
 
@@ -22,7 +22,7 @@ export function serversIn(state: StateExport): readonly Host[] {
  * resources are pruned.
  */
 export function forgetServer(state: StateExport, server: string): ForgetResult {
-  const resources = state.deployment?.resources ?? [];
+  const resources = resourcesOf(state);
   const removed = new Set<string>();
   for (const { urn, type } of resources)
     if (type === "consortium:server:Server" && nameIn(urn) === server) removed.add(urn);
@@ -38,22 +38,15 @@ export function forgetServer(state: StateExport, server: string): ForgetResult {
       removed.add(resource.urn);
 
   const { pending_operations: pending, ...deployment } = state.deployment ?? {};
+  const left = resources
+    .filter(({ urn }) => !removed.has(urn))
+    .map((one) => pruned(isTeardown(one) ? withoutTeardownServer(server, one) : one, removed));
+  const stillPending = pending && {
+    pending_operations: pending.filter((one) => !removed.has(one.resource.urn)),
+  };
   return {
     removed: resources.filter(({ urn }) => removed.has(urn)),
-    state: {
-      ...state,
-      deployment: {
-        ...deployment,
-        resources: resources
-          .filter(({ urn }) => !removed.has(urn))
-          .map((resource) =>
-            pruned(isTeardown(resource) ? withoutTeardownServer(server, resource) : resource, removed),
-          ),
-        ...(pending
-          ? { pending_operations: pending.filter(({ resource }) => !removed.has(resource.urn)) }
-          : {}),
-      },
-    },
+    state: { ...state, deployment: { ...deployment, resources: left, ...stillPending } },
   };
 }
 
@@ -64,16 +57,11 @@ function referencesOf({ dependencies = [], propertyDependencies = {} }: StateRes
 function pruned(resource: StateResource, removed: ReadonlySet<string>): StateResource {
   const { deletedWith, dependencies, propertyDependencies, ...rest } = resource;
   const left = (urns: readonly string[]) => urns.filter((urn) => !removed.has(urn));
+  const byProperty = Object.entries(propertyDependencies ?? {}).map(([name, urns]) => [name, left(urns)]);
   return {
     ...rest,
     ...(dependencies ? { dependencies: left(dependencies) } : {}),
-    ...(propertyDependencies
-      ? {
-          propertyDependencies: Object.fromEntries(
-            Object.entries(propertyDependencies).map(([property, urns]) => [property, left(urns)]),
-          ),
-        }
-      : {}),
+    ...(propertyDependencies ? { propertyDependencies: Object.fromEntries(byProperty) } : {}),
     ...(deletedWith === undefined || removed.has(deletedWith) ? {} : { deletedWith }),
   };
 }

@@ -1,8 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { inspectContainersCommand, toObservedContainer } from "../../runtime/docker/inspect.js";
-import { limits } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 import type { Hibernation } from "../../steps/gates/hibernation.js";
@@ -24,21 +22,6 @@ export const spaceFunction = `space() { df -Pk "$2" 2>/dev/null | awk -v of="$1"
 
 /** Shell code that prints the machine's memory usage in percent, also when run in a container. */
 export const showMemory = `awk '/^MemTotal:/ { all = $2 } /^MemAvailable:/ { printf "memory %d\\n", 100 - 100 * $2 / all }' /proc/meminfo`;
-
-/** Inspects a server with a single command. @throws SshError, or Error when the script fails */
-export async function inspectServer(
-  connections: ConnectionPool,
-  stack: string,
-  server: PlannedServer,
-  services: readonly PlannedService[],
-  subjects: readonly InspectionSubject[],
-): Promise<ObservedServer> {
-  const own = services.filter((service) => service.server === server.name);
-  const script = inspectionScript(stack, server, own, subjects);
-  return parseInspection(
-    await connections.runAsRoot(server, "inspecting the server", script, limits.lookSeconds),
-  );
-}
 
 /**
  * Returns a read-only POSIX script, for `sh -s` as root, that prints a server's state, one fact per line.
@@ -139,16 +122,7 @@ export function parseInspection(printed: string): ObservedServer {
     certificates,
     // Ignore the record of an earlier network on this server.
     ...(record && record.network === network ? { sleep: { since: record.since, by: record.by } } : {}),
-    ...(migration && migration.network === network
-      ? {
-          migration: {
-            since: migration.since,
-            by: migration.by,
-            way: migration.way,
-            phase: migration.phase,
-          },
-        }
-      : {}),
+    ...(migration && migration.network === network ? { migration: progressOf(migration) } : {}),
     ...(engineProblem === undefined ? {} : { engineProblem }),
   };
 }
@@ -172,4 +146,8 @@ function certificatesIn(container: string, material: string, pem: string): Obser
     const name = known !== undefined && owner !== undefined ? `${owner} ${known}` : (commonName ?? material);
     return { name, container, notAfter };
   });
+}
+
+function progressOf({ since, by, way, phase }: Migration) {
+  return { since, by, way, phase };
 }

@@ -68,12 +68,10 @@ export function parseStats(
   const figures: Record<string, number> = {};
   for (const line of printed.split("\n").filter((one) => one !== "")) {
     const [word = "", ...rest] = line.split(" ");
-    if (word === "limit")
-      limits.set((rest[0] ?? "").replace(/^\//, ""), {
-        cpus: Number(rest[1]) / 1e9,
-        memory: Number(rest[2]),
-      });
-    else if (word === "stats")
+    if (word === "limit") {
+      const [name = "", nanoCpus, memory] = rest;
+      limits.set(name.replace(/^\//, ""), { cpus: Number(nanoCpus) / 1e9, memory: Number(memory) });
+    } else if (word === "stats")
       services.push(serviceOf(server, JSON.parse(rest.join(" ")) as PrintedStats, limits));
     else if (word === "memory") figures[rest[0] ?? ""] = Number(rest[1]) * 1024;
     else if (word === "network") [figures.in, figures.out] = [Number(rest[0]), Number(rest[1])];

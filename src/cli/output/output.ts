@@ -86,3 +86,8 @@ export function listText(title: string, items: readonly string[]): string {
 export function firstLine(error: unknown): string {
   return messageOf(error).split("\n", 1).join();
 }
+
+/** Joins the lines of a message with colons, for a table cell or a list entry. */
+export function onOneLine(message: string): string {
+  return message.replaceAll(/\s*\n\s*/g, ": ");
+}

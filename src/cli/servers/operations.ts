@@ -15,10 +15,11 @@ import { imagesScript, parseImages } from "../operations/images-read.js";
 import { listLabelled, removeLabelled } from "../operations/labelled.js";
 import { orphans } from "../operations/orphans.js";
 import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
-import { inspectServer } from "../operations/server-inspection.js";
+import { inspectionScript, parseInspection } from "../operations/server-inspection.js";
 import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, type StateExport } from "../operations/state.js";
 import { parseStats, statsScript } from "../operations/stats-read.js";
+import { onOneLine } from "../output/output.js";
 import { serverSummary } from "../output/summary.js";
 import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";
 import { detectServerDrift } from "./drift.js";
@@ -55,14 +56,15 @@ export function serverOperations(plan: Plan): TargetOperations {
     requireDurableVolumes: async () => {},
     findings: async () => [],
     async inspect(connections, services, subjects) {
-      const { found, away } = await queryEach(serversOf(plan, services), (server) =>
-        inspectServer(connections, plan.stack, server, services, subjects),
-      );
-      const oneLine = Object.entries(away).map(([server, error]) => [
-        server,
-        error.replaceAll(/\s*\n\s*/g, ": "),
-      ]);
-      return { servers: Object.fromEntries(found), away: Object.fromEntries(oneLine) };
+      const { found, away } = await queryEach(serversOf(plan, services), async (server) => {
+        const own = services.filter((service) => service.server === server.name);
+        const script = inspectionScript(plan.stack, server, own, subjects);
+        return parseInspection(
+          await connections.runAsRoot(server, "inspecting the server", script, limits.lookSeconds),
+        );
+      });
+      const errors = Object.entries(away).map(([server, error]) => [server, onOneLine(error)]);
+      return { servers: Object.fromEntries(found), away: Object.fromEntries(errors) };
     },
     async measure(services) {
       const { found, away } = await query(services, "measuring", statsScript(plan.stack), (printed, server) =>
@@ -138,15 +140,10 @@ async function findRetainedOnServers(place: StackRef, state: StateExport): Promi
     listLabelled("volume", place.label, servers),
     listLabelled("network", place.label, servers),
   ]);
+  // Skip the Docker networks that are still in the state, because `pulumi destroy` removes them.
+  const orphaned = orphans(state, "network", bridges).remove;
   return {
-    // Skip the Docker networks that are still in the state, because `pulumi destroy` removes them.
-    decision: decidePurge(
-      networkOf(state),
-      containers,
-      volumes,
-      orphans(state, "network", bridges).remove,
-      workloadsIn(state),
-    ),
+    decision: decidePurge(networkOf(state), containers, volumes, orphaned, workloadsIn(state)),
     async remove(decided) {
       await removeLabelled("volume", decided.volumes, servers);
       await removeLabelled("network", decided.bridges, servers);

@@ -17,11 +17,7 @@ export async function consensusChange(
   migration: Migration,
 ): Promise<(present: common.ConfigGroup) => ChannelChange | undefined> {
   const { consensus, endpoints, organizations, batch } = migration.target.networks.fabric.ordering;
-  const address = (name: string) => {
-    const at = endpoints[name];
-    if (!at) throw new Error(`the plan has no address for ${name}`);
-    return at;
-  };
+  const address = (name: string) => required(endpoints[name], `the plan has no address for ${name}`);
   const members = organizations.flatMap(({ mspId, orderers }) => orderers.map((name) => ({ name, mspId })));
   const addresses = Object.fromEntries(
     organizations.map(({ mspId, orderers }) => [
@@ -29,11 +25,8 @@ export async function consensusChange(
       orderers.map(address).map(({ host, port }) => `${host}:${port}`),
     ]),
   );
-  const known = (certificates: ReadonlyMap<string, string>, key: string) => {
-    const found = certificates.get(key);
-    if (found === undefined) throw new Error(`no certificate for ${key}`);
-    return found;
-  };
+  const known = (certificates: ReadonlyMap<string, string>, key: string) =>
+    required(certificates.get(key), `no certificate for ${key}`);
   if (consensus.type === "kafka") throw new Error("migration to Kafka is not supported");
   if (consensus.type === "etcdraft") {
     const presented = await queryEachOrderer(migration, presentedCertificate);
@@ -62,11 +55,13 @@ async function queryEachOrderer(
   migration: Migration,
   query: (migration: Migration, orderer: ChannelOrderer) => Promise<string>,
 ): Promise<ReadonlyMap<string, string>> {
-  return new Map(
-    await Promise.all(
-      orderersOf(migration).map(async (orderer) => [orderer.name, await query(migration, orderer)] as const),
-    ),
-  );
+  const results = orderersOf(migration).map(async (one) => [one.name, await query(migration, one)] as const);
+  return new Map(await Promise.all(results));
+}
+
+function required<T>(value: T | undefined, message: string): T {
+  if (value === undefined) throw new Error(message);
+  return value;
 }
 
 /** Fetches the TLS certificate that an orderer presents, as PEM. */
@@ -76,8 +71,7 @@ async function presentedCertificate({ context }: Migration, orderer: ChannelOrde
   const secure = await tlsOver(socket, orderer.name, { ca: orderer.tlsCaCertificate }, "h2");
   const certificate = secure.getPeerX509Certificate()?.toString();
   secure.destroy();
-  if (certificate === undefined) throw new Error(`${orderer.name} presents no certificate`);
-  return certificate;
+  return required(certificate, `${orderer.name} presents no certificate`);
 }
 
 /** Reads the certificate with which an orderer signs blocks, as PEM. */

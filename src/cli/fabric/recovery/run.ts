@@ -90,10 +90,8 @@ async function createVolumes({ recovery, context, place }: RecoveryRun): Promise
     );
   if (await allExist()) return;
   logProgress("creating the missing volumes");
-  const failure = await runPulumi([...up, "--non-interactive", "--suppress-outputs"], place).then(
-    () => "",
-    messageOf,
-  );
+  const args = [...up, "--non-interactive", "--suppress-outputs"];
+  const failure = await runPulumi(args, place).then(() => "", messageOf);
   if (!(await allExist())) throw new Error(`the missing volumes were not created\n${failure}`);
 }
 
