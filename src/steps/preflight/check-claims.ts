@@ -148,7 +148,7 @@ function checkReachability({ dials }: PreflightSpec, { reachability }: Facts): P
  * Checks the subnets of planned bridge networks. A subnet that overlaps a route or another Docker network would capture
  * unrelated traffic, or Docker would reject it in the middle of a run (WeFe documentation, 7.12).
  */
-export function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] {
+function checkBridges(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   const planned = spec.bridges ?? [];
   if (planned.length === 0) return [];
   const others = facts.networks.filter((one) => !isManagedNetwork(spec, one));
