@@ -53,7 +53,11 @@ interface WithPlaceholders {
 }
 
 /** Replaces values that zod rejected with valid ones, and drops unknown keys and invalid names. */
-export function assumeValid(schema: Schema, raw: unknown, issues: readonly z.core.$ZodIssue[]): WithPlaceholders {
+export function assumeValid(
+  schema: Schema,
+  raw: unknown,
+  issues: readonly z.core.$ZodIssue[],
+): WithPlaceholders {
   const holder = { root: structuredClone(raw) };
   /** Replaces the value at a path, or removes it if `value` is undefined. */
   const replace = (path: readonly PropertyKey[], value: unknown) => {

@@ -225,7 +225,7 @@ test("a listening chaincode is healthy only if it responds to calls, not if that
   });
   expect(evaluated({ notAsked: ["whether it answers"] })).toEqual({
     good: false,
-    says: "listens",
+    says: "listening",
     notShown: ["whether it answers"],
   });
 });

@@ -102,7 +102,7 @@ function partOf({ name, role, ready = [] }: PlannedService, observed: Observatio
   const member = own?.quorum.members.find((one) => one.name === name);
   if (own && member) return own.health.rules.part?.(member, own.quorum, own.health) ?? "serving";
   if (observed.answered?.includes(name)) return "ready";
-  if (ready.length > 0 && ready.every(({ kind }) => kind === "listens")) return "listens";
+  if (ready.length > 0 && ready.every(({ kind }) => kind === "listens")) return "listening";
   return traitsOf(role).asked || ready.length > 0 ? "ready" : "running";
 }
 
