@@ -222,7 +222,7 @@ test("a step's command is the same on every machine", () => {
   for (const { name, inputs } of ofType(localCommand)) {
     expect([name, inputs.create ?? inputs.delete]).toEqual([
       name,
-      expect.stringMatching(/^node steps\/run\.mjs [a-z-]+$/),
+      expect.stringMatching(/^node -e "import\('consortium\/step'\)" [a-z-]+$/),
     ]);
     expect(JSON.stringify(inputs)).not.toContain(process.cwd());
     expect(JSON.stringify(inputs)).not.toContain(`"${homedir()}/`);

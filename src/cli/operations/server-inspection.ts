@@ -62,7 +62,7 @@ export function inspectionScript(
     // Report a reboot only if it happened after the stack was first deployed to this server.
     `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(storedPaths(stack, root).owner)} 2>/dev/null) &&`,
     '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
-    `[ -n "$down" ] || ${inspectContainersCommand(stack, { docker })}`,
+    `[ -n "$down" ] || ${inspectContainersCommand(stack, { docker })} || echo 'down the containers could not be inspected'`,
     ...(subjects.includes("disks") ? disks : []),
     ...(subjects.includes("certificates") ? certificates : []),
     "exit 0",

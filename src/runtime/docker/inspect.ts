@@ -68,7 +68,7 @@ type Device = Readonly<Record<"PathOnHost" | "PathInContainer" | "CgroupPermissi
 
 /**
  * Returns a shell command that prints a line `container JSON` for each container of the stack, including stopped ones.
- * The command fails if Docker cannot list the containers. A container that does not exist is omitted.
+ * The command fails if Docker cannot list or inspect the containers. A container that does not exist is omitted.
  * @param names containers to inspect even if they lack the stack's label
  * @param docker the Docker command, e.g. with a timeout
  */
@@ -77,8 +77,10 @@ export function inspectContainersCommand(
   { names = [], docker = "docker" }: { readonly names?: readonly string[]; readonly docker?: string } = {},
 ): string {
   const list = `${docker} ps -a --filter ${quote(`label=${labelKey.stack}=${stack}`)} --format '{{.Names}}'`;
-  const inspect = `xargs -r ${docker} container inspect --format 'container {{json .}}' 2>/dev/null`;
-  return `{ names=$(${list}) && { printf '%s\\n' $names ${names.map(quote).join(" ")} | sort -u | ${inspect} || true; }; }`;
+  const inspect = `xargs -r ${docker} container inspect --format 'container {{json .}}'`;
+  const all = `printf '%s\\n' $names ${names.map(quote).join(" ")} | sort -u`;
+  const onlyMissing = `{ [ -n "$errors" ] && ! printf '%s\\n' "$errors" | grep -iv 'no such ' >&2; }`;
+  return `{ names=$(${list}) && { errors=$(${all} | ${inspect} 2>&1 >&3) || ${onlyMissing}; } 3>&1; }`;
 }
 
 /** Returns the state of an inspected container. */

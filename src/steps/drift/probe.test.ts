@@ -70,7 +70,7 @@ function withDocker(): void {
     '"version --format") echo 20.10.24 ;;',
     '"ps -a") echo prod-kafka1; echo prod-gone ;;',
     // Docker prints the containers that exist, and then fails because of the missing one.
-    `"container inspect") [ "$5 $6" = "prod-gone prod-kafka1" ] && cat ${root}/inspected; exit 1 ;;`,
+    `"container inspect") [ "$5 $6" = "prod-gone prod-kafka1" ] && cat ${root}/inspected; echo "Error: No such container: prod-gone" >&2; exit 1 ;;`,
     // docker cp writes a tar archive that contains the requested file.
     `"cp prod-kafka1:/etc/key") tar -C ${root}/up/etc -cf - key ;;`,
     '"network ls") echo prod-old ;;',
