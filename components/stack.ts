@@ -38,6 +38,7 @@ import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import type { RegistryLogin } from "./server/server.js";
 import { refuseHarmfulSettings } from "./server/ssh-settings.js";
+import { prepareStepCommands } from "./step.js";
 
 /** A validated stack, with its plan and resolved images. */
 export interface CheckedStack {
@@ -100,6 +101,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   try {
     const { ids } = await readImageIds(loaded, process.cwd());
     const previous = await readPreviousState();
+    prepareStepCommands(previous);
     const builds = plannedBuilds(ids, previous);
     const checked = await checkWithPackages(loaded, process.cwd(), "package and images", builds.imageIds);
     const { good, findings, packages } = checked;

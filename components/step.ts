@@ -1,5 +1,9 @@
+import { existsSync } from "node:fs";
+import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import type { StoredResource } from "../src/topology/model/stored-resource.js";
 
 /** The input of a step. */
 export interface StepArgs {
@@ -13,9 +17,37 @@ export interface StepArgs {
   readonly previousResult?: "in PULUMI_COMMAND_STDOUT";
 }
 
-/** Returns a step's command line. The state stores it, so it names an export of this package instead of a path. */
-export function stepCommand(step: string): string {
-  return `node -e "import('consortium/step')" ${step}`;
+/** The script paths in the command lines of older states, by resource name and step name. */
+let storedScripts = new Map<string, string>();
+
+/**
+ * Prepares {@link stepCommand} for this run.
+ * @throws pulumi.RunError if the command lines would not work in the program's directory
+ */
+export function prepareStepCommands(previous: readonly StoredResource[]): void {
+  try {
+    createRequire(resolve("package.json")).resolve("consortium/step");
+  } catch {
+    throw new pulumi.RunError(
+      `the package "consortium" cannot be resolved from ${process.cwd()}. Install it under that name. In a checkout of consortium, set "name" in package.json back to "consortium"`,
+    );
+  }
+  storedScripts = new Map(
+    previous.flatMap(({ name, outputs }) => {
+      const [, script, step] = /^node (\S*steps\/run\.mjs) (\S+)$/.exec(String(outputs?.create)) ?? [];
+      return script !== undefined && existsSync(script) ? [[`${name} ${step}`, script] as const] : [];
+    }),
+  );
+}
+
+/**
+ * Returns a step's command line. The state stores it, so it names an export of this package instead of a path.
+ * @param resource the resource's name. A resource from an older state keeps its script path, because a new command
+ * line would rerun the step, which could rebalance Kafka partitions or overwrite manual changes.
+ */
+export function stepCommand(step: string, resource?: string): string {
+  const script = storedScripts.get(`${resource} ${step}`);
+  return `node ${script ?? `-e "import('consortium/step')"`} ${step}`;
 }
 
 /** The check for a stale state. One is enough for all resources, because a program deploys only one consortium. */
@@ -55,7 +87,7 @@ export function step(
   return new command.local.Command(
     name,
     {
-      create: stepCommand(args.step),
+      create: stepCommand(args.step, name),
       environment: { CONSORTIUM_STEP: pulumi.jsonStringify(args.spec) },
       ...(args.secrets === undefined ? {} : { stdin: pulumi.secret(pulumi.jsonStringify(args.secrets)) }),
       addPreviousOutputInEnv: args.previousResult !== undefined,

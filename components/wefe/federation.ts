@@ -219,11 +219,12 @@ function uploadedFiles(
         ),
   );
   const secret = texts.filter(isSecret);
+  const create = stepCommand("place-files", name);
   return new command.local.Command(
     name,
     {
-      create: stepCommand("place-files"),
-      delete: stepCommand("remove-files"),
+      create,
+      delete: create.replace(/place-files$/, "remove-files"),
       environment: {
         CONSORTIUM_STEP: pulumi.jsonStringify({
           step: "place-files",

@@ -35,7 +35,7 @@ export function loadQuorumProbe(kind: string): Promise<QuorumProbe> {
   return load();
 }
 
-/** Returns the ready checks of a service outside a quorum, beyond its container state; undefined when it has none. */
+/** Returns the readiness checks of a service that is not a quorum member, or undefined if it has none. */
 export function readyChecksOf(service: PlannedService): readonly ReadyCheck[] | undefined {
   return checks[service.role]?.(service) ?? service.ready;
 }

@@ -55,7 +55,7 @@ describe("the list of secret inputs", () => {
     );
   });
 
-  test("has every entry covered by the lab run or by this test", () => {
+  test("contains only entries that the lab run or this test covers", () => {
     const offline = secretInputs.filter(({ lab }) => typeof lab !== "string").map(({ id }) => id);
     expect(offline).toEqual(["couchdb-password"]);
   });

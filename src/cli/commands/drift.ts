@@ -33,7 +33,8 @@ Compares the deployed resources with the Pulumi state from the last pulumi up, w
 Changes to the stack file that you have not applied are not drift. Use pulumi preview to see them.
 
 If the state cannot be read, the command compares the servers with the stack file instead, and checks only containers,
-non-secret files and volumes. The report lists each skipped check with the reason.
+non-secret files and volumes. The report lists each skipped check with the reason. With --json, notAsked lists the
+queries that failed and notShown lists the skipped checks.
 
 Examples:
   ./consortium drift --stack prod

@@ -62,7 +62,7 @@ export const init: CliCommand<InitOptions> = {
       .option("--tier <tier>", "resource sizes: trial, economy or production [trial]")
       .option("--data <policy>", "keep or delete data on destroy [delete for the trial tier, otherwise keep]")
       .option("--domain <domain>", "domain of the ordering service [example.com]")
-      .option("--organizations <list>", "comma-separated NAME, NAME:PEERS or NAME=DOMAIN:PEERS [Org1,Org2]")
+      .option("--organizations <list>", "comma-separated NAME[=DOMAIN][:PEER_COUNT] [Org1,Org2]")
       .option("--servers <servers>", "number of servers, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")

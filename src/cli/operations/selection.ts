@@ -12,10 +12,10 @@ Select services by name or with a selector:
 
   role:peer   services with this role
   server:k1   services on this server
-  org:Org5    services of this organisation, agency or member
+  org:Org5    services that belong to this organisation
 
-The ordering organisation owns all components of the ordering service. In a federated-learning network, org:union
-selects the union's services.
+To select the whole ordering service, use org: with the name of the ordering organisation.
+In a federated-learning network, org:union selects the union's services.
 Patterns can contain the wildcards * and ?, which you must quote in the shell. If you pass several patterns, a service
 is selected if it matches any of them.`;
 

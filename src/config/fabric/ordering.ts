@@ -61,7 +61,7 @@ const kafka = z.strictObject({
     .record(
       z.string().regex(/^[a-z][a-z0-9.]*$/, "a Kafka broker property, e.g. num.io.threads"),
       z.union([z.string().regex(/^\S+$/), z.number(), z.boolean()], {
-        error: "a string without spaces, a number or a boolean",
+        error: "a number, a boolean or a string without spaces",
       }),
     )
     .default({})

@@ -8,7 +8,7 @@ test.each([
   { when: "times out", ending: "exit 124", ok: false },
   {
     when: "loses its connection",
-    ending: 'echo "Cannot connect to the Docker daemon" >&2; exit 1',
+    ending: 'echo "dial unix docker.sock: no such file or directory" >&2; exit 1',
     ok: false,
   },
 ])("when Docker $when, the inspection succeeds: $ok", ({ ending, ok }) => {

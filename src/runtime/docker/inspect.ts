@@ -79,7 +79,7 @@ export function inspectContainersCommand(
   const list = `${docker} ps -a --filter ${quote(`label=${labelKey.stack}=${stack}`)} --format '{{.Names}}'`;
   const inspect = `xargs -r ${docker} container inspect --format 'container {{json .}}'`;
   const all = `printf '%s\\n' $names ${names.map(quote).join(" ")} | sort -u`;
-  const onlyMissing = `{ [ -n "$errors" ] && ! printf '%s\\n' "$errors" | grep -iv 'no such ' >&2; }`;
+  const onlyMissing = `{ [ -n "$errors" ] && ! printf '%s\\n' "$errors" | grep -Eiv 'no such (container|object)|^WARNING' >&2; }`;
   return `{ names=$(${list}) && { errors=$(${all} | ${inspect} 2>&1 >&3) || ${onlyMissing}; } 3>&1; }`;
 }
 

@@ -32,7 +32,7 @@ async function waitForSameHeight(
   channel: string,
 ): Promise<number> {
   let goal = 0;
-  return pollUntil(client.deadline, `all peers of ${channel} to have the same blocks`, async () => {
+  return pollUntil(client.deadline, `all peers of ${channel} to reach the same height`, async () => {
     const heights = await queryEachPeer(
       targets,
       async (one) => (await queryPeerHeight(client, one, channel)) ?? 0,

@@ -2,7 +2,7 @@ import { containerOf, dataVolume, limitsOf, type StackBase } from "../context.js
 import type { PlannedService } from "../model/service.js";
 import { registryPhase, registryRole } from "./registry-role.js";
 
-/** Material names of the registry's certificates, key and password file. The Pulumi components generate the content. */
+/** The names by which the plan refers to the registry's certificates, key and password file. */
 export const registryMaterial = {
   /** Certificate of the CA that signs the registry's certificate. */
   ca: "registry/ca",

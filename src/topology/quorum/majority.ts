@@ -19,7 +19,7 @@ export function majorityLoss(
 
 /**
  * Returns the impact while these members are down, for a quorum that requires `needed` members.
- * @param because describes the threshold, e.g. `a majority is`
+ * @param because the text before the threshold, e.g. `a majority is` in `1 of 3 would be left, a majority is 2`
  * @param what the members' display name
  */
 export function lossBelow(

@@ -39,7 +39,7 @@ export interface Acceptance {
 export const acceptUnused: Rule<Acceptance> = {
   id: "accept-unused",
   severity: "warning",
-  holds: "each `accept` entry must be unique and must match a warning that the stack produces",
+  holds: "each `accept` entry should be unique and should match a warning that the stack produces",
   source: "project rule: a stale entry would hide a future warning",
   check({ accepted, findings }, at) {
     return accepted.flatMap((id, index) => {

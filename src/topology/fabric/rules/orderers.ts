@@ -81,7 +81,7 @@ export const bftQuorum: Rule<FabricStack> = {
 export const consenterSurplus: Rule<FabricStack> = {
   id: "consenter-surplus",
   severity: "warning",
-  holds: "the number of consenters must be odd for Raft and 3f + 1 for BFT",
+  holds: "the number of consenters should be odd for Raft and 3f + 1 for BFT",
   source: "Fabric docs, raft_configuration.md and bft_configuration.md",
   check({ fabric }, at) {
     const { ordering } = fabric;

@@ -22,7 +22,7 @@ test.each([
   expect(() => parseOrganizations(text, "example.com")).toThrow(says);
 });
 
-test("the answer about servers is read as a count or a list of addresses, and otherwise as a file name", () => {
+test("the value of --servers is read as a count or a list of addresses, and otherwise as a file name", () => {
   expect(parseServers("2")).toEqual([{ address: "198.51.100.11" }, { address: "198.51.100.12" }]);
   expect(parseServers("10.0.1.11, 2001:db8::1")).toEqual([
     { address: "10.0.1.11" },

@@ -65,7 +65,7 @@ export const sealerSurplus: Rule<FiscoStack> = {
     if (mayFail === 0 || sealers === enough) return [];
     return [
       at(path, {
-        message: `the chain would tolerate as many failures with ${enough} nodes`,
+        message: `${sealers} nodes tolerate no more failures than ${enough} nodes`,
         found: `${sealers} nodes, of which ${mayFail} may fail`,
         allowed: `${enough}, or ${enough + 3} to tolerate one more failure`,
         remedy: "use one of these node counts, or add fisco-surplus to consortium:accept",
