@@ -17,8 +17,8 @@ import { writeStackFile } from "./testing.js";
 const hostile = "x\u001b]52;c;cm0=\u0007\u009b2J\u202e\r\n::add-mask::x\nforged  running";
 const quoted = JSON.stringify(hostile);
 const inspectedContainer = {
-  name: `/dev-${hostile}`,
-  state: {
+  Name: `/dev-${hostile}`,
+  State: {
     Status: hostile,
     Running: false,
     OOMKilled: false,
@@ -26,16 +26,16 @@ const inspectedContainer = {
     Error: hostile,
     StartedAt: hostile,
   },
-  restarts: 0,
-  image: hostile,
-  labels: { "consortium.role": hostile, "consortium.service": hostile },
+  RestartCount: 0,
+  Image: hostile,
+  Config: { Labels: { "consortium.role": hostile, "consortium.service": hostile } },
 };
 
 const docker = `#!/bin/sh
 case "$1 $2" in
   "version --format") echo 24.0.7 ;;
-  "ps -aq") echo f1 ;;
-  "inspect --format") cat <<'END'
+  "ps -a") echo f1 ;;
+  "container inspect") cat <<'END'
 container ${JSON.stringify(inspectedContainer)}
 END
   ;;

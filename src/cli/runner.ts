@@ -37,7 +37,7 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
   }
   if (declared.needs !== "nothing") {
     const required = declared.requiresStackName === true;
-    const help = `stack name${required ? "" : " (default: derived from --file, or the selected Pulumi stack)"}`;
+    const help = `stack name${required ? " (required)" : " (default: derived from --file, or the selected Pulumi stack)"}`;
     command
       .addOption(new Option("--stack <name>", help).makeOptionMandatory(required))
       .option("--file <file>", "stack file (default: Pulumi.<stack>.yaml)");

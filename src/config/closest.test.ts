@@ -18,3 +18,7 @@ test.each([
 test("an empty word list gives no suggestion", () => {
   expect(closest("memory", [])).toBeUndefined();
 });
+
+test("nothing is suggested if several words are equally close", () => {
+  expect(closest("s6", ["s1", "s2"])).toBeUndefined();
+});

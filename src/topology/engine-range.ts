@@ -2,8 +2,6 @@
 export interface EngineRange {
   /** Oldest version, e.g. `20.10`. */
   readonly minimum: string;
-  /** First unsupported version. Absent if there is no upper bound. */
-  readonly below?: string;
   /** The rationale, for error messages. */
   readonly reason: string;
 }

@@ -107,7 +107,7 @@ test.each([
       path: "fabric.ordering.orderers.orderer0.server",
       rule: "unknown-server",
       found: "o9",
-      remedy: 'did you mean "o1"?',
+      remedy: "correct the name, or add the server",
     },
   },
   {

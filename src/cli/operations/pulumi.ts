@@ -12,12 +12,14 @@ export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
 }
 
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
-export function attemptPulumi(
+export async function attemptPulumi(
   args: readonly string[],
   { folder = root, stack, env, ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
   const argv = ["pulumi", ...args, ...(stack === undefined ? [] : ["--stack", stack])] as const;
-  return tryRun(argv, { ...options, cwd: folder, env: { ...pulumiEnvironment(), ...env } });
+  const result = await tryRun(argv, { ...options, cwd: folder, env: { ...pulumiEnvironment(), ...env } });
+  const missing = "pulumi is not on the PATH. Install it, or run: npm run setup -- --only tools";
+  return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", missing) };
 }
 
 /** Like {@link attemptPulumi}, for a short command that only accesses the backend, such as `stack export`. */

@@ -53,7 +53,8 @@ export function inspectionScript(
     "set -u",
     `export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"`,
     "down=",
-    `said=$(${docker} version --format '{{.Server.Version}}' 2>&1 >/dev/null) || { down=yes; printf 'down %s\\n' "$(printf '%s' "\${said:-no response within ${answerSeconds} s}" | tr '\\n' ' ')"; }`,
+    `failed() { down=yes; printf 'down %s\\n' "$(printf '%s' "\${said:-no response within ${answerSeconds} s}" | tr '\\n' ' ')"; }`,
+    `said=$(${docker} version --format '{{.Server.Version}}' 2>&1 >/dev/null) || failed`,
     `echo "now $(date +%s)"`,
     // A subshell, so that its first failure does not abort the script.
     `(\n${readRecordScript("hibernation", stack, root)})`,
@@ -62,7 +63,7 @@ export function inspectionScript(
     // Report a reboot only if it happened after the stack was first deployed to this server.
     `up=$(cut -d. -f1 /proc/uptime); claimed=$(stat -c %Y ${quote(storedPaths(stack, root).owner)} 2>/dev/null) &&`,
     '  [ "$claimed" -lt "$(($(date +%s) - up))" ] && echo "booted $up"',
-    `[ -n "$down" ] || ${inspectContainersCommand(stack, { docker })} || echo 'down the containers could not be inspected'`,
+    `[ -n "$down" ] || { said=$(${inspectContainersCommand(stack, { docker })} 2>&1 >&4); } 4>&1 || failed`,
     ...(subjects.includes("disks") ? disks : []),
     ...(subjects.includes("certificates") ? certificates : []),
     "exit 0",

@@ -60,8 +60,8 @@ function checkSocketForwarding({ sshd }: Facts): PreflightRow[] {
   return [passIf(["yes", "local"].includes(option), "ssh socket forwarding", option, "yes or local", remedy)];
 }
 
-function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, facts: Facts): PreflightRow {
-  const desired = `Docker ${minimum} or later${below === undefined ? "" : `, below ${below}`} (${reason})`;
+function checkEngine({ engine: { minimum, reason } }: PreflightSpec, facts: Facts): PreflightRow {
+  const desired = `Docker ${minimum} or later (${reason})`;
   const version = facts.running ?? facts.engine ?? facts.candidate;
   if (version === undefined)
     return fail(
@@ -84,11 +84,8 @@ function checkEngine({ engine: { minimum, below, reason } }: PreflightSpec, fact
         ? "stopped, will be started"
         : "will be installed from apt";
   const found = `${version}, ${state}`;
-  if (compareVersions(version, minimum) < 0)
-    return fail("engine", found, desired, `upgrade Docker Engine to ${minimum} or later`);
-  const supported = below === undefined || compareVersions(version, below) < 0;
-  const remedy = `install a Docker Engine version below ${below} and pin it with apt-mark hold`;
-  return passIf(supported, "engine", found, desired, remedy);
+  const remedy = `upgrade Docker Engine to ${minimum} or later`;
+  return passIf(compareVersions(version, minimum) >= 0, "engine", found, desired, remedy);
 }
 
 /** Checks that the SSH user can reach the Docker API. Skipped if Docker is not running. */

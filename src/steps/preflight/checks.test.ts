@@ -190,18 +190,6 @@ describe("Docker and privileges", () => {
       facts: { engine: "19.03.15", running: "19.03.15" },
       says: ["fail engine: 19.03.15, running"],
     },
-    {
-      title: "an engine that is too new",
-      facts: { engine: "29.0.1", running: "29.0.1" },
-      spec: { engine: { minimum: "20.10", below: "29", reason: "docker-built chaincode" } },
-      says: ["fail engine: 29.0.1, running"],
-    },
-    {
-      title: "an engine just below the upper version limit",
-      facts: { engine: "28.5.2", running: "28.5.2" },
-      spec: { engine: { minimum: "20.10", below: "29", reason: "docker-built chaincode" } },
-      says: [],
-    },
   ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
 
   test.each([

@@ -32,7 +32,7 @@ import { drawSteps, type Interruption, type Step, stepText } from "./schedule.js
 type Fault = Extract<Step, { op: "fault" }>["fault"];
 
 /** Parses a gate's wait time from its progress line. Returns NaN for other lines. */
-const waitedSeconds = (line: string) => Number(/waiting after (\d+) s/.exec(line)?.[1]);
+const waitedSeconds = (line: string) => Number(/waiting.*after (\d+) s/.exec(line)?.[1]);
 
 /** Runs steps on a network and checks the invariants after each. */
 class Run {

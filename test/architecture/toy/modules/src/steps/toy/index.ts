@@ -1,5 +1,5 @@
 import { type ToyResponse, toyRules } from "../../topology/toy/quorum.js";
-import type { QuorumProbe } from "../gates/quorum-probe.js";
+import type { QuorumProbe } from "../gates/observe-members.js";
 import type { NetworkSteps } from "../network-type.js";
 import type { Step } from "../step.js";
 
