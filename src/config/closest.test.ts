@@ -12,13 +12,13 @@ test.each([
   ["colour", undefined],
   ["x", undefined],
 ])("the suggestion for %s is %s", (word, meant) => {
-  expect(closest(word, known)).toBe(meant);
+  expect(closest(word, known)[0]).toBe(meant);
 });
 
 test("an empty word list gives no suggestion", () => {
   expect(closest("memory", [])).toBeUndefined();
 });
 
-test("nothing is suggested if several words are equally close", () => {
-  expect(closest("s6", ["s1", "s2"])).toBeUndefined();
+test("all equally close words are returned", () => {
+  expect(closest("s6", ["s1", "s2"])).toEqual(["s1", "s2"]);
 });

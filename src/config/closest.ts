@@ -1,11 +1,11 @@
-/** Returns the known word closest to a misspelt one, or undefined if none is close enough or several are equally close. */
-export function closest(word: string, known: readonly string[]): string | undefined {
+/** Returns the known words closest to a misspelt one: several for a tie, none if no word is close enough. */
+export function closest(word: string, known: readonly string[]): string[] {
   const allowed = Math.max(1, Math.floor(word.length / 3));
   const ranked = [...new Set(known)]
     .map((candidate) => ({ candidate, distance: distance(word.toLowerCase(), candidate.toLowerCase()) }))
     .filter(({ distance }) => distance <= allowed)
     .sort((a, b) => a.distance - b.distance);
-  return ranked[0]?.distance === ranked[1]?.distance ? undefined : ranked[0]?.candidate;
+  return ranked.filter(({ distance }) => distance === ranked[0]?.distance).map(({ candidate }) => candidate);
 }
 
 /** Returns the edit distance: insertions, deletions, substitutions and adjacent transpositions. */

@@ -106,10 +106,10 @@ export function countFindings(findings: readonly Finding[]): string {
   return `${plural(errors, "error")}, ${plural(warnings, "warning")}`;
 }
 
-/** Returns `did you mean "memory"?` if a known word is similar. */
+/** Returns `did you mean "memory"?` if exactly one known word is closest. */
 export function suggestion(word: string, known: readonly string[]): string | undefined {
   const near = closest(word, known);
-  return near === undefined ? undefined : `did you mean "${near}"?`;
+  return near.length === 1 ? `did you mean "${near[0]}"?` : undefined;
 }
 
 function renderFinding({ path, rule, severity, message, found, allowed, remedy }: Finding): string {

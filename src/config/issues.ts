@@ -191,7 +191,7 @@ function displayValue(schema: Schema, path: readonly PropertyKey[], value: unkno
 
 /** Checks whether an unknown key may be shown: a misspelt known key, or a plain word in a map without secrets. */
 function mayShowKey(map: Schema | undefined, key: string, known: readonly string[]): boolean {
-  if (closest(key, known) !== undefined) return true;
+  if (closest(key, known).length > 0) return true;
   return map !== undefined && !isBesideSecret(map) && /^[A-Za-z]+$/.test(key);
 }
 
@@ -212,7 +212,7 @@ function resemblesFieldType(field: Schema, value: unknown): boolean {
   if (typeof value === "object" && value !== null) return Object.keys(value).length === 0;
   const inner = unwrap(field);
   const text = String(value);
-  if (inner instanceof z.ZodEnum) return closest(text, inner.options.map(String)) !== undefined;
+  if (inner instanceof z.ZodEnum) return closest(text, inner.options.map(String)).length > 0;
   if (inner instanceof z.ZodNumber || "pattern" in metaOf(field)) return numberWithUnit.test(text);
   if (inner instanceof z.ZodUnion) return inner.options.every((option) => resemblesFieldType(option, value));
   const isText = inner instanceof z.ZodString || inner instanceof z.ZodStringFormat;
