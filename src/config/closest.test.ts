@@ -16,7 +16,7 @@ test.each([
 });
 
 test("an empty word list gives no suggestion", () => {
-  expect(closest("memory", [])).toBeUndefined();
+  expect(closest("memory", [])).toEqual([]);
 });
 
 test("all equally close words are returned", () => {

@@ -104,7 +104,7 @@ async function main(options: Options): Promise<void> {
   const lost = results.filter(({ problems }) => problems.length > 0);
   for (const { name, problems, seconds } of results)
     logProgress(`${problems.length === 0 ? "survived" : "FAILED  "} ${name} (${seconds} s)`);
-  logProgress(`${results.length - lost.length} scenarios survived, ${lost.length} failed`);
+  logProgress(`${results.length - lost.length} survived, ${lost.length} failed`);
   if (lost.length > 0) process.exitCode = 1;
 }
 
