@@ -33,7 +33,14 @@ function orderingServices({ context }: Pick<Migration, "context">): PlannedServi
 /** Starts the original ordering service: any stopped ZooKeeper servers, brokers and orderers, in that order. */
 async function startSourceOrdering(migration: Migration): Promise<void> {
   const { context } = migration;
-  await startWaves(wavesOf(context.plan, orderingServices(migration)), context, () => {}, { again });
+  const services = orderingServices(migration);
+  const start = () => startWaves(wavesOf(context.plan, services), context, () => {}, { again });
+  const { running } = await queryContainerStates(services, context);
+  await start().catch(async (error: unknown) => {
+    // Docker completes a stop that an interrupted run requested, so a running service may have been shutting down.
+    if ((await queryContainerStates(running, context)).stopped.length === 0) throw error;
+    await start();
+  });
 }
 
 /** Starts only the orderers, and waits until every channel has a leader that is connected to all of them. */
