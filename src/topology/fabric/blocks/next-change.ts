@@ -227,9 +227,9 @@ const phases: readonly Phase[] = [
   removeOrganizations,
 ];
 
-function describeChange(names: readonly string[], verb: string): Omit<ChannelChange, "to"> | undefined {
+function describeChange(names: readonly string[], action: string): Omit<ChannelChange, "to"> | undefined {
   const all = [...new Set(names)];
-  return all.length === 0 ? undefined : { what: `${all.join(", ")} ${verb}${all.length === 1 ? "s" : ""}` };
+  return all.length === 0 ? undefined : { what: `${all.join(", ")} ${action}${all.length === 1 ? "s" : ""}` };
 }
 
 function groupSuffix(path: readonly string[]): string {
