@@ -255,6 +255,7 @@ services:
       hostname: wefe-blockchain-data-sync
     ready:
       - 10.231.0.11:8087 accepts connections
+      - "its log has a line that matches current block number is: \\d+, less than start block number, or no progress lines after 120 s"
     gate:
       phase: wefe-service
       after:
@@ -346,6 +347,7 @@ services:
       after:
         - wefe-contracts
         - union-mongo-ready
+        - union-wefe-blockchain-data-sync-ready
       proof: union-wefe-union-service-ready
   union-wefe-manager-website:
     container: wefe-demo-union-wefe-manager-website

@@ -50,8 +50,8 @@ export interface ServiceHandle {
   auxiliaryContainers(role: string): Promise<AuxiliaryContainer[]>;
   /** Returns the container's last log lines. */
   lastLines(): Promise<string>;
-  /** Returns the lines that contain `words` and were logged since the container last started. */
-  searchLog(words: string): Promise<string>;
+  /** Returns the lines in the range that contain `words` and were logged since the container last started. */
+  searchLog(words: string, range?: Pick<LogRange, "tail">): Promise<string>;
 }
 
 /**

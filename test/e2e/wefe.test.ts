@@ -102,6 +102,18 @@ describe("the first up", () => {
       expect(created(after), `${after} after ${before}`).toBeGreaterThan(created(before));
   });
 
+  test("starts the union service after data-sync has caught up, so it can be restarted at once", async () => {
+    const union = "union-wefe-union-service";
+    const log = await onHost("u1", `docker logs -t ${stack.name}-union-wefe-blockchain-data-sync 2>&1`);
+    const [, caughtUpAt = ""] = /^(\S+) .*less than start block number/m.exec(log) ?? [];
+    expect((await currentContainers())[union]?.created).toBeGreaterThan(Date.parse(caughtUpAt));
+    await stack.consortium("restart", union, "--yes");
+    const output = await onHost("u1", `docker logs ${stack.name}-${union} 2>&1`);
+    expect(output.match(/Started wefe-union-service/g)).toHaveLength(2);
+    expect(output.match(/insert transaction: success/g)).toHaveLength(1);
+    expect(output).not.toContain("data already exists");
+  });
+
   test("deploys all 15 contracts, each once", async () => {
     const found = await onHost(
       "u1",

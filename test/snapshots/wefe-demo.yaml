@@ -25,13 +25,13 @@ command:local:Command:
   node0-quorum-check: 86393c130589aad4
   node1-in-sync: 05cf934b621b0f3e
   node1-quorum-check: 947672ebcf6042af
-  preflight: 8ae3994a0221a1f2
+  preflight: 102dac9613084e20
   revision: 3051383842b0587f
   revision-publish: a3900e093e46703c
   u1-load-images: a2ef508fccb45ed7
   u1-wefe-files: 146a2d423ee9049e
   union-mongo-ready: e0d360d45382548a
-  union-wefe-blockchain-data-sync-ready: 4089a6e08ae9adbb
+  union-wefe-blockchain-data-sync-ready: cd37b5987e25c045
   union-wefe-manager-service-ready: c0dc5d4bda967c92
   union-wefe-manager-website-ready: 15f6d71065e5a896
   union-wefe-union-service-ready: 254c47e03d753652

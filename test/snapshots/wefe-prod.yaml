@@ -58,12 +58,12 @@ command:local:Command:
   node2-quorum-check: 08495b0ac8a99b95
   node3-in-sync: 15b445d7a2f63bed
   node3-quorum-check: 03f6edc1e4c69dd8
-  preflight: 08e4ba7eeb03a128
+  preflight: c8caa87725524301
   revision: 90a14271aaeb48f3
   revision-publish: 777d8dab348676d4
   u1-wefe-files: c865d77bbbcd31cc
   union-mongo-ready: 76e14b6b2ea078c1
-  union-wefe-blockchain-data-sync-ready: d55b5c862ca2f8b7
+  union-wefe-blockchain-data-sync-ready: b6b7aca4963a2d64
   union-wefe-manager-service-ready: 06573d32b5d7d767
   union-wefe-manager-website-ready: 8fe9c2bff536fd49
   union-wefe-union-service-ready: 3c7def67cde16ffd

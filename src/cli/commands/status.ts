@@ -6,6 +6,7 @@ import { withVolumes } from "../../runtime/volume.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
 import { observe } from "../../steps/gates/observe.js";
 import { probeService } from "../../steps/gates/probe-service.js";
+import { explainLastExit } from "../../steps/gates/wait-or-explain.js";
 import { readyChecksOf } from "../../steps/networks.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
@@ -13,6 +14,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { highestOf, networkStatusRules, statusOf } from "../../topology/status/evaluate.js";
 import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
 import type { StatusReport } from "../../topology/status/report.js";
+import { settledSeconds } from "../../topology/status/services.js";
 import type { CliCommand } from "../command.js";
 import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
@@ -99,8 +101,9 @@ function collectStatus(
         async (open) => hooks.examine?.(plan, services, runtime, open) ?? [],
       );
     const published = publicOutputs(place);
-    const [servers, quorums, unanswered, outputs, called, examined] = await Promise.all([
+    const [servers, exitReasons, quorums, unanswered, outputs, called, examined] = await Promise.all([
       inspected,
+      inspected.then((observed) => explainExits(runtime, plan, services, observed)),
       // If the client certificates cannot be read, continue: the probes that need them report the problem.
       readQuorumClients(plan, place)
         .catch(() => ({}))
@@ -117,6 +120,7 @@ function collectStatus(
     const observation: Observation = {
       ...servers,
       ...quorums,
+      exitReasons,
       unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
       answered: called.flatMap(({ answered }) => answered),
       notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
@@ -132,6 +136,28 @@ function runs({ server, container }: PlannedService, { servers }: Pick<Observati
   return (servers[server]?.containers ?? []).some(
     ({ name, status: state }) => name === container && state === "running",
   );
+}
+
+/** Returns the known exit reasons of the services that may be in a crash loop. */
+async function explainExits(
+  runtime: Runtime,
+  plan: Plan,
+  services: readonly PlannedService[],
+  { servers }: Pick<Observation, "servers">,
+): Promise<Record<string, string>> {
+  const restarted = services.filter(({ server, container }) =>
+    servers[server]?.containers.some(
+      ({ name, status: state, restarts, upSeconds = 0 }) =>
+        name === container && state !== "exited" && restarts > 0 && upSeconds < settledSeconds,
+    ),
+  );
+  const reasons = await Promise.all(
+    restarted.map(async (service) => {
+      const reason = await explainLastExit({ ...service, server: serverOf(plan, service) }, runtime);
+      return reason === undefined ? [] : [[service.name, reason] as const];
+    }),
+  );
+  return Object.fromEntries(reasons.flat());
 }
 
 /** Reads the non-secret outputs of the last `pulumi up`. */

@@ -26,6 +26,7 @@ describe("parsing the inspection output", () => {
         role: "peer",
         status: "running",
         restarts: 2,
+        startedAt: "2025-06-01T10:00:00.123456789Z",
         upSeconds: 90,
         image: "sha256:ab",
       },

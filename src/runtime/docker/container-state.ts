@@ -7,6 +7,8 @@ export interface ContainerState {
   readonly status: string;
   /** The number of times that Docker has restarted the container since its creation. */
   readonly restarts: number;
+  /** When Docker started the running process, in RFC 3339. Absent for a pod, and unless the status is `running`. */
+  readonly startedAt?: string;
   /** The exit status of the last process. Absent while a process exists. */
   readonly exitCode?: number;
   /** Whether the process was OOM-killed. Docker may have restarted the container since then. */

@@ -93,6 +93,7 @@ export function toContainerState({
   return {
     status: State.Status,
     restarts: RestartCount,
+    ...(State.Status === "running" && State.StartedAt ? { startedAt: State.StartedAt } : {}),
     ...(State.Running && State.Status !== "restarting" ? {} : { exitCode: State.ExitCode }),
     ...(State.OOMKilled ? { outOfMemory: true } : {}),
     ...(State.Health ? { health: State.Health.Status } : {}),

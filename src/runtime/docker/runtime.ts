@@ -102,9 +102,10 @@ function dockerServiceHandle(connection: Connection, container: string, server: 
     logs: (range, mode, signal) => dockerLogs(connection, container, range, mode, signal),
     auxiliaryContainers: (role) => listAuxiliaryContainers(connection, container, role),
     lastLines: () => lastLogLines(connection, container),
-    async searchLog(words) {
+    async searchLog(words, { tail } = {}) {
       const since = `"$(docker inspect --format '{{.State.StartedAt}}' ${quote(container)})"`;
-      const command = `docker logs --since ${since} ${quote(container)} 2>&1 | grep -F ${quote(words)} || true`;
+      const last = tail === undefined ? "" : ` --tail ${tail}`;
+      const command = `docker logs --since ${since}${last} ${quote(container)} 2>&1 | grep -F ${quote(words)} || true`;
       return (await connection.exec(command, { timeoutSeconds: limits.logSeconds })).stdout;
     },
   };

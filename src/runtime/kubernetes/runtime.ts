@@ -50,8 +50,8 @@ export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
         return `(the container has not started: ${(await lastFailureEvent(pod.cluster, found)) ?? "the cluster gives no reason"})`;
       return withoutStacks(await podLogText(pod, container, { tail: readLines }));
     },
-    searchLog: async (words) =>
-      (await podLogText(pod, container, {}))
+    searchLog: async (words, range = {}) =>
+      (await podLogText(pod, container, range))
         .split("\n")
         .filter((line) => line.includes(words))
         .join("\n"),

@@ -68,3 +68,58 @@ test("the explanation of a known error is printed above the log lines", async ()
     `    ${log}`,
   ]);
 });
+
+const exit = ["registerUnionNode to blockchain failed", "StatusCodeWithException: data already exists"];
+const filler = (count: number) => Array.from({ length: count }, () => "another line");
+const restarted = { status: "running", restarts: 1, startedAt: "2025-06-01T10:00:01.5Z" };
+
+test.each([
+  {
+    when: "the new process has logged a lot",
+    state: restarted,
+    old: [...exit, ...filler(50)],
+    now: filler(900),
+    explained: true,
+  },
+  {
+    when: "Docker is restarting it",
+    state: { status: "restarting", restarts: 1 },
+    old: [],
+    now: [...exit, ...filler(50)],
+    explained: true,
+  },
+  {
+    when: "the reason is that of an earlier exit",
+    state: restarted,
+    old: [...exit, ...filler(300)],
+    now: [],
+    explained: false,
+  },
+  { when: "the running process logged the reason", state: restarted, old: [], now: exit, explained: false },
+  {
+    when: "it was not restarted",
+    state: { ...restarted, restarts: 0 },
+    old: exit,
+    now: [],
+    explained: false,
+  },
+])(
+  "the last exit of a container is explained when $when: $explained",
+  async ({ state, old, now, explained }) => {
+    const service: Partial<ServiceHandle> = {
+      state: async () => state,
+      lastLines: async () => "another line",
+      failedCheck: async () => undefined,
+      async *logs() {
+        for (const text of old) yield { time: "2025-06-01T10:00:01.000000000Z", stream: "stdout", text };
+        for (const text of now) yield { time: "2025-06-01T10:00:02.000000000Z", stream: "stdout", text };
+      },
+    };
+    const unmet = [{ member: "kafka2", condition: "port 8086: connection reset" }];
+    const text = await failureText(
+      { title: "not ready", reason: "timed out", unmet, watched: quorum.members },
+      { to: async () => service as ServiceHandle },
+    );
+    expect(text.includes("  kafka2: the chain has the union service's registration")).toBe(explained);
+  },
+);

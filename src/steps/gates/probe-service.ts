@@ -3,7 +3,7 @@ import { httpGet, shortReason } from "../../runtime/exchange.js";
 import { isPod } from "../../runtime/pod.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { SshError } from "../../runtime/ssh/index.js";
-import type { ReadyCheck } from "../../topology/model/service.js";
+import type { CaughtUpCheck, ReadyCheck } from "../../topology/model/service.js";
 import type { ServiceReadySpec } from "../specs.js";
 import { type ProbeResult, timeoutForObstacles } from "./wait.js";
 import { type Watched, waitOrExplain } from "./wait-or-explain.js";
@@ -83,11 +83,32 @@ async function runReadyCheck(service: ServiceHandle, check: ReadyCheck): Promise
           ? undefined
           : `${check.command.join(" ")}: ${lastLine(stdout + stderr)}`;
       }
+      case "caught-up":
+        return await findLag(service, check);
     }
   } catch (error) {
     if (error instanceof SshError && error.failure === "host-key") throw error;
+    if (check.kind === "caught-up") return `its log cannot be read: ${shortReason(error)}`;
     return `${"port" in check ? `port ${check.port}` : check.command.join(" ")}: ${shortReason(error)}`;
   }
+}
+
+/** Number of log lines to search for progress. An idle process may log several lines a second for months. */
+const progressLines = 1000;
+
+/** Describes how far a process is behind its ledger. Returns undefined if the check passes. */
+async function findLag(
+  service: ServiceHandle,
+  { words, idle, syncing, silentSeconds }: CaughtUpCheck,
+): Promise<string | undefined> {
+  const log = await service.searchLog(words, { tail: progressLines });
+  // Any idle line counts. Otherwise `status` would fail whenever a new block is being processed.
+  if (new RegExp(idle).test(log)) return undefined;
+  const [, height, newest] = [...log.matchAll(new RegExp(syncing, "g"))].at(-1) ?? [];
+  if (height !== undefined) return `it is catching up with the ledger, at height ${height} of ${newest}`;
+  const { startedAt } = await service.state();
+  if (startedAt !== undefined && Date.now() - Date.parse(startedAt) >= silentSeconds * 1000) return undefined;
+  return `its log shows no progress yet; this check is skipped if there is none ${silentSeconds} s after its start`;
 }
 
 function lastLine(text: string): string {

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection } from "../../runtime/ssh/index.js";
 import type { ReadyCheck } from "../../topology/model/service.js";
+import { dataSyncCaughtUp } from "../../topology/wefe/registration.js";
 import { probeService } from "./probe-service.js";
 
 let alive: Server;
@@ -11,11 +12,14 @@ let docker: Server;
 /** The requests that Docker received, and the exit status of the container's health check. */
 let requested: string[] = [];
 let checkStatus = 1;
+/** The result of a search in the last lines of the container's log. */
+let log = "";
 let state: {
   Status: string;
   Running: boolean;
   ExitCode: number;
   OOMKilled?: boolean;
+  StartedAt?: string;
   Health?: { Status: string };
 };
 beforeAll(async () => {
@@ -54,7 +58,11 @@ const connection: Pick<Connection, "connectTcp" | "connectUnix" | "exec"> = {
   exec: async (command, { stdin } = {}) => ({
     code: String(stdin).includes("dial 10.0.0.9 ") ? 1 : 0,
     stdout:
-      command === "docker exec stack-console ./console.sh getBlockNumber" ? "\n37\n\n" : "no such command\n",
+      command === "docker exec stack-console ./console.sh getBlockNumber"
+        ? "\n37\n\n"
+        : /^docker logs --since .* --tail 1000 stack-console /.test(command)
+          ? log
+          : "no such command\n",
     stderr: String(stdin).includes("dial 10.0.0.9 ") ? "bash: connect: No route to host\n" : "",
   }),
 };
@@ -153,3 +161,31 @@ test("a container that cannot reach its server is reported, e.g. after Docker wa
     ),
   ]);
 });
+
+/** Log lines of WeFe 2.5's data-sync (DataSyncTask.java). */
+const syncing = (block: number) =>
+  `Start sync data with group id: 1, block : ${block}, current block number: 30 ....`;
+const idle = (newest: string) =>
+  `Start sync data with group id: 1, current block number is: ${newest}, less than start block number: 30, current thread sleep 500 ms.`;
+const silent = "its log shows no progress yet; this check is skipped if there is none 120 s after its start";
+
+test.each([
+  { lines: [], upSeconds: 100, unmet: [silent] },
+  { lines: [idle("null")], upSeconds: 100, unmet: [silent] },
+  { lines: [], upSeconds: 121, unmet: [] },
+  {
+    lines: [syncing(8), syncing(9)],
+    upSeconds: 900,
+    unmet: ["it is catching up with the ledger, at height 9 of 30"],
+  },
+  { lines: [syncing(30)], upSeconds: 900, unmet: ["it is catching up with the ledger, at height 30 of 30"] },
+  { lines: [syncing(29), idle("29")], upSeconds: 5, unmet: [] },
+  { lines: [idle("29"), syncing(30)], upSeconds: 5, unmet: [] },
+])(
+  "a process has caught up once it was idle, or if its log format is unknown (case %#)",
+  async ({ lines, upSeconds, unmet }) => {
+    log = lines.join("\n");
+    const StartedAt = new Date(Date.now() - upSeconds * 1000).toISOString();
+    expect(await missing({ ...running, StartedAt }, dataSyncCaughtUp)).toEqual(unmet);
+  },
+);

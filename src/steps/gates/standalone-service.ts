@@ -47,5 +47,7 @@ function describeCheck(check: ReadyCheck): string {
       return `${check.path} responds on port ${check.port}`;
     case "command":
       return `${check.command.join(" ")} responds`;
+    case "caught-up":
+      return "it has caught up with the ledger";
   }
 }

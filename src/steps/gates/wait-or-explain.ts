@@ -75,7 +75,7 @@ export async function failureText(
         .to({ container, server })
         .then((service) => Promise.all([service.lastLines(), service.failedCheck()]))
         .catch((error: unknown) => [`(cannot be read: ${shortReason(error)})`, undefined] as const);
-      const meaning = meaningOf(lines);
+      const meaning = meaningOf(lines) ?? (await explainLastExit({ container, server }, runtime));
       return [
         ...(meaning === undefined ? [] : [`  ${name}: ${meaning}`]),
         `last log lines of ${container} on ${server.name}:\n${indented(lines)}`,
@@ -93,6 +93,30 @@ export async function failureText(
     ...logs,
     ...(first ? [`Next: ${platformOf(first.server).logCommand(first.container)}   then ${again}.`] : []),
   ].join("\n");
+}
+
+/** A JVM logs a long stack trace before it exits, and hundreds of lines when it starts again. */
+const exitLog = { readLines: 2000, searchedLines: 200 };
+
+/**
+ * Explains the last exit of a restarted container from the end of the log of the process that exited.
+ * @returns undefined if the container was not restarted, the reason is not a known one, or the log cannot be read
+ */
+export async function explainLastExit(at: ServiceLocation, runtime: Runtime): Promise<string | undefined> {
+  const { explainExitLog } = await import("../../topology/networks.js");
+  try {
+    const service = await runtime.to(at);
+    const { status, restarts, startedAt } = await service.state();
+    // The log of a running pod has no lines of earlier processes.
+    if (restarts === 0 || (status === "running" && startedAt === undefined)) return undefined;
+    const lines: string[] = [];
+    for await (const { time, text } of service.logs({ tail: exitLog.readLines }, "read"))
+      if (startedAt === undefined || Date.parse(time) < Date.parse(startedAt)) lines.push(text);
+    return explainExitLog(lines.slice(-exitLog.searchedLines).join("\n"));
+  } catch {
+    // The caller reports the failure itself.
+    return undefined;
+  }
 }
 
 function indented(lines: string): string {

@@ -89,7 +89,21 @@ export type ReadyCheck =
   /** The process listens inside its container, regardless of the published port. */
   | { readonly kind: "listens"; readonly port: number }
   /** A command in its container prints a line that matches this expression. Its exit status is ignored. */
-  | { readonly kind: "command"; readonly command: readonly string[]; readonly matches: string };
+  | { readonly kind: "command"; readonly command: readonly string[]; readonly matches: string }
+  | CaughtUpCheck;
+
+/** A process that follows a ledger has logged, since its container started, that it reached the newest block. */
+export interface CaughtUpCheck {
+  readonly kind: "caught-up";
+  /** Text that every progress line contains. */
+  readonly words: string;
+  /** Expression for a line that is logged repeatedly while no block is left. */
+  readonly idle: string;
+  /** Expression for a line that is logged for each block. Its two groups are that block's number and the newest one. */
+  readonly syncing: string;
+  /** The check passes if the log has neither line after this uptime, because a release may log differently. */
+  readonly silentSeconds: number;
+}
 
 /** Additional Docker options that a package may request. Absent options use Docker's default. */
 export interface ContainerOptions {

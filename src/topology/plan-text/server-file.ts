@@ -162,6 +162,8 @@ function readyText(check: ReadyCheck): string {
       return `port ${check.port} accepts connections in its container`;
     case "command":
       return `${check.command.join(" ")} prints a line that matches ${check.matches}`;
+    case "caught-up":
+      return `its log has a line that matches ${check.idle}, or no progress lines after ${check.silentSeconds} s`;
   }
 }
 

@@ -322,3 +322,16 @@ test("without the stack outputs, the report lists what was not checked", () => {
     "user and CA certificates that are stored only in the stack outputs, because the outputs could not be read",
   ]);
 });
+
+test.each([
+  { status: "restarting", says: "restarting, exit status 1; it last exited because its disk is full" },
+  { status: "running", says: "Docker restarted it 5 s ago" },
+])("a known exit reason is shown only while the service is down: $status", ({ status, says }) => {
+  const services = plan.services.filter(({ name }) => name === "kafka1");
+  const containers = [container("dev-kafka1", { status, exitCode: 1, restarts: 3, upSeconds: 5 })];
+  const observed = healthyObservation({
+    servers: { k1: observedServer({ containers }) },
+    exitReasons: { kafka1: "its disk is full" },
+  });
+  expect(statusOf(plan, services, observed).findings.map((one) => one.says)).toEqual([says]);
+});

@@ -19,12 +19,14 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
   const verdict = unknown
     ? { level: "bad" as const, says: inspected ? "Docker does not respond" : "its server does not respond" }
     : evaluateService(service, container, observed);
+  const reason = verdict.level === "bad" ? observed.exitReasons?.[name] : undefined;
   return {
     service: name,
     role,
     server,
     state: unknown ? "unknown" : (container?.status ?? "absent"),
     ...verdict,
+    ...(reason === undefined ? {} : { says: `${verdict.says}; it last exited because ${reason}` }),
     ...(container ? { restarts: container.restarts } : {}),
     ...(container?.upSeconds === undefined ? {} : { upSeconds: container.upSeconds }),
     image: container ? `${shortImage(service.image)} ${shortId(container.image)}` : shortImage(service.image),

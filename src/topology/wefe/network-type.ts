@@ -12,6 +12,7 @@ import { wefePlanRules } from "./findings.js";
 import { deployedSides, wefeNeedsOf } from "./needs.js";
 import { packageRules } from "./package/findings.js";
 import { wefePlanner } from "./plan.js";
+import { registeredTwice } from "./registration.js";
 import { wefeStackRules } from "./rules/index.js";
 import { wefeText } from "./text.js";
 
@@ -83,6 +84,7 @@ export const wefeNetworkType: NetworkType = {
   roles: wefeRoles,
   phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
   quorums: [],
+  reasons: [registeredTwice],
   identities: (_settings, { networks: { wefe } }) =>
     (wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({
       id: side === "union" ? "the union" : `member ${name}`,

@@ -80,7 +80,10 @@ export function planService(context: WefeContext, one: SideService, where: Feder
       ...(network.bridge ? { bridge: network.bridge } : {}),
       ...(healthcheck ? { healthcheck } : {}),
       ...(Object.keys(vendor.options).length === 0 ? {} : { options: vendor.options }),
-      ready: readyChecks(one, ports.ports, context.placement.addressOf(side.server)),
+      ready: [
+        ...readyChecks(one, ports.ports, context.placement.addressOf(side.server)),
+        ...(one.part === "main" ? catalogue.checks : []),
+      ],
     },
     changes: [...image.changes, ...hosts.changes, ...ports.changes],
     findings: [

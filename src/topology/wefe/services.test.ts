@@ -56,13 +56,17 @@ describe("each side lists its services in start order", () => {
   });
 });
 
-test("a service's dependencies start in an earlier stage of the same side", () => {
-  for (const { name, side, stage, needs } of wefeServices)
-    for (const service of needs.filter((need) => need !== "chain")) {
-      const needed = servicesOf(side).find((one) => one.name === service);
-      expect(needed, `${name} needs ${service}`).toBeDefined();
-      expect(wefeStages.indexOf(needed?.stage ?? "websites")).toBeLessThan(wefeStages.indexOf(stage));
-    }
+test("dependencies are on the same side and, except for data-sync, in an earlier stage", () => {
+  const notEarlier = wefeServices.flatMap(({ name, side, stage, needs }) =>
+    needs
+      .filter((service) => service !== "chain")
+      .flatMap((service) => {
+        const needed = servicesOf(side).find((one) => one.name === service);
+        const isEarlier = needed && wefeStages.indexOf(needed.stage) < wefeStages.indexOf(stage);
+        return isEarlier ? [] : [[name, stage, service, needed?.stage]];
+      }),
+  );
+  expect(notEarlier).toEqual([["wefe-union-service", "services", "wefe-blockchain-data-sync", "services"]]);
 });
 
 test("service names are unique, as are the known ports of each side", () => {

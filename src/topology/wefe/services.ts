@@ -5,11 +5,13 @@
  */
 import type { WefeSettings } from "../../config/wefe/schema.js";
 import type { WefeSide } from "../../config/wefe/tiers.js";
+import type { ReadyCheck } from "../model/service.js";
+import { dataSyncCaughtUp } from "./registration.js";
 
 /** An optional part of a member. */
 export type OptionalPart = WefeSettings["members"][string]["optional"][number];
 
-/** Services start in this order. Services of one stage start together. */
+/** Services start in this order. Services of one stage start together, unless one needs another. */
 export const wefeStages = ["data", "services", "followers", "websites"] as const;
 export type WefeStage = (typeof wefeStages)[number];
 
@@ -38,17 +40,20 @@ export interface WefeService {
    */
   readonly needs: readonly string[];
   readonly health: WefeHealth;
+  /** Further readiness checks, which do not depend on a port. */
+  readonly checks: readonly ReadyCheck[];
   /** Names of the published ports that have known callers, by port number. The role traits list those callers. */
   readonly portNames: Readonly<Record<number, string>>;
 }
 
 /** The properties that have a default. */
-type Details = Pick<WefeService, "architectures" | "needs" | "health" | "portNames">;
+type Details = Pick<WefeService, "architectures" | "needs" | "health" | "checks" | "portNames">;
 
 const defaults: Details = {
   architectures: ["amd64", "arm64"],
   needs: [],
   health: { kind: "tcp" },
+  checks: [],
   portNames: {},
 };
 
@@ -80,7 +85,7 @@ export const wefeServices: readonly WefeService[] = [
   union("data", "mongo"),
   // Exits if a contract is missing or a transaction gets no receipt (BlockChainConfig.java, RegisterNodeInfoListener.java).
   union("services", "wefe-union-service", {
-    needs: ["mongo", "chain"],
+    needs: ["mongo", "chain", "wefe-blockchain-data-sync"],
     // A healthy service returns {"code":0,"data":null,"message":null,"spend":1} (WeFe deployment manual, 3.3).
     health: {
       kind: "http",
@@ -91,7 +96,7 @@ export const wefeServices: readonly WefeService[] = [
     portNames: { 8086: "union" },
   }),
   // Stops permanently at the first block that it cannot process (InitListener.java, DataSyncTask.java).
-  union("services", "wefe-blockchain-data-sync", { needs: ["mongo", "chain"] }),
+  union("services", "wefe-blockchain-data-sync", { needs: ["mongo", "chain"], checks: [dataSyncCaughtUp] }),
   // Exits if a contract is missing (BlockChainConfig.java).
   union("services", "wefe-manager-service", { needs: ["mongo", "chain"], portNames: { 8085: "manager" } }),
   union("websites", "wefe-manager-website", { portNames: { 85: "manager-pages" } }),

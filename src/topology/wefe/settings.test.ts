@@ -72,3 +72,17 @@ test("every settings file belongs to a catalogue service", () => {
     expect(file.startsWith(`${service}/`)).toBe(true);
   }
 });
+
+test.each([
+  { text: "block.chain.ip=10.1.1.1\n", remedies: [expect.stringContaining("set block.chain.ip=10.0.0.5")] },
+  { text: "sdk.ip=10.1.1.1\n", remedies: [expect.stringContaining("set sdk.ip=10.0.0.5")] },
+  { text: "sdk.ip=10.1.1.1\nblock.chain.fisco-bcos.ip=\n", remedies: [] },
+  { text: "other=1\n", remedies: [expect.stringContaining("renamed the key")] },
+])(
+  "a file that has only the chain address key of WeFe 2.x is reported as such: $text",
+  ({ text, remedies }) => {
+    const old = packageOf({ "wefe-blockchain-data-sync/config/application.properties": text });
+    const [overlaid] = overlayService("wefe-blockchain-data-sync", old, at);
+    expect(overlaid?.findings.map(({ remedy }) => remedy)).toEqual(remedies);
+  },
+);

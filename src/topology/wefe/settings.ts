@@ -1,6 +1,6 @@
-import { fileFinding } from "./package/findings.js";
+import { fileFinding, keyFinding } from "./package/findings.js";
 import { overlayNginx } from "./package/overlay/nginx.js";
-import { overlayProperties } from "./package/overlay/properties.js";
+import { overlayProperties, readProperties } from "./package/overlay/properties.js";
 import type { Overlaid } from "./package/overlay/types.js";
 import { overlayYaml } from "./package/overlay/yaml.js";
 import type { PackageFiles } from "./package/types.js";
@@ -33,13 +33,32 @@ export const unionClients = ["wefe-board-service", "wefe-gateway"];
 
 const chainClients = ["wefe-union-service", "wefe-blockchain-data-sync", "wefe-manager-service"];
 
+const chainAddressKey = "block.chain.fisco-bcos.ip";
+/** The keys that WeFe 2.5 reads instead: `sdk.ip` in data-sync, and `block.chain.ip` in the other services. */
+const chainAddressKeysOf2x = ["block.chain.ip", "sdk.ip"];
+
+/** Sets the chain's address. If the file has only a key of WeFe 2.x, the warning about the missing key names it. */
+function overlayChainAddress(file: string, text: string, chain: string): Overlaid {
+  const overlaid = overlayProperties(file, text, { [chainAddressKey]: chain });
+  const properties = readProperties(text);
+  const old = chainAddressKeysOf2x.find((key) => properties.has(key));
+  if (old === undefined || properties.has(chainAddressKey)) return overlaid;
+  const finding = keyFinding("overlay-missing", { file, line: 1 }, chainAddressKey, {
+    message: `the file has the WeFe 2.x key ${old}, which the stack does not set. WeFe 2.x ignores the appended ${chainAddressKey}`,
+    found: `${old}=${properties.get(old)}`,
+    allowed: `${chainAddressKey}, as in WeFe 3.8`,
+    remedy: `use a WeFe 3.8 package, or set ${old}=${chain} in the package's file and update the package's checksum`,
+  });
+  return { ...overlaid, findings: [finding] };
+}
+
 /** The package files with address-dependent content, according to WeFe's documentation. */
 export const wefeSettingsFiles: readonly WefeSettingsFile[] = [
   ...chainClients.map<WefeSettingsFile>((service) => ({
     service,
     file: `${service}/config/application.properties`,
     overlay: (file, text, { chain }) =>
-      chain === undefined ? undefined : overlayProperties(file, text, { "block.chain.fisco-bcos.ip": chain }),
+      chain === undefined ? undefined : overlayChainAddress(file, text, chain),
     source: "WeFe deployment manual, 3.3, 7.2",
   })),
   ...unionClients.map<WefeSettingsFile>((service) => ({

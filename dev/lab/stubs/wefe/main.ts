@@ -12,6 +12,7 @@ async function main([name, ...more]: readonly string[]): Promise<void> {
         logs: `/data/logs/${name}`,
         waitSeconds: Number(process.env.STUB_WAIT_SECONDS ?? "30"),
         receiptSeconds: Number(process.env.STUB_RECEIPT_SECONDS ?? "20"),
+        emptyBlockMs: Number(process.env.STUB_EMPTY_BLOCK_MS ?? "500"),
       });
   for (const signal of ["SIGTERM", "SIGINT"] as const)
     process.once(signal, () => {

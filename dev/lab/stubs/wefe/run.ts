@@ -4,10 +4,10 @@ import { createServer, request, type Server } from "node:http";
 import { createServer as createTcpServer } from "node:net";
 import { MongoClient } from "mongodb";
 import { createConnection, type RowDataPacket } from "mysql2/promise";
-import { ReceiptTimeout } from "../fisco/channel-client.js";
 import { openChain, pingRedis, requirePage } from "./probes.js";
 import { missing, type Properties, parseProperties } from "./properties.js";
-import { type Dependency, type Listener, type Service, services } from "./services.js";
+import { registerNode, syncNextBlock, type UnionClients } from "./registration.js";
+import { type Dependency, type Listener, type Service, services, unionMongo } from "./services.js";
 
 /** Paths and timeouts of a stub service. */
 export interface ServiceOptions {
@@ -18,6 +18,8 @@ export interface ServiceOptions {
   readonly waitSeconds: number;
   /** Timeout for a transaction receipt. */
   readonly receiptSeconds: number;
+  /** Time that data-sync spends on a block without a registration. */
+  readonly emptyBlockMs: number;
 }
 
 /** SQL condition for the row in which the board service stores the member id. */
@@ -47,7 +49,7 @@ export async function runService(name: string, options: ServiceOptions): Promise
   };
 }
 
-type Logger = (level: "INFO" | "ERROR", text: string) => void;
+type Logger = UnionClients["log"];
 
 /** Returns a logger that writes WeFe's format to standard output and the log file. */
 function logTo(name: string, folder: string): Logger {
@@ -197,25 +199,36 @@ async function runStartupAction(
       log("INFO", `member id ${id} created`);
     });
   }
-  if (service.afterwards !== "register node") return;
-  const chain = await openChain(
-    chainPeer(properties),
-    properties.get("block.chain.certPath") ?? "",
-    chainGroup(properties),
-    ["UnionNodeContract"],
-  );
+  if (service.afterwards === "register node")
+    await withUnionClients(properties, log, (clients) => registerNode(clients, options.receiptSeconds));
+  if (service.afterwards === "sync blocks") void syncBlocks(properties, options, log);
+}
+
+/** Copies blocks until the process exits. Like WeFe, it retries after an error. */
+async function syncBlocks(properties: Properties, options: ServiceOptions, log: Logger): Promise<never> {
+  const group = Number(properties.get("contract.data-sync-group-id"));
+  for (;;)
+    await withUnionClients(properties, log, async (clients) => {
+      for (;;) await syncNextBlock(clients, group, options.emptyBlockMs);
+    }).catch(async (error: unknown) => {
+      log("ERROR", `Failed to sync data with group id:${group} exception info: ${error}`);
+      await new Promise((resolve) => setTimeout(resolve, 5000));
+    });
+}
+
+async function withUnionClients(
+  properties: Properties,
+  log: Logger,
+  use: (clients: UnionClients) => Promise<void>,
+): Promise<void> {
+  const mongo = new MongoClient(properties.get(unionMongo) ?? "", { serverSelectionTimeoutMS: 5000 });
+  const certificates = properties.get("block.chain.certPath") ?? "";
+  const chain = await openChain(chainPeer(properties), certificates, chainGroup(properties), []);
   try {
-    const [contract] = (await chain.names("UnionNodeContract")).slice(-1);
-    if (!contract) throw new Error("UnionNodeContract is not registered in CNS");
-    await chain.send({ to: contract.address, data: "0x00" }, options.receiptSeconds);
-    log("INFO", "UnionNode contract insert transaction: success");
-  } catch (error) {
-    if (!(error instanceof ReceiptTimeout)) throw error;
-    throw new Error(
-      `transaction error，blockchain response error: ${error.message} (return_code ${error.code})`,
-    );
+    await use({ chain, database: mongo.db(), log });
   } finally {
     chain.close();
+    await mongo.close();
   }
 }
 

@@ -17,7 +17,7 @@ export interface Service {
   readonly keys: readonly string[];
   readonly needs: readonly Dependency[];
   /** Action to run once all dependencies are ready. */
-  readonly afterwards: "register node" | "create member id" | "nothing";
+  readonly afterwards: "register node" | "sync blocks" | "create member id" | "nothing";
   /** Listeners: HTTP with a liveness path, plain TCP, or a proxy. */
   readonly listens: readonly Listener[];
 }
@@ -32,7 +32,8 @@ const mysqlKeys = ["host", "port", "database", "username", "password"].map((name
 const chainKeys = ["fisco-bcos.ip", "channelPort", "group_id", "certPath"].map(
   (name) => `block.chain.${name}`,
 );
-const unionMongo = "spring.datasource.mongodb.union.uri";
+/** The key of the URI of the union's database. */
+export const unionMongo = "spring.datasource.mongodb.union.uri";
 const managerMongo = "spring.datasource.mongodb.manager.uri";
 const http = (alive: string): Listener => ({ kind: "http", port: 8080, alive });
 
@@ -56,7 +57,7 @@ export const services: Readonly<Record<string, Service>> = {
       { kind: "mongo", keys: [unionMongo] },
       { kind: "chain", contracts: [] },
     ],
-    afterwards: "nothing",
+    afterwards: "sync blocks",
     listens: [http("/blockchain-data-sync/service/alive")],
   },
   "wefe-manager-service": {

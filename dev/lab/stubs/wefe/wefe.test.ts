@@ -70,7 +70,13 @@ function createServiceOptions(properties: string) {
   const folder = mkdtempSync(join(tmpdir(), "stub-wefe-"));
   mkdirSync(join(folder, "config"));
   writeFileSync(join(folder, "config", "application.properties"), properties);
-  return { config: join(folder, "config"), logs: join(folder, "logs"), waitSeconds: 0, receiptSeconds: 1 };
+  return {
+    config: join(folder, "config"),
+    logs: join(folder, "logs"),
+    waitSeconds: 0,
+    receiptSeconds: 1,
+    emptyBlockMs: 0,
+  };
 }
 
 test("a service with missing keys fails immediately and lists all of them", async () => {
