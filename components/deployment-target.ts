@@ -64,6 +64,10 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   readonly client?: pulumi.Input<TlsClient> | undefined;
   /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
   readonly startCheck?: StepArgs | undefined;
+  /** Returns a step that runs in a hook before a member's quorum check. */
+  readonly beforeStop?: ((member: string) => StepArgs) | undefined;
+  /** Members whose volumes are replaced in this run. The old volumes are retained. Docker only. Default: none. */
+  readonly moving?: readonly string[];
   /** Sidecars, which the quorum creates and updates together with their members. Default: none. */
   readonly sidecars?: readonly PlannedSidecar[];
 }

@@ -161,7 +161,7 @@ export class DockerTarget implements DeploymentTarget {
   /** Describes quorum members as containers. */
   #members(options: QuorumOptions): DescribeMember {
     const { network } = this;
-    const { material, sidecars = [] } = options;
+    const { material, sidecars = [], moving = [] } = options;
     return (service, parent, hooks) => {
       const server = this.server(service.server);
       const own = sidecars
@@ -176,7 +176,8 @@ export class DockerTarget implements DeploymentTarget {
       });
       const volumes = dataVolumes(service, network, server, {
         parent,
-        protect: this.#keep,
+        // The engine does not replace a protected resource.
+        protect: this.#keep && !moving.includes(service.name),
         hooks,
         dependsOn: [this.end],
       });

@@ -1,9 +1,15 @@
+import { unsupportedChanges, withHistory } from "../../src/topology/fisco/history.js";
 import type { NetworkComponents } from "../network-type.js";
 import { FiscoChain, hasFisco } from "./fisco-chain.js";
 
 /** FISCO BCOS. */
 export const fiscoComponents: NetworkComponents = {
   key: "fisco",
-  create: (plan, parent) =>
-    hasFisco(plan) ? new FiscoChain("fisco", plan, parent && { parent }) : undefined,
+  reconcile(plan, previous) {
+    const { fisco } = plan.networks;
+    if (!fisco) return { plan, findings: [] };
+    return { plan: withHistory(plan, fisco, previous), findings: unsupportedChanges(plan, fisco, previous) };
+  },
+  create: (plan, parent, previous) =>
+    hasFisco(plan) ? new FiscoChain("fisco", plan, previous, parent && { parent }) : undefined,
 };

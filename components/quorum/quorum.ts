@@ -16,7 +16,7 @@ import type { DescribeMember, MemberUpdate, Workload } from "./member.js";
 import { resolvedValue, runStep, stepOutput } from "./run-step.js";
 import { InPlaceUpdates } from "./updates.js";
 
-export interface QuorumArgs extends Pick<QuorumOptions, "after" | "client" | "startCheck"> {
+export interface QuorumArgs extends Pick<QuorumOptions, "after" | "client" | "startCheck" | "beforeStop"> {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
   /** The resources in the Pulumi state before this run. */
@@ -104,6 +104,7 @@ export class Quorum extends pulumi.ComponentResource {
       // Run all checks that could reject the new container before the old one is deleted.
       await requireCurrentState();
       if (quorum.members.some((one) => one.name === member.name)) await guard.checkCreation();
+      if (args.beforeStop) await runStep(args.beforeStop(member.name));
       await runStep(quorumStep("quorum-check", { member }));
     });
     const announcement = announceOutage(quorum);

@@ -62,14 +62,19 @@ export function dataVolumes(
   { provider }: Server,
   opts: pulumi.CustomResourceOptions & { readonly protect: boolean },
 ): docker.Volume[] {
-  return service.volumes.map(({ name, frozen }) => {
+  return service.volumes.map(({ name, frozen, directory, resource = name }) => {
     const settings = Object.entries(frozen).map(([key, value]) => ({
       label: `consortium.frozen.${key}`,
       value,
     }));
     return new docker.Volume(
-      name,
-      { name, driver: "local", labels: [...settings, ...labels(network, service)] },
+      resource,
+      {
+        name,
+        driver: "local",
+        ...(directory === undefined ? {} : { driverOpts: { type: "none", o: "bind", device: directory } }),
+        labels: [...settings, ...labels(network, service)],
+      },
       // Docker cannot change a volume's labels. The preflight and the genesis record detect changes to `frozen` values.
       { ...opts, provider, retainOnDelete: true, ignoreChanges: ["labels"] },
     );

@@ -55,6 +55,17 @@ export const demos: Readonly<Record<string, Demo>> = {
     needs: [["images", "fisco"]],
     proof: { title: "status: the chain's sealers and their heights", args: ["status"] },
   },
+  fisco3: {
+    shows: "FISCO BCOS 3.x Air, 4 sealers and an observer on 4 hosts (the node is a stub)",
+    stack: "fisco3",
+    hosts: ["a1", "a2", "a3", "a4"],
+    promise: "disk=60GiB",
+    needs: [["images", "fisco3"]],
+    proof: {
+      title: "verify --write: commit a transaction and compare the blocks",
+      args: ["verify", "--write"],
+    },
+  },
   wefe: {
     shows:
       "WeFe, with a union, its FISCO BCOS chain and one member, on 2 hosts (closed-source services are stubs; needs micromamba)",

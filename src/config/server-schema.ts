@@ -108,6 +108,12 @@ const ssh = z
   })
   .meta({ description: "SSH connection settings." });
 
+/** A directory for data on a server. */
+export const diskDirectory = z
+  .string()
+  .regex(/^(\/(?!\.{1,2}(\/|$))[A-Za-z0-9._-]+)+\/?$/, "an absolute path without . and ..")
+  .refine((path) => !systemPathPattern.test(path), "a dedicated directory on a disk, e.g. /data/docker");
+
 /** A server as declared in the stack file. The plan is computed from these values, and the preflight verifies them. */
 export const server = z.strictObject({
   address: z.union([z.ipv4(), z.ipv6()], { error: "an IP address, e.g. 10.0.1.11" }).meta({
@@ -132,15 +138,10 @@ export const server = z.strictObject({
     examples: ["300GiB"],
     description: "Size of the file system that holds Docker's data, e.g. 300GiB.",
   }),
-  dataRoot: z
-    .string()
-    .regex(/^(\/(?!\.{1,2}(\/|$))[A-Za-z0-9._-]+)+\/?$/, "an absolute path without . and ..")
-    .refine((path) => !systemPathPattern.test(path), "a dedicated directory on a disk, e.g. /data/docker")
-    .optional()
-    .meta({
-      description:
-        "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
-    }),
+  dataRoot: diskDirectory.optional().meta({
+    description:
+      "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
+  }),
   ssh: ssh.prefault({}),
 });
 

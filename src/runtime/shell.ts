@@ -17,7 +17,8 @@ export function dockerOf(user: string): string {
   return `${sudoOf(user)}docker`;
 }
 
-function sudoOf(user: string): string {
+/** Returns the prefix of a command that needs root. */
+export function sudoOf(user: string): string {
   return user === "root" ? "" : "sudo -n ";
 }
 

@@ -7,6 +7,7 @@ import { type HostOrPod, isPod } from "./pod.js";
 import { asRoot, outputOf } from "./shell.js";
 import type { ExecOptions, ExecResult } from "./ssh/index.js";
 import { quote } from "./ssh/quote.js";
+import { volumeDirectory } from "./volume-directory.js";
 
 /** The data volume of a service. */
 export interface ServiceVolume {
@@ -80,7 +81,7 @@ type Exec = (script: string, options: ExecOptions) => Promise<ExecResult>;
 /** Returns a script that prints a volume's mount point, or nothing for a missing volume. Fails if Docker is down. */
 function mountpointScript(volume: string): string {
   return `command -v docker >/dev/null || exit 0
-docker volume inspect --format '{{.Mountpoint}}' ${quote(volume)} || docker volume ls -q >/dev/null`;
+${volumeDirectory(volume)} || docker volume ls -q >/dev/null`;
 }
 
 function shellOver({ server, volume }: ServiceVolume, directory: string, exec: Exec): VolumeShell {

@@ -20,7 +20,7 @@ export interface GateMember {
   readonly port: number;
   /** Operations endpoint (`/metrics`) of orderers and peers, JSON-RPC of sealers. */
   readonly operations?: { readonly host: string; readonly port: number };
-  /** The member's ID within the quorum. For a sealer, this is the ID of its group. */
+  /** The member's ID within the quorum. For a 2.9 sealer, this is the ID of its group. */
   readonly id?: number;
   /** Set if a key of the member was revoked. Members that have the CRL may reject it until it is replaced. */
   readonly rekeyed?: true;

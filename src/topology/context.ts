@@ -5,6 +5,7 @@ import type { Limits, PlannedVolume } from "./model/service.js";
 import { volumeName } from "./names.js";
 import type { Placement } from "./placement/placement.js";
 import type { PortPlan } from "./ports.js";
+import { sha256 } from "./sha256.js";
 
 /** Vendor packages read from the local machine. Each network type that needs a package declares it here. */
 export interface Packages {
@@ -67,6 +68,16 @@ export function dataVolume(
   frozen: Readonly<Record<string, string>> = {},
 ): PlannedVolume {
   return { name: volumeName(stack, service, purpose), path, frozen };
+}
+
+/**
+ * Places a volume in a subdirectory of `parent`, e.g. on a dedicated disk. Docker cannot change a volume's directory, so
+ * each parent gives a different volume name, and the old and the new volume can exist together.
+ */
+export function inDirectory(volume: PlannedVolume, parent: string): PlannedVolume {
+  const path = parent.replace(/\/$/, "");
+  const name = `${volume.name}-${sha256(path).slice(0, 8)}`;
+  return { ...volume, name, resource: volume.name, directory: `${path}/${name}` };
 }
 
 /** Returns the physical container name of a service in this stack. Changing it replaces every container. */

@@ -23,6 +23,8 @@ export interface PlannedIdentity extends Identity {
   readonly instead: string;
   /** Whether it may replace a removed identity at another endpoint. An update may add only one such identity. */
   readonly swappable?: true;
+  /** Whether it may move to another server. Its other fixed values may change in the same update. */
+  readonly movable?: true;
 }
 
 export const identityRule = {
@@ -111,7 +113,7 @@ export function identityChanges(
   const removed = new Set(deployed.filter(({ id }) => !planned.some((one) => one.id === id)));
   const errors = new Map<string, Finding>();
   const swapped = planned.filter(({ id, swappable }) => swappable && !deployed.some((one) => one.id === id));
-  for (const { id, path, fixed, traits, reason, instead } of planned) {
+  for (const { id, path, fixed, traits, reason, instead, movable } of planned) {
     const refuse = (at: string, change: string, found: string, allowed: string) =>
       errors.set(id, {
         path: at,
@@ -124,6 +126,7 @@ export function identityChanges(
       });
     const before = deployed.find((one) => one.id === id);
     if (before) {
+      if (movable && before.fixed.server !== fixed.server) continue;
       const changed = Object.entries(before.fixed).find(([key, value]) => (fixed[key] ?? value) !== value);
       if (!changed) continue;
       const [key, value] = changed;

@@ -1,5 +1,6 @@
 import { hasRow, limitsFor, rowName } from "../config/tiers.js";
 import type { Plan } from "./model/plan.js";
+import type { PlannedVolume } from "./model/service.js";
 import type { NeedRow } from "./network-type.js";
 import { networkTypes } from "./networks.js";
 import { groupedBy, servicesOn } from "./services-on.js";
@@ -20,19 +21,28 @@ export function needsOf(plan: Planned, server: string): ServerNeeds {
   const covered = new Set(own?.covers ?? []);
   const alike = groupedBy(
     servicesOn(plan.services, server).filter(({ role }) => !covered.has(role) && hasRow(role)),
-    ({ role, limits }) => `${role} ${Math.max(limitsFor(plan.tier, role).memoryMiB, limits.memoryMiB)}`,
+    ({ role, limits, volumes }) =>
+      `${role} ${Math.max(limitsFor(plan.tier, role).memoryMiB, limits.memoryMiB)} ${hasOwnDisk(volumes)}`,
   );
   const rows = [...alike.values()].flatMap(([service, ...more]): NeedRow[] => {
     if (!service) return [];
-    const { role, limits } = service;
+    const { role, limits, volumes } = service;
     const { cpus, memoryMiB, diskMiB } = limitsFor(plan.tier, role);
     // A chaincode's memory limit may exceed the size that its tier defines.
     const memory = Math.max(memoryMiB, limits.memoryMiB);
-    return [{ name: rowName(plan.tier, role), count: 1 + more.length, cpus, diskMiB, memoryMiB: memory }];
+    const disk = hasOwnDisk(volumes) ? 0 : diskMiB;
+    return [
+      { name: rowName(plan.tier, role), count: 1 + more.length, cpus, diskMiB: disk, memoryMiB: memory },
+    ];
   });
   return own
     ? { rows: [...own.rows, ...rows], system: "included", dataRoot: own.dataRoot }
     : { rows, system: "besides" };
+}
+
+/** Checks whether a service's data is outside Docker's data-root, whose size the stack file declares. */
+function hasOwnDisk(volumes: readonly PlannedVolume[]): boolean {
+  return volumes.some(({ directory }) => directory !== undefined);
 }
 
 /** Returns the sum of all rows. */

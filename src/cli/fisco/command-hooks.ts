@@ -1,8 +1,21 @@
-import { queryBlockHash, queryFiscoNode } from "../../steps/fisco/sealer.js";
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import type { MembershipSpec } from "../../steps/fisco/membership.js";
+import { rpcOf } from "../../steps/fisco/sealer.js";
 import { watchedQuorum } from "../../steps/gates/member.js";
+import { observe } from "../../steps/gates/observe.js";
+import { standingOf, standingText } from "../../topology/fisco/membership.js";
+import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import type { CommandHooks } from "../command-hooks.js";
 import { findForks, type Replica } from "../operations/forks.js";
+import { nameIn, resourcesOf, stepsOf } from "../operations/state.js";
+
+declare module "../../topology/drift/types.js" {
+  interface DriftKinds {
+    readonly fisco: "membership";
+  }
+}
 
 /** FISCO BCOS's hooks for the generic commands. */
 export const fiscoCommandHooks: CommandHooks = {
@@ -12,20 +25,40 @@ export const fiscoCommandHooks: CommandHooks = {
       .flatMap((quorum) => watchedQuorum(plan, quorum).members)
       .filter((member) => services.some(({ name }) => name === member.name));
     const replicas = await Promise.allSettled(
-      members.map(async (member): Promise<Replica> => {
-        const service = await runtime.to(member);
-        const { height } = await queryFiscoNode(service, member);
-        return {
-          name: member.name,
-          last: height,
-          hashAt: (number) => queryBlockHash(service, member, number),
-        };
+      members.map(async (member): Promise<Replica[]> => {
+        const node = rpcOf(await runtime.to(member), member);
+        const { height, genesisHash } = await node.state();
+        return genesisHash === undefined ? [] : [{ name: member.name, last: height, hashAt: node.blockHash }];
       }),
     );
     // An unreachable node already has a finding.
     return findForks(
-      `group ${members[0]?.id}`,
+      `group ${plan.networks.fisco?.groupId}`,
       replicas.flatMap((one) => (one.status === "fulfilled" ? one.value : [])),
     );
+  },
+  driftSubject: ({ networks: { fisco } }) => fisco && "chain membership",
+  async drift(_plan, state) {
+    const applied = stepsOf(state).find(({ step }) => step === "fisco-membership");
+    if (!applied)
+      return { drift: [], notAsked: [], notShown: ["chain membership, because it was never applied"] };
+    const { quorum, nodes } = applied.spec as unknown as MembershipSpec;
+    const health = await ConnectionPool.during(
+      (connections) => observe(quorum, createRuntime(connections)),
+      failFast,
+    );
+    const { newest } = consensusOf(quorum, health as SealerHealth);
+    if (!newest)
+      return { drift: [], notAsked: [{ what: "the chain", reason: "no node responds" }], notShown: [] };
+    const urn = resourcesOf(state).find((one) => nameIn(one.urn) === applied.name)?.urn;
+    const drift = nodes.map((node) => ({
+      server: quorum.members.find(({ name }) => name === node.name)?.server.name ?? "-",
+      kind: "membership" as const,
+      name: node.name,
+      expected: standingText(node),
+      found: standingText(standingOf(newest, node.id)),
+      remedy: `pulumi up --replace '${urn}'`,
+    }));
+    return { drift: drift.filter(({ expected, found }) => expected !== found), notAsked: [], notShown: [] };
   },
 };

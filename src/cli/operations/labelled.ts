@@ -1,8 +1,9 @@
 import { ConnectionPool, failFast, type ServerOutput } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
-import { dockerOf } from "../../runtime/shell.js";
+import { dockerOf, sudoOf } from "../../runtime/shell.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { removeVolume } from "../../runtime/volume-directory.js";
 import { UsageError } from "../cli-command.js";
 import { listText } from "../output/output.js";
 
@@ -19,12 +20,12 @@ export interface Labelled {
 }
 
 /** The Docker commands for each kind of object, and the template field that holds its name. */
-const commands: Readonly<Record<LabelledKind, Record<"list" | "name" | "remove", string>>> = {
+const commands = {
   // `-v` also removes the anonymous volumes, which an image's VOLUME line creates. Named volumes stay.
   container: { list: "ps -a", name: "Names", remove: "rm -f -v" },
   network: { list: "network ls", name: "Name", remove: "network rm" },
-  volume: { list: "volume ls", name: "Name", remove: "volume rm" },
-};
+  volume: { list: "volume ls", name: "Name" },
+} as const satisfies Record<LabelledKind, object>;
 
 /** Lists the objects with the stack's label, including stopped containers. @throws UsageError when a query fails */
 export async function listLabelled(
@@ -54,6 +55,8 @@ export async function removeLabelled(
   const touched = servers.filter(({ name }) => found.some(({ server }) => server === name));
   const responses = await runOnEveryServer(touched, ({ name: server, ssh }) => {
     const names = found.filter((one) => one.server === server).map(({ name }) => quote(name));
+    if (kind === "volume")
+      return `set -e; for v in ${names.join(" ")}; do ${removeVolume(sudoOf(ssh.user))}; done`;
     return `${dockerOf(ssh.user)} ${commands[kind].remove} ${names.join(" ")}`;
   });
   refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, responses);

@@ -3,6 +3,7 @@ import type { ObservedContainer } from "../../runtime/docker/container-state.js"
 import { inspectContainersCommand, toObservedContainer } from "../../runtime/docker/inspect.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
+import { directoryFormat } from "../../runtime/volume-directory.js";
 import type { Hibernation } from "../../steps/gates/hibernation.js";
 import { type Migration, showMigration } from "../../steps/gates/migration.js";
 import { parseRecord, readRecordScript } from "../../steps/gates/server-record.js";
@@ -42,7 +43,7 @@ export function inspectionScript(
     'space - "$at"',
     ...volumes.map(
       (volume) =>
-        `if [ -z "$down" ] && at=$(${docker} volume inspect --format '{{.Mountpoint}}' ${quote(volume)} 2>/dev/null); then space ${quote(volume)} "$at"; fi`,
+        `if [ -z "$down" ] && at=$(${docker} volume inspect --format ${directoryFormat} ${quote(volume)} 2>/dev/null); then space ${quote(volume)} "$at"; fi`,
     ),
   ];
   const certificates = certificateFiles(services).map(

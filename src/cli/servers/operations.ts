@@ -4,6 +4,7 @@ import { limits } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
+import { removeVolume } from "../../runtime/volume-directory.js";
 import { acceptScript } from "../../steps/gates/bootstrap-marker.js";
 import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -98,7 +99,7 @@ export function serverOperations(plan: Plan): TargetOperations {
       const emptying = [
         `docker stop --time ${service.stopSeconds} ${quote(service.container)} >/dev/null 2>&1 || true`,
         `docker rm -f -v ${quote(service.container)} >/dev/null 2>&1 || true`,
-        ...volumes.map((volume) => `docker volume rm -f ${quote(volume)} >/dev/null`),
+        ...volumes.map((volume) => `v=${quote(volume)}; ${removeVolume("")}`),
         "",
       ].join("\n");
       const accepting = acceptScript({ stack: plan.stack, name: quorum }, service.name);

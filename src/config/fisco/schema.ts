@@ -1,9 +1,9 @@
 import { z } from "zod";
-import { bytes, milliseconds, name, port } from "../server-schema.js";
+import { bytes, diskDirectory, milliseconds, name, port } from "../server-schema.js";
 
 const mebibyte = 1024 ** 2;
 
-/** Log levels of FISCO BCOS 2.9, from most to least verbose (libinitializer/BoostLogInitializer.cpp). */
+/** Log levels, from most to least verbose (libinitializer/BoostLogInitializer.cpp). */
 const logLevel = z.enum(["trace", "debug", "info", "warning", "error", "fatal"]);
 
 const nodePort = (what: string, first: number) =>
@@ -16,13 +16,32 @@ const node = z
   .preprocess(
     (value) => (typeof value === "string" ? { server: value } : value),
     z.strictObject({
-      server: name.meta({ description: "Server that runs the node. Immutable once the node has data." }),
+      server: name.meta({ description: "Server that runs the node. Changing it moves the node." }),
+      role: z.enum(["sealer", "observer", "free"]).optional().meta({
+        description:
+          "A `sealer` votes on blocks. An `observer` only synchronises the ledger. A `free` node runs but does neither. Default: `sealer`.",
+      }),
+      weight: z.int().min(1).max(1_000_000).optional().meta({
+        description: "3.x only: the weight of a sealer's vote. Default: 1.",
+      }),
+      dataDirectory: diskDirectory.optional().meta({
+        description:
+          "Existing directory on the server, such as the mount point of a disk, in which the ledger gets a subdirectory. Changing it moves the ledger. Default: Docker's data-root.",
+        examples: ["/mnt/disk2"],
+      }),
+      onMove: z.enum(["copy", "resync"]).optional().meta({
+        description:
+          "How the node gets its ledger when `server` or `dataDirectory` changes: `copy` copies and verifies the files, and `resync` fetches all blocks from the other nodes. Default: `copy`.",
+      }),
       p2pPort: port.optional().meta({
         description:
           "P2P port for connections between nodes. Default: 30300, or the next free port on the server.",
       }),
-      channelPort: nodePort("TLS port for SDKs and the console.", 20200),
-      rpcPort: nodePort("JSON-RPC port on loopback.", 8545),
+      channelPort: nodePort("2.9 only: TLS port for SDKs and the console.", 20200),
+      rpcPort: nodePort(
+        "In 3.x, the TLS port for SDKs, with the default of `channelPort`. In 2.9, the JSON-RPC port on loopback.",
+        8545,
+      ),
       logLevel: logLevel.optional().meta({ description: "Log level of this node. Default: `logs.level`." }),
     }),
   )
@@ -55,7 +74,13 @@ const genesis = z
       .min(1)
       .default(1000)
       .meta({ description: "Maximum number of transactions in a block." }),
-    gasLimit: z.int().min(100_000).default(300_000_000).meta({ description: "Gas limit per transaction." }),
+    gasLimit: z.int().min(100_000).optional().meta({
+      description: "Gas limit per transaction. Default: 3000000000 in 3.x, 300000000 in 2.9.",
+    }),
+    permissionControl: z.boolean().optional().meta({
+      description:
+        "3.x only: whether only governors may change the membership and system settings. The stack's admin account is the only governor. If `false`, any account can remove sealers. Default: `true`.",
+    }),
     timeout: milliseconds
       .refine((time) => time >= 3000 && time % 1000 === 0, "whole seconds, 3s or more")
       .prefault("3s")
@@ -64,19 +89,37 @@ const genesis = z
   .prefault({})
   .meta({ description: "Genesis block settings. Immutable once the chain exists." });
 
+const identifier = (max: number) => {
+  const error = `in 3.x, up to 64 letters and digits; in 2.9, an integer from 1 to ${max}`;
+  return z
+    .union([z.int().min(1, error).max(max, error), z.string().regex(/^[A-Za-z0-9]{1,64}$/, error)], { error })
+    .optional();
+};
+
 /** A FISCO BCOS chain with one group. */
 export const fisco = z.strictObject({
   version: z
     .string()
     .regex(/^\d+\.\d+\.\d+$/, 'a three-part version, e.g. "2.9.1"')
-    .meta({ description: "Node version. 2.9.0 and 2.9.1 are supported.", examples: ["2.9.1"] }),
-  chainId: z.int().min(1).max(2_147_483_647).default(1).meta({ description: "Chain ID. Immutable." }),
-  groupId: z
-    .int()
-    .min(1)
-    .max(32_767)
-    .default(1)
-    .meta({ description: "ID of the chain's only group. Immutable." }),
+    .meta({
+      description:
+        "Node version: 3.7.3, 3.2.0 to 3.2.7, 2.9.0 or 2.9.1. Raising it upgrades a 3.x chain; `compatibility_version` remains the version that created the chain.",
+      examples: ["3.7.3"],
+    }),
+  architecture: z.enum(["air", "pro", "max"]).optional().meta({
+    description: "Only `air`, the default, is supported.",
+  }),
+  crypto: z.enum(["ecdsa", "sm"]).optional().meta({
+    description: "Only `ecdsa`, the default, is supported. `sm` is SM (guomi) cryptography.",
+  }),
+  archive: z.boolean().optional().meta({ description: "The data archive service, which is not supported." }),
+  chainId: identifier(2_147_483_647).meta({
+    description: "Chain ID: a name in 3.x (default: `chain0`), an integer in 2.9 (default: 1). Immutable.",
+  }),
+  groupId: identifier(32_767).meta({
+    description:
+      "ID of the chain's only group: a name in 3.x (default: `group0`), an integer in 2.9 (default: 1). Immutable.",
+  }),
   agencies: z.record(name, agency).meta({ description: "Agencies by name, each with its nodes." }),
   console: z
     .strictObject({
@@ -87,14 +130,14 @@ export const fisco = z.strictObject({
       }),
     })
     .optional()
-    .meta({ description: "The FISCO BCOS console, available to users logged in to its server." }),
+    .meta({ description: "2.9 only: the FISCO BCOS console, available to users logged in to its server." }),
   acceptNoFaultTolerance: z.boolean().default(false).meta({
     description:
       "Allow a single point of failure: a node, server or zone whose failure halts the chain. WeFe's default of 2 nodes on one server requires this setting.",
   }),
-  sdkCertificate: z.enum(["rsa", "ec"]).default("rsa").meta({
+  sdkCertificate: z.enum(["rsa", "ec"]).optional().meta({
     description:
-      "Key type of the SDK certificates: `rsa` or `ec`. `ec` (secp256k1) was the default before FISCO BCOS 2.9, and recent Java versions do not support it.",
+      "2.9 only: key type of the SDK certificates, `rsa` (the default) or `ec`. `ec` (secp256k1) was the default before FISCO BCOS 2.9, and recent Java versions do not support it.",
   }),
   certificates: z
     .strictObject({

@@ -6,12 +6,17 @@ export const fiscoSteps: NetworkSteps = {
   steps: {
     "fisco-founding": async () => (await import("./genesis-settings.js")).fiscoGenesisStep,
     "fisco-contracts": async () => (await import("./contracts.js")).fiscoContracts,
-    "fisco-start-check": async () => (await import("./start-check.js")).fiscoStartCheck,
+    // Its spec is a record that only has to be stored in the state.
+    "fisco-record": async () => ({ run: async () => undefined }),
+    "fisco-prepare": async () => (await import("./prepare.js")).fiscoPrepare,
+    "fisco-simulate": async () => (await import("./membership.js")).fiscoSimulation,
+    "fisco-membership": async () => (await import("./membership.js")).fiscoMembership,
   },
   async prepareStart(plan, services, recorded) {
     const chain = plan.networks.fisco;
-    const quorum = plan.quorums.find(({ members }) =>
-      members.some(({ name, role }) => role === "fisco-node" && services.some((one) => one.name === name)),
+    const quorum = plan.quorums.find(
+      ({ kind, members }) =>
+        kind === "sealer" && members.some(({ name }) => services.some((one) => one.name === name)),
     );
     if (!chain || !quorum) return;
     const { prepareStart } = await import("./start-check.js");

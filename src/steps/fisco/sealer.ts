@@ -1,44 +1,38 @@
 import { X509Certificate } from "node:crypto";
 import { httpPost, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
+import { outputOf } from "../../runtime/shell.js";
 import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
-import {
-  type AnyMethod,
-  type Method,
-  methods,
-  parseNodeState,
-  parseRpcResult,
-  requestBody,
-} from "../../topology/fisco/health/rpc.js";
+import { type NodeRpc, rpc29, rpcAir } from "../../topology/fisco/health/rpc.js";
 import { nodeDirectory } from "../../topology/fisco/node.js";
 import type { SealerResponse } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
 import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
+import { type TlsClient, tlsOver } from "../tls-over.js";
 
 /** Each node's first response after it started or became reachable. Progress is measured against this baseline. */
-const baselineResponses = new Map<string, FiscoNodeState>();
+const baselines = new Map<string, { readonly state: FiscoNodeState; readonly at: number }>();
+
+/** Each 3.x node's TLS files, which are cached because gates poll several times a second. */
+const credentials = new Map<string, Promise<Required<TlsClient>>>();
 
 /**
- * Queries a FISCO BCOS node through its JSON-RPC port, from its own server. A node has made progress if its height or
- * PBFT view has changed since the first probe, so at least two probes are needed. Never throws: an unresponsive node is
- * reported in `problem`.
+ * Queries a FISCO BCOS node through its JSON-RPC port, from its own server. Progress is measured since the first probe,
+ * so it may take several probes to observe. Never throws: an unresponsive node is reported in `problem`.
  */
 async function querySealer(
   service: ServiceHandle,
   member: GateMember,
 ): Promise<MemberResponse<SealerResponse>> {
-  const key = keyOf(member);
   try {
-    const last = await queryFiscoNode(service, member);
-    const known = baselineResponses.get(key);
-    const before = known === undefined || wasRestarted(known, last) ? last : known;
-    baselineResponses.set(key, before);
+    const last = await rpcOf(service, member).state();
+    const known = baselines.get(keyOf(member));
+    const first = known && !wasRestarted(known.state, last) ? known : { state: last, at: Date.now() };
+    baselines.set(keyOf(member), first);
     return {
-      heights: { [`group ${groupOf(member)}`]: last.height },
-      connected: last.peers.filter((id) => last.sealers.includes(id)).length,
-      moving: last.height !== before.height || last.view !== before.view,
-      readings: { first: before, last },
+      heights: { [`group ${last.group}`]: last.height },
+      readings: { first: first.state, last, seconds: (Date.now() - first.at) / 1000 },
     };
   } catch (error) {
     forgetSealer(member);
@@ -46,9 +40,10 @@ async function querySealer(
   }
 }
 
-/** Discards a stopped node's first responses, which are not a valid baseline after its next start. */
+/** Discards what is known about a stopped node, because its container may be replaced. */
 function forgetSealer(member: GateMember): void {
-  baselineResponses.delete(keyOf(member));
+  baselines.delete(keyOf(member));
+  credentials.delete(keyOf(member));
 }
 
 /** Detects a restart. The view only increases while a node runs, and is reset by a restart. */
@@ -60,53 +55,54 @@ function keyOf({ server, container }: GateMember): string {
   return `${server.name} ${container}`;
 }
 
-/** Queries a node. @throws Error when it does not respond or its response is malformed */
-export async function queryFiscoNode(service: ServiceHandle, member: GateMember): Promise<FiscoNodeState> {
-  const responses = await Promise.all(
-    methods.map(async (method) => [method, await call(service, member, method)]),
-  );
-  return parseNodeState(Object.fromEntries(responses) as Record<Method, string>);
+/** Returns a node's RPC. Only a 2.9 node has a member ID, which is the ID of its group. */
+export function rpcOf(service: ServiceHandle, member: GateMember): NodeRpc {
+  const { name, id, operations } = member;
+  if (!operations) throw new Error(`${name}: the health check requires an RPC port`);
+  const transport = async (request: string) => {
+    const client = id === undefined ? await credentialsOf(service, member) : undefined;
+    const socket = await service.dial(operations.host, operations.port);
+    const stream = client ? await tlsOver(socket, name, client) : socket;
+    const { status, body } = await httpPost(stream, operations.host, "/", request);
+    if (status !== 200) throw new Error(`the RPC port returned status ${status}`);
+    return body;
+  };
+  return id === undefined ? rpcAir(transport) : rpc29(transport, id);
 }
 
-/** Queries the hash of a node's block, in hex. @throws like {@link queryFiscoNode} */
-export async function queryBlockHash(
-  service: ServiceHandle,
-  member: GateMember,
-  number: number,
-): Promise<string> {
-  const method = "getBlockHashByNumber";
-  return parseRpcResult(method, await call(service, member, method, `0x${number.toString(16)}`));
+/**
+ * Reads a 3.x node's own TLS files, which its RPC port accepts as those of a client. Commands can therefore probe a
+ * chain without access to the secrets in the Pulumi state.
+ */
+function credentialsOf(service: ServiceHandle, member: GateMember): Promise<Required<TlsClient>> {
+  const read = async () => {
+    const files = ["ca.crt", "ssl.crt", "ssl.key"].map((file) => `${nodeDirectory}/conf/${file}`);
+    const text = outputOf(
+      member.server.name,
+      "reading the node's TLS files",
+      await service.run(["cat", ...files]),
+    );
+    const [ca = "", ...rest] = text.match(/-----BEGIN [^-]+-----[^-]+-----END [^-]+-----/g) ?? [];
+    return { ca, key: rest.pop() ?? "", certificate: rest.join("\n") };
+  };
+  const known = credentials.get(keyOf(member)) ?? read();
+  credentials.set(keyOf(member), known);
+  known.catch(() => credentials.delete(keyOf(member)));
+  return known;
 }
 
-async function call(
-  service: ServiceHandle,
-  member: GateMember,
-  method: AnyMethod,
-  ...more: string[]
-): Promise<string> {
-  if (!member.operations) throw new Error(`${member.name}: the health check requires an RPC port`);
-  const { host, port } = member.operations;
-  const request = requestBody(method, groupOf(member), ...more);
-  const { status, body } = await httpPost(await service.dial(host, port), host, "/", request);
-  if (status !== 200) throw new Error(`${method} returned status ${status}`);
-  return body;
-}
-
-/** Returns the ID of the chain's only group, which is stored in the member's `id`. */
-function groupOf({ name, id }: GateMember): number {
-  if (id === undefined) throw new Error(`${name}: the health check requires a group ID`);
-  return id;
-}
-
-/** Probes FISCO BCOS sealers over JSON-RPC. */
+/** Probes FISCO BCOS nodes over JSON-RPC. */
 export const sealerProbe: QuorumProbe<SealerResponse> = {
   rules: sealerRules,
   silent: { heights: {} },
   query: querySealer,
-  // The certificate is read from its file, because a TLS handshake would require a client certificate.
-  async expiry(service) {
-    const { stdout } = await service.run(["cat", `${nodeDirectory}/conf/node.crt`]);
-    return new Date(new X509Certificate(stdout).validTo);
+  // The certificate is read from its file, because a TLS handshake fails once it has expired.
+  async expiry(service, member) {
+    const pem =
+      member.id === undefined
+        ? (await credentialsOf(service, member)).certificate
+        : (await service.run(["cat", `${nodeDirectory}/conf/node.crt`])).stdout;
+    return new Date(new X509Certificate(pem).validTo);
   },
   stopped: forgetSealer,
 };

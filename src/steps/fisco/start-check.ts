@@ -6,25 +6,28 @@ import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import { faultTolerance } from "../../topology/fisco/fault-tolerance.js";
-import { nodeDirectory, nodeProgram } from "../../topology/fisco/node.js";
-import { nodeConfigFile } from "../../topology/fisco/node-config.js";
+import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
+import { genesisSealers } from "../../topology/fisco/material.js";
+import {
+  genesisPath,
+  type NodeChain,
+  networkFiles,
+  nodeDirectory,
+  nodeProgram,
+} from "../../topology/fisco/node.js";
+import { activeWeight, consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
-import { isBroken } from "../../topology/quorum/health.js";
 import { volumeState } from "../gates/bootstrap-marker.js";
-import { createUpLease, withLease } from "../gates/lease.js";
 import { observeMembers } from "../gates/observe-members.js";
-import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitUntil } from "../gates/wait.js";
 import type { GateMember, GateQuorum } from "../specs.js";
-import type { Step } from "../step.js";
-import { queryFiscoNode, sealerProbe } from "./sealer.js";
+import { rpcOf, sealerProbe } from "./sealer.js";
 
 /** The nodes of a chain, some of which are about to start. */
 export interface ChainStart {
-  readonly chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate" | "nodes">;
+  readonly chain: NodeChain & Pick<FiscoPlan, "nodes">;
   readonly quorum: Omit<GateQuorum, "network">;
   /** Heights recorded by `hibernate`. Default: none. */
   readonly recorded?: HeightsByService;
@@ -35,21 +38,6 @@ export type NodeSources = Readonly<
   Record<string, { readonly image: string; readonly files: Readonly<Record<string, string>> }>
 >;
 
-/** Runs {@link prepareStart} during `pulumi up`. */
-export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum }, NodeSources> = {
-  run: (spec, sources) =>
-    ConnectionPool.during(async (connections) => {
-      const found = await readStoredState(spec.quorum, connections);
-      // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
-      const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
-      if ((!hasData && found.away.size === 0) || (await isRunning(spec, connections))) return;
-      refuseHibernated(spec.quorum, found);
-      await withLease(createUpLease(spec.quorum), connections, "give back", () =>
-        prepareStart(spec, sources),
-      );
-    }),
-};
-
 /**
  * Ensures that no quorum can form from nodes that lack committed blocks, which would fork the chain. Only the node
  * binary can read its RocksDB, so each stopped node runs in a temporary container without peers or clients and reports
@@ -58,7 +46,7 @@ export const fiscoStartCheck: Step<ChainStart & { readonly quorum: GateQuorum },
  */
 export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promise<void> {
   return ConnectionPool.during(async (connections) => {
-    if (await isRunning(spec, connections)) return;
+    if (await isRunning(spec.quorum, connections)) return;
     const { members, stack } = spec.quorum;
     const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], connections));
     try {
@@ -79,12 +67,12 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
 }
 
 /** Checks that all nodes are running, or that a quorum of nodes is connected and in sync. */
-async function isRunning({ quorum }: ChainStart, connections: ConnectionPool): Promise<boolean> {
+export async function isRunning(quorum: ChainStart["quorum"], connections: ConnectionPool): Promise<boolean> {
   const health = await observeMembers(sealerProbe, quorum.members, createRuntime(connections));
-  const working = quorum.members.filter(({ name }) => !isBroken(quorum, name, health));
+  const consensus = consensusOf(quorum, health as SealerHealth);
   return (
     Object.values(health.members).every(({ container }) => container.status === "running") ||
-    working.length >= faultTolerance(quorum.members.length).needed
+    activeWeight(consensus) >= consensus.tolerance.needed
   );
 }
 
@@ -97,7 +85,12 @@ async function synchronize(
   process.stderr.write(
     `waiting for ${targets.join(", ")} to fetch blocks up to ${height} from ${source}, so that the chain cannot fork\n`,
   );
-  await Promise.all(nodes.map((node) => node.connect()));
+  // The running nodes may not dial a temporary container, so it dials them. Only one side of a pair may dial.
+  const dialled = (node: ProbedNode) =>
+    all
+      .filter((other) => other.running || nodes.slice(0, nodes.indexOf(node)).includes(other))
+      .map(({ name }) => name);
+  await Promise.all(nodes.map((node) => node.connect(dialled(node))));
   await waitUntil({
     deadlineSeconds: responseSeconds,
     logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
@@ -153,9 +146,14 @@ class ProbedNode {
     this.#probe = `${member.container}-start-check`;
   }
 
+  /** Whether the node's own container is running. */
+  get running(): boolean {
+    return this.#status === "running";
+  }
+
   async read(): Promise<StoredHeight> {
     const { name, container, server, volumes } = this.#member;
-    const node = () => ({ name, container, server: server.name, running: this.#status === "running" });
+    const node = () => ({ name, container, server: server.name, running: this.running });
     try {
       const service = await createRuntime(this.#connections).to(this.#member);
       // A leftover container from an interrupted run locks the database and puts the node in a crash loop.
@@ -165,7 +163,7 @@ class ProbedNode {
         if (
           (await this.#exec("inspecting the node's volume", volumeState(volumes[0] ?? ""))).trim() !== "data"
         )
-          return { ...node(), height: 0, empty: true };
+          return { ...node(), ...(await this.#identity()), height: 0, empty: true };
         if (this.#status === "absent" && !this.#source)
           throw new Error(
             "its container does not exist. If the network is hibernated, run ./consortium wake --force first. Then run pulumi up --refresh",
@@ -174,25 +172,39 @@ class ProbedNode {
           this.#crashLooping = true;
           await this.#exec("stopping the node", `docker stop ${quote(container)}`);
         }
-        await this.#start("isolated");
+        await this.#start(undefined);
       }
-      return { ...node(), ...(await this.#firstResponse()) };
+      const { nodeId: id, height, sealers } = await this.#firstResponse();
+      return { ...node(), id, height, sealers };
     } catch (error) {
       return { ...node(), problem: messageOf(error) };
     }
   }
 
-  async query(): Promise<{ readonly height: number; readonly sealers: number }> {
-    const { height, sealers } = await queryFiscoNode(
-      await createRuntime(this.#connections).to(this.#member),
-      this.#member,
-    );
-    return { height, sealers: sealers.length };
+  async query(): Promise<FiscoNodeState> {
+    const { operations } = this.#member;
+    const member =
+      this.#probing && operations
+        ? { ...this.#member, container: this.#probe, operations: { ...operations, host: isolatedAddress } }
+        : this.#member;
+    return rpcOf(await createRuntime(this.#connections).to(member), member).state();
   }
 
-  /** Restarts the temporary container, if there is one, so that it connects to the node's P2P peers. */
-  async connect(): Promise<void> {
-    if (this.#probing) await this.#start("connected");
+  /** Restarts the temporary container, if there is one, so that it connects to these nodes. */
+  async connect(peers: readonly string[]): Promise<void> {
+    if (this.#probing) await this.#start(peers);
+  }
+
+  /** Returns the ID and the sealers with which the node would start on an empty volume, if it can start. */
+  async #identity(): Promise<Pick<StoredHeight, "id" | "sealers">> {
+    if (this.#status === "absent" && !this.#source) return {};
+    const read = async (file: string) => {
+      const path = `${nodeDirectory}/${file}`;
+      const copy = `docker cp ${quote(`${this.#member.container}:${path}`)} - | tar -xOf -`;
+      return this.#source?.files[path] ?? this.#exec(`reading ${file}`, copy);
+    };
+    const id = (await read("conf/node.nodeid")).trim();
+    return { id, sealers: genesisSealers(await read(genesisPath(this.#spec.chain))) };
   }
 
   /** Removes the temporary container, even one from an interrupted run, and restarts the node if `read` stopped it. */
@@ -221,19 +233,28 @@ class ProbedNode {
     return this.query();
   }
 
-  async #start(mode: "isolated" | "connected"): Promise<void> {
+  /** @param peers the nodes to dial, or undefined to isolate the node. Clients cannot reach its RPC port in either case */
+  async #start(peers: readonly string[] | undefined): Promise<void> {
     const { chain, quorum } = this.#spec;
     const node = chain.nodes.find(({ name }) => name === this.name);
     if (!node) throw new Error(`no node ${this.name} in the plan`);
-    const log = { level: "warning", maxFileMiB: 200 };
-    const peers = chain.nodes.filter(({ name }) => node.dials.includes(name));
+    const address = peers ? node.address : isolatedAddress;
+    const temporary = {
+      ...node,
+      address,
+      rpcAddress: isolatedAddress,
+      log: { ...node.log, level: "warning" },
+    };
+    const own = networkFiles(
+      chain,
+      temporary,
+      chain.nodes.filter(({ name }) => peers?.includes(name)),
+    );
     const files = {
       ...this.#source?.files,
-      [`${nodeDirectory}/config.ini`]:
-        mode === "isolated"
-          ? nodeConfigFile(chain, { ...node, address: isolatedAddress }, [], log)
-          : nodeConfigFile(chain, node, peers, log),
+      ...Object.fromEntries(own.map(({ path, source }) => [path, source.text])),
     };
+    const copied = this.#source ? [] : ["conf", genesisPath(chain)];
     const [container, probe] = [quote(this.#member.container), quote(this.#probe)];
     const volume = quote(this.#member.volumes[0] ?? "");
     const image = this.#source
@@ -250,12 +271,14 @@ class ProbedNode {
           ([path, content]) =>
             `mkdir -p "$root"${quote(dirname(path))}; printf %s ${quote(content)} >"$root"${quote(path)}`,
         ),
-        ...(this.#source ? [] : [`docker cp ${container}:${nodeDirectory}/conf "$root"${nodeDirectory}`]),
+        ...copied.map(
+          (path) => `docker cp ${container}:${nodeDirectory}/${path} "$root"${nodeDirectory}/${path}`,
+        ),
         // The teardown finds containers by these labels.
         `network=$(docker volume inspect -f '{{index .Labels "${labelKey.network}"}}' ${volume})`,
         `docker create --rm --name ${probe} --network host -w ${nodeDirectory} --entrypoint timeout \\
           --label ${quote(`${labelKey.stack}=${quorum.stack}`)} --label "${labelKey.network}=$network" \\
-          -v ${volume}:${nodeDirectory}/data ${image} ${lifetimeSeconds} ${nodeProgram.join(" ")}`,
+          -v ${volume}:${nodeDirectory}/data ${image} ${lifetimeSeconds} ${nodeProgram(chain).join(" ")}`,
         `docker cp "$root"${nodeDirectory} ${probe}:/`,
         `docker start ${probe}`,
       ].join("\n"),

@@ -1,5 +1,6 @@
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
+import { volumeDirectory } from "../../runtime/volume-directory.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { hibernationFile } from "./hibernation.js";
 import { isMigrating } from "./migration.js";
@@ -71,7 +72,7 @@ export function readScript(quorum: GateQuorum, volumes: readonly string[], root 
 /** Returns a shell command that prints a volume's state: `absent`, `empty` or `data`. */
 export function volumeState(volume: string): string {
   return [
-    `if at=$(docker volume inspect --format '{{.Mountpoint}}' ${quote(volume)} 2>/dev/null); then`,
+    `if at=$(${volumeDirectory(volume)} 2>/dev/null); then`,
     `if [ -n "$(ls -A "$at" 2>/dev/null)" ]; then echo data; else echo empty; fi`,
     "else echo absent; fi",
   ].join("\n");

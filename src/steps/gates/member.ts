@@ -12,9 +12,11 @@ export const deadlineSeconds = 300;
 
 /** Converts a planned service to a gate member, with its client port and any operations or RPC endpoint. */
 export function gateMember(service: PlannedService, server: HostOrPod): GateMember {
-  const client = service.ports.find(({ name }) => name === "client" || name === "grpc" || name === "channel");
-  if (!client) throw new Error(`${service.name}: a member of a quorum needs a client, grpc or channel port`);
-  const operations = service.ports.find(({ name }) => name === "operations" || name === "rpc");
+  const portNamed = (...names: string[]) => service.ports.find(({ name }) => names.includes(name));
+  const client = portNamed("client", "grpc", "channel") ?? portNamed("rpc");
+  if (!client)
+    throw new Error(`${service.name}: a member of a quorum needs a client, grpc, channel or rpc port`);
+  const operations = portNamed("operations", "rpc");
   return {
     name: service.name,
     container: service.container,

@@ -1,8 +1,9 @@
 import type { Host } from "../../runtime/host.js";
-import { dockerOf, outputOf } from "../../runtime/shell.js";
+import { dockerOf, outputOf, sudoOf } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { removeVolume } from "../../runtime/volume-directory.js";
 import type { Step } from "../step.js";
 import { removeScript } from "./remove-script.js";
 
@@ -36,7 +37,7 @@ export function removeVolumesCommand(stack: string, network: string, user: strin
     `nets=$(${docker} network ls -q ${filters})`,
     `for n in $nets; do ${docker} network rm "$n" >/dev/null; done`,
     `names=$(${docker} volume ls -q ${filters})`,
-    `for v in $names; do ${docker} volume rm "$v"; done`,
+    `for v in $names; do ${removeVolume(sudoOf(user))}; done`,
   ].join("; ");
 }
 

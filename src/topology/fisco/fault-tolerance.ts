@@ -1,10 +1,22 @@
 import type { FaultTolerance } from "./types.js";
 
 /**
- * Computes the fault tolerance of n sealers: f = floor((n - 1) / 3) may fail, and n - f must agree on a block
- * (FISCO-BCOS libconsensus/ConsensusEngineBase: m_f, minValidNodes).
+ * Computes the fault tolerance of sealers with these weights. Of a total weight n, f = floor((n - 1) / 3) may fail, and
+ * n - f must agree on a block (FISCO-BCOS bcos-pbft, PBFTConfig::updateQuorum). In 2.9, every sealer has weight 1.
+ * @param weights zeros, which denote other nodes, are ignored
  */
-export function faultTolerance(sealers: number): FaultTolerance {
-  const mayFail = Math.max(0, Math.floor((sealers - 1) / 3));
-  return { sealers, mayFail, needed: sealers - mayFail };
+export function faultTolerance(weights: readonly number[]): FaultTolerance {
+  const weight = sum(weights);
+  const mayFail = faultsTolerated(weight);
+  return { sealers: weights.filter((one) => one > 0).length, weight, mayFail, needed: weight - mayFail };
+}
+
+/** Returns f for a total weight, or for a number of sealers. */
+export function faultsTolerated(total: number): number {
+  return Math.max(0, Math.floor((total - 1) / 3));
+}
+
+/** Returns the sum of weights. */
+export function sum(weights: readonly number[]): number {
+  return weights.reduce((total, weight) => total + weight, 0);
 }

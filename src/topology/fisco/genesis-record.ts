@@ -1,22 +1,23 @@
 import type { FiscoPlan } from "./types.js";
 
 /** A chain's immutable genesis settings. Stored with the keys, so that a change is detected during preview. */
-export interface FiscoGenesisSettings {
-  /** `supported_version`, which must never change. */
+export interface FiscoGenesisSettings extends Pick<FiscoPlan, "chainId" | "groupId" | "genesis"> {
+  /** The version that created the chain: `supported_version` in 2.9 and `compatibility_version` in 3.x. */
   readonly version: string;
-  readonly chainId: number;
-  readonly groupId: number;
-  readonly genesis: FiscoPlan["genesis"];
-  /** Each node's server and identity. */
+  /** The nodes at the time of block 0. Later changes of membership are not recorded here. */
   readonly nodes: Readonly<Record<string, GenesisNode>>;
+  /** 3.x: the address of the admin account. */
+  readonly admin?: string;
 }
 
 /** A node as recorded at genesis. */
 export interface GenesisNode {
   readonly agency: string;
   readonly server: string;
-  /** Its public key, 128 hex digits. Part of the genesis block. */
+  /** Its public key, 128 hex digits. */
   readonly id: string;
+  /** Its weight in block 0, or 0 if it was not a sealer. Default: 1. */
+  readonly weight?: number;
 }
 
 /** The desired genesis settings. A node's key, and therefore its ID, may not exist yet. */
@@ -27,23 +28,30 @@ export interface DesiredFiscoGenesis extends Omit<FiscoGenesisSettings, "nodes">
 /** Returns the genesis settings of a plan that are known before any key is generated. */
 export function desiredFiscoGenesis(plan: FiscoPlan): DesiredFiscoGenesis {
   const { version, chainId, groupId, genesis } = plan;
-  const nodes = Object.fromEntries(plan.nodes.map(({ name, agency, server }) => [name, { agency, server }]));
-  return { version, chainId, groupId, genesis, nodes };
+  const nodes = plan.nodes.map(({ name, agency, server, weight }) => [
+    name,
+    { agency, server, ...(weight === 1 ? {} : { weight }) },
+  ]);
+  return { version, chainId, groupId, genesis, nodes: Object.fromEntries(nodes) };
 }
 
-/** Adds the node IDs of the generated keys to the desired genesis settings. */
+/**
+ * Adds the node IDs of the generated keys to the desired genesis settings.
+ * @throws Error on a duplicate ID, which the chain would count as one node
+ */
 export function withNodeIds(
   { nodes, ...wanted }: DesiredFiscoGenesis,
   ids: Readonly<Record<string, string>>,
 ): FiscoGenesisSettings {
-  return {
-    ...wanted,
-    nodes: Object.fromEntries(
-      Object.entries(nodes).map(([name, node]) => {
-        const id = ids[name];
-        if (id === undefined) throw new Error(`node ${name} has no id`);
-        return [name, { ...node, id }];
-      }),
-    ),
-  };
+  const withIds = Object.entries(nodes).map(([name, node]) => {
+    const id = ids[name];
+    if (id === undefined) throw new Error(`node ${name} has no id`);
+    const first = Object.keys(nodes).find((other) => ids[other] === id);
+    if (first !== name)
+      throw new Error(
+        `nodes ${first} and ${name} have the same key in the state; restore the state from a backup taken before it was edited`,
+      );
+    return [name, { ...node, id }];
+  });
+  return { ...wanted, nodes: Object.fromEntries(withIds) };
 }

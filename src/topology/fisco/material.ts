@@ -1,8 +1,12 @@
-import { issueAll, type KeySources } from "./certificates/issue.js";
+import { airGenesisFile } from "./air-files.js";
+import type { ValidityPeriod } from "./certificates/certificate.js";
+import { issueAll, type KeySources, keyFrom } from "./certificates/issue.js";
 import { certificateId } from "./certificates/planned.js";
+import type { FiscoGenesisSettings } from "./genesis-record.js";
 import { iniText, nodeKeys } from "./ini.js";
-import { chainKey, nodeId } from "./keys.js";
-import type { FiscoPlan } from "./types.js";
+import { keyPem, nodeId } from "./keys.js";
+import { isAir } from "./release.js";
+import type { FiscoPlan, PlannedFiscoCertificate } from "./types.js";
 
 /** Names by which planned files refer to content that exists only in the Pulumi state. */
 export const fiscoMaterial = {
@@ -23,80 +27,65 @@ export function certificateName(id: string): string {
   return `fisco ${id}`;
 }
 
-/** The inputs for generating keys and certificates. They stay in the encrypted state, and CA keys never leave it. */
-export interface FiscoSources {
-  readonly keys: KeySources;
-  /** Start of every certificate's validity. */
-  readonly notBefore: Date;
-  /** Genesis block timestamp, in milliseconds since 1970. */
-  readonly timestampMs: number;
-}
-
-/** Returns the node IDs by name. @throws Error on a duplicate, which the genesis block would count as one sealer */
-export function nodeIds(
-  { nodes }: Pick<FiscoPlan, "nodes">,
-  { random }: Pick<KeySources, "random">,
-): Readonly<Record<string, string>> {
-  const owner = new Map<string, string>();
-  for (const { name } of nodes) {
-    const source = random[certificateId.node(name)];
-    if (source === undefined) throw new Error(`node ${name}: missing key material`);
-    const id = nodeId(chainKey(Buffer.from(source, "hex")));
-    const other = owner.get(id);
-    if (other !== undefined)
-      throw new Error(
-        `nodes ${other} and ${name} have the same key in the state; restore the state from a backup taken before it was edited`,
-      );
-    owner.set(id, name);
-  }
-  return Object.fromEntries([...owner].map(([id, name]) => [name, id]));
-}
-
-/** Lists the names that {@link generateFiscoMaterial} returns, and whether each is secret. Requires no keys. */
-export function materialNames(plan: Pick<FiscoPlan, "certificates" | "nodes">): {
+/** A certificate, private key or node ID that a file can contain. */
+export interface PlannedMaterial {
   readonly name: string;
   readonly secret: boolean;
-}[] {
-  const held = plan.certificates.filter(({ use }) => use !== "authority");
-  return [
-    ...plan.certificates.map(({ id }) => ({ name: fiscoMaterial.certificate(id), secret: false })),
-    ...held.map(({ id }) => ({ name: fiscoMaterial.key(id), secret: true })),
-    ...plan.nodes.map(({ name }) => ({ name: fiscoMaterial.nodeId(name), secret: false })),
-    { name: fiscoMaterial.genesis, secret: false },
-  ];
+  /** The IDs of the keys that it is derived from. A preview can show that it is unchanged when other keys are added. */
+  readonly keys: readonly string[];
+  /** Pure: the same keys and start of validity produce the same text. */
+  generate(keys: KeySources, notBefore: Date): string;
+}
+
+/** Lists a chain's material, except its genesis file. No file contains the key of a CA. */
+export function planMaterial(
+  plan: Pick<FiscoPlan, "version" | "certificates" | "nodes" | "validityDays">,
+): PlannedMaterial[] {
+  const withIssuers = (id: string): PlannedFiscoCertificate[] =>
+    plan.certificates.flatMap((one) => {
+      if (one.id !== id) return [];
+      return one.issuer === id ? [one] : [...withIssuers(one.issuer), one];
+    });
+  const ofCertificates = plan.certificates.flatMap(({ id, use }) => {
+    const path = withIssuers(id);
+    const part = (name: string, field: "bundle" | "key"): PlannedMaterial => ({
+      name,
+      secret: field === "key",
+      keys: path.map((one) => one.id),
+      generate(keys, notBefore) {
+        const term: ValidityPeriod = { notBefore, validityDays: plan.validityDays };
+        return issueAll(path, keys, term).get(id)?.[field] ?? "";
+      },
+    });
+    const certificate = part(fiscoMaterial.certificate(id), "bundle");
+    return use === "authority" ? [certificate] : [certificate, part(fiscoMaterial.key(id), "key")];
+  });
+  const ofNodes = plan.nodes.flatMap(({ name }): PlannedMaterial[] => {
+    const id = certificateId.node(name);
+    const own: PlannedMaterial = {
+      name: fiscoMaterial.nodeId(name),
+      secret: false,
+      keys: [id],
+      generate: (keys) => nodeId(keyFrom(keys, id)),
+    };
+    // In 3.x, the consensus key has no certificate.
+    const key = { ...own, name: fiscoMaterial.key(id), secret: true };
+    return isAir(plan) ? [own, { ...key, generate: (keys) => keyPem(keyFrom(keys, id)) }] : [own];
+  });
+  return [...ofCertificates, ...ofNodes];
 }
 
 /**
- * Generates the content of all material, by name. Includes private keys, except those of CAs, which no file contains.
- * Pure: the same plan and sources produce the same text.
+ * Renders the genesis file from the genesis record. It is identical on every node, including those added later.
+ * @param timestampMs milliseconds since 1970, stored in the state; in 2.9, part of the genesis block's header
  */
-export function generateFiscoMaterial(plan: FiscoPlan, sources: FiscoSources): ReadonlyMap<string, string> {
-  const { notBefore, timestampMs } = sources;
-  const issued = issueAll(plan.certificates, sources.keys, { notBefore, validityDays: plan.validityDays });
-  const ids = nodeIds(plan, sources.keys);
-  const cas = new Set(plan.certificates.filter(({ use }) => use === "authority").map(({ id }) => id));
-  return new Map([
-    ...[...issued].flatMap(([id, { bundle, key }]): [string, string][] => [
-      [fiscoMaterial.certificate(id), bundle],
-      ...(cas.has(id) ? [] : ([[fiscoMaterial.key(id), key]] satisfies [string, string][])),
-    ]),
-    ...Object.entries(ids).map(([node, id]): [string, string] => [fiscoMaterial.nodeId(node), id]),
-    [fiscoMaterial.genesis, genesisFile(plan, Object.values(ids), timestampMs)],
-  ]);
-}
-
-/**
- * Renders `group.N.genesis`. It is identical on every node, and immutable once a node has started with it.
- * @param ids node IDs of the sealers, in any order
- * @param timestampMs milliseconds since 1970, stored in the state; part of the genesis block's header
- */
-function genesisFile(
-  { groupId, genesis }: Pick<FiscoPlan, "groupId" | "genesis">,
-  ids: readonly string[],
-  timestampMs: number,
-): string {
+export function genesisFile(record: FiscoGenesisSettings, timestampMs: number): string {
   // Before 2.9, the order of the IDs was part of the genesis data that nodes verify.
-  const sealers = ids.toSorted();
+  const sealers = Object.values(record.nodes)
+    .flatMap(({ id, weight = 1 }) => (weight > 0 ? [[id, weight] as const] : []))
+    .sort();
+  if (isAir(record)) return airGenesisFile(record, sealers);
+  const { groupId, genesis } = record;
   return iniText({
     consensus: {
       consensus_type: "pbft",
@@ -104,14 +93,17 @@ function genesisFile(
       consensus_timeout: genesis.timeoutMs / 1000,
       epoch_sealer_num: sealers.length,
       epoch_block_num: 1000,
-      ...nodeKeys(sealers),
+      ...nodeKeys(sealers.map(([id]) => id)),
     },
     state: { type: "storage" },
     tx: { gas_limit: genesis.gasLimit },
-    group: {
-      id: groupId,
-      timestamp: timestampMs,
-    },
+    group: { id: groupId, timestamp: timestampMs },
     evm: { enable_free_storage: false },
   });
+}
+
+/** Returns the weights by node ID in a genesis file. */
+export function genesisSealers(file: string): Record<string, number> {
+  const lines = file.matchAll(/^node\.\d+=([0-9a-f]{128})(?:: (\d+))?$/gm);
+  return Object.fromEntries([...lines].map(([, id, weight = "1"]) => [id, Number(weight)]));
 }

@@ -5,13 +5,15 @@ import { placedOn } from "../placed-on.js";
 import { markdownTable } from "../plan-text/markdown.js";
 import { referenced, runRules } from "../rules/rule.js";
 import { groupedBy } from "../services-on.js";
-import { faultTolerance } from "./fault-tolerance.js";
 import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
+import { fiscoChangeRule } from "./history.js";
 import { certificateIdIn, certificateName } from "./material.js";
+import { standingText } from "./membership.js";
 import { placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
 import { sealerRules } from "./quorum/sealer.js";
-import { fiscoRoles } from "./roles.js";
+import { isAir } from "./release.js";
+import { fiscoRoles, nodeKind } from "./roles.js";
 import { fiscoStackRules } from "./rules/index.js";
 import { fiscoStatus } from "./status/status.js";
 import type { FiscoPlan } from "./types.js";
@@ -22,7 +24,7 @@ export const fiscoNetworkType: NetworkType = {
   rules: {
     groups: [
       { title: "FISCO BCOS chains", rules: fiscoStackRules },
-      { title: "Running FISCO BCOS chains", rules: [fiscoGenesisRule] },
+      { title: "Running FISCO BCOS chains", rules: [fiscoGenesisRule, fiscoChangeRule] },
     ],
     settings(settings) {
       const { fisco } = settings;
@@ -40,8 +42,8 @@ export const fiscoNetworkType: NetworkType = {
         ]
       : [],
   images: ({ fisco }) => [
-    ...(fisco ? [referenced("fisco-bcos")] : []),
-    ...(fisco?.console ? [referenced("fisco-console")] : []),
+    ...(fisco ? [referenced(nodeKind(fisco).image)] : []),
+    ...(fisco?.console && !isAir(fisco) ? [referenced("fisco-console")] : []),
   ],
   onKnownServers({ servers, fisco }) {
     if (!fisco) return {};
@@ -69,6 +71,12 @@ export const fiscoNetworkType: NetworkType = {
   genesis: fiscoGenesisSettings,
   identities: (_settings, plan) => fiscoIdentities(plan),
   status: fiscoStatus,
+  reasons: [
+    {
+      said: /The Genesis Data is inconsistent/,
+      means: "its volume holds the ledger of a chain with another genesis block",
+    },
+  ],
   certificate(material) {
     const id = certificateIdIn(material);
     return id === undefined ? undefined : certificateName(id);
@@ -86,7 +94,7 @@ function fiscoIdentities(plan: Plan): PlannedIdentity[] {
   const nodes = plan.networks.fisco?.nodes ?? [];
   // A chain without fault tolerance may change endpoints, because it is checked only after all sealers are updated.
   const endpoint =
-    faultTolerance(nodes.length).mayFail > 0
+    plan.networks.fisco?.tolerance.mayFail !== 0
       ? { ports: { p2pPort: "p2p" } }
       : { ports: {}, address: "free" as const };
   return [...groupedBy(nodes, ({ agency }) => agency)].flatMap(([agency, own]) => [
@@ -104,8 +112,11 @@ function fiscoIdentities(plan: Plan): PlannedIdentity[] {
         path: `fisco.agencies.${agency}.nodes.${name}`,
         within: [`agency ${agency}`],
         ...endpoint,
-        reason: "the genesis block holds its key, and the running sealers connect to its current endpoint",
-        instead: "to replace the machine, give the new one the old address (docs/guides/teardown.md)",
+        movable: true,
+        reason:
+          "the chain knows it by the key of that name, and the running nodes connect to its current endpoint",
+        instead:
+          "to give a node another address, move it to another server; to replace a node, add the new one in one update and remove the old one in the next",
       }),
     ),
   ]);
@@ -125,29 +136,31 @@ function fiscoText(fisco: FiscoPlan): NetworkText {
 
 function nodes({ nodes: all }: FiscoPlan): string {
   return markdownTable(
-    ["node", "agency", "server", "p2p", "channel", "RPC", "dials"],
-    all.map(({ name, agency, server, address, p2pPort, channelPort, rpcAddress, rpcPort, dials }) => [
-      name,
-      agency,
-      server,
-      `${address}:${p2pPort}`,
-      `${address}:${channelPort}`,
-      `${rpcAddress}:${rpcPort}`,
-      dials.join(", "),
+    ["node", "agency", "role", "server", "p2p", "SDK", "RPC", "dials"],
+    all.map((node) => [
+      ...[node.name, node.agency, standingText(node), node.server],
+      `${node.address}:${node.p2pPort}`,
+      `${node.address}:${node.channelPort}`,
+      `${node.rpcAddress}:${node.rpcPort}`,
+      node.dials.join(", "),
     ]),
   );
 }
 
 function chain({ tolerance, chainId, groupId, genesis, sdkCertificate, validityDays }: FiscoPlan): string {
-  const { sealers, mayFail, needed } = tolerance;
+  const { sealers, weight, mayFail, needed } = tolerance;
+  const weighted = weight === sealers ? "" : ` with a total weight of ${weight}`;
   return markdownTable(
     ["", ""],
     [
-      ["sealers", `${sealers}, of which ${mayFail} may fail: ${needed} must agree on a block`],
+      ["sealers", `${sealers}${weighted}, of which ${mayFail} may fail: ${needed} must agree on a block`],
       ["chain, group (frozen)", `${chainId}, ${groupId}`],
       ["transactions per block (frozen)", `at most ${genesis.maxTransactions}`],
       ["gas per transaction (frozen)", `at most ${genesis.gasLimit}`],
       ["consensus timeout (frozen)", `${genesis.timeoutMs / 1000} s`],
+      ...(genesis.permissionControl === undefined
+        ? []
+        : [["permission control (frozen)", genesis.permissionControl ? "on" : "off"]]),
       ["SDK certificates", sdkCertificate],
       ["certificate validity", `${validityDays} days`],
     ],

@@ -2,22 +2,14 @@ import { endpoint } from "../../runtime/endpoint.js";
 import { iniText, nodeKeys } from "./ini.js";
 import type { FiscoNode, FiscoPlan } from "./types.js";
 
-/** The log settings of a node. */
-export interface NodeLog {
-  readonly level: string;
-  /** Size at which a log file is rotated. */
-  readonly maxFileMiB: number;
-}
-
 /**
- * Renders a node's `config.ini`. Every value is explicit, so that nothing depends on a version's defaults.
+ * Renders a 2.9 node's `config.ini`. Every value is explicit, so that nothing depends on a version's defaults.
  * @param dialled the nodes that this node connects to
  */
 export function nodeConfigFile(
   chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate">,
-  node: Pick<FiscoNode, "address" | "p2pPort" | "channelPort" | "rpcAddress" | "rpcPort">,
+  node: Pick<FiscoNode, "address" | "p2pPort" | "channelPort" | "rpcAddress" | "rpcPort" | "log">,
   dialled: readonly Pick<FiscoNode, "address" | "p2pPort">[],
-  log: NodeLog,
 ): string {
   // Supported since 2.9.1 (FISCO-BCOS libinitializer/RPCInitializer.cpp).
   const threads = chain.version === "2.9.0" ? {} : { channel_thread_count: 8, jsonrpc_thread_count: 8 };
@@ -72,8 +64,8 @@ export function nodeConfigFile(
       log_path: "./log",
       enable_statistic: false,
       stat_flush_interval: 60,
-      level: log.level,
-      max_log_file_size: log.maxFileMiB,
+      level: node.log.level,
+      max_log_file_size: node.log.maxFileMiB,
       flush: true,
     },
     flow_control: {},

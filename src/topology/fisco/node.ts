@@ -1,10 +1,13 @@
-import { containerOf, dataVolume, limitsOf } from "../context.js";
+import { containerOf, dataVolume, inDirectory, limitsOf } from "../context.js";
 import type { PlannedFile, PlannedService } from "../model/service.js";
+import { airConfigFile, peersFile } from "./air-files.js";
 import { certificateId } from "./certificates/planned.js";
 import { iniText } from "./ini.js";
 import { fiscoMaterial } from "./material.js";
 import { nodeConfigFile } from "./node-config.js";
-import type { FiscoContext, FiscoNode } from "./types.js";
+import { isAir } from "./release.js";
+import { nodeKind } from "./roles.js";
+import type { FiscoContext, FiscoNode, FiscoPlan } from "./types.js";
 
 /** Name of the quorum of a chain's nodes. */
 export const sealerQuorum = "fisco";
@@ -13,67 +16,106 @@ export const sealerQuorum = "fisco";
 export const nodeDirectory = "/data";
 
 /** The image's own entrypoint (FISCO-BCOS tools/ci/Dockerfile). */
-export const nodeProgram = ["/usr/local/bin/fisco-bcos", "-c", "config.ini"];
+export const nodeBinary = "/usr/local/bin/fisco-bcos";
 
-const mebibyte = 1024 ** 2;
+/** The settings that determine a node's files. */
+export type NodeChain = Pick<FiscoPlan, "version" | "chainId" | "groupId" | "sdkCertificate">;
+
+/** Returns the node's command line, which runs in {@link nodeDirectory}. */
+export function nodeProgram(chain: NodeChain): string[] {
+  return [nodeBinary, "-c", "config.ini", ...(isAir(chain) ? ["-g", genesisPath(chain)] : [])];
+}
+
+/** Returns the path of the genesis file in {@link nodeDirectory}. */
+export function genesisPath(chain: NodeChain): string {
+  return isAir(chain) ? "config.genesis" : `conf/group.${chain.groupId}.genesis`;
+}
+
 const minuteMs = 60_000;
 
 /** Plans a node's service. */
-export function planNode(context: FiscoContext, node: FiscoNode, all: readonly FiscoNode[]): PlannedService {
+export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNode): PlannedService {
   const { fisco, placement } = context;
-  const { logs, groupId } = fisco;
-  const level = fisco.agencies[node.agency]?.nodes[node.name]?.logLevel ?? logs.level;
-  const dialled = all.filter(({ name }) => node.dials.includes(name));
-  const log = { level, maxFileMiB: logs.maxFileSize / mebibyte };
-  const keepMinutes = Math.ceil(logs.keep / minuteMs);
-  const script = startScript({ folder: nodeDirectory, program: nodeProgram, keepMinutes });
-  const id = certificateId.node(node.name);
+  const { role, image } = nodeKind(chain);
+  const keepMinutes = Math.ceil(fisco.logs.keep / minuteMs);
+  const script = startScript({ folder: nodeDirectory, program: nodeProgram(chain), keepMinutes });
+  const ledger = dataVolume(context, node.name, "data", `${nodeDirectory}/data`, {
+    chain: String(chain.chainId),
+    group: String(chain.groupId),
+    agency: node.agency,
+    node: node.name,
+  });
+  const directory = fisco.agencies[node.agency]?.nodes[node.name]?.dataDirectory;
   return {
     name: node.name,
     container: containerOf(context, node.name),
     owner: node.agency,
-    memberId: groupId,
-    role: "fisco-node",
+    ...(isAir(chain) ? {} : { memberId: Number(chain.groupId) }),
+    role,
     phase: "fisco-node",
     server: node.server,
-    image: "fisco-bcos",
+    image,
     command: [],
     env: {},
     hosts: {},
     volumes: [
-      dataVolume(context, node.name, "data", `${nodeDirectory}/data`, {
-        chain: String(fisco.chainId),
-        group: String(groupId),
-        agency: node.agency,
-        node: node.name,
-      }),
+      directory === undefined ? ledger : inDirectory(ledger, directory),
       dataVolume(context, node.name, "log", `${nodeDirectory}/log`),
     ],
     files: [
-      text("config.ini", nodeConfigFile(fisco, node, dialled, log)),
+      ...networkFiles(
+        chain,
+        node,
+        chain.nodes.filter(({ name }) => node.dials.includes(name)),
+      ),
       { ...text("run.sh", script), mode: "0755" },
       material("conf/ca.crt", "0644", fiscoMaterial.certificate(certificateId.chain)),
-      material("conf/node.crt", "0644", fiscoMaterial.certificate(id)),
-      material("conf/node.key", "0600", fiscoMaterial.key(id)),
+      ...(isAir(chain) ? airKeyFiles(node) : keyFiles(node)),
       material("conf/node.nodeid", "0644", fiscoMaterial.nodeId(node.name)),
-      material(`conf/group.${groupId}.genesis`, "0644", fiscoMaterial.genesis),
-      text(`conf/group.${groupId}.ini`, groupConfigFile()),
-      ...(fisco.sdkCertificate === "rsa" ? channelFiles(node) : []),
+      material(genesisPath(chain), "0644", fiscoMaterial.genesis),
+      ...(isAir(chain) ? [] : [text(`conf/group.${chain.groupId}.ini`, groupConfigFile())]),
+      ...(!isAir(chain) && chain.sdkCertificate === "rsa" ? channelFiles(node) : []),
     ],
     ports: [
       placement.sharedPort("p2p", node.server, node.p2pPort),
-      placement.sharedPort("channel", node.server, node.channelPort),
-      placement.ownPort("rpc", node.rpcPort),
+      ...(isAir(chain)
+        ? [placement.sharedPort("rpc", node.server, node.rpcPort)]
+        : [
+            placement.sharedPort("channel", node.server, node.channelPort),
+            placement.ownPort("rpc", node.rpcPort),
+          ]),
     ],
-    limits: context.share(limitsOf(context, "fisco-node"), {
+    limits: context.share(limitsOf(context, role), {
       server: node.server,
-      role: "fisco-node",
-      beside: all.filter(({ server }) => server === node.server).length,
+      role,
+      beside: chain.nodes.filter(({ server }) => server === node.server).length,
     }),
     // SIGKILL can corrupt RocksDB (FISCO-BCOS issues 1895, 2203), so the node gets a long grace period.
     stopSeconds: 60,
     options: { entrypoint: ["/bin/sh", `${nodeDirectory}/run.sh`], workingDir: nodeDirectory },
   };
+}
+
+/** Returns the files that hold a node's own endpoints and those of the nodes that it dials. */
+export function networkFiles(chain: NodeChain, node: FiscoNode, dialled: readonly FiscoNode[]): TextFile[] {
+  return isAir(chain)
+    ? [text("config.ini", airConfigFile(chain, node)), text("nodes.json", peersFile(dialled))]
+    : [text("config.ini", nodeConfigFile(chain, node, dialled))];
+}
+
+function airKeyFiles({ name }: FiscoNode): PlannedFile[] {
+  return [
+    material("conf/ssl.crt", "0644", fiscoMaterial.certificate(certificateId.tls(name))),
+    material("conf/ssl.key", "0600", fiscoMaterial.key(certificateId.tls(name))),
+    material("conf/node.pem", "0600", fiscoMaterial.key(certificateId.node(name))),
+  ];
+}
+
+function keyFiles({ name }: FiscoNode): PlannedFile[] {
+  return [
+    material("conf/node.crt", "0644", fiscoMaterial.certificate(certificateId.node(name))),
+    material("conf/node.key", "0600", fiscoMaterial.key(certificateId.node(name))),
+  ];
 }
 
 function channelFiles({ name, agency }: FiscoNode): PlannedFile[] {
@@ -86,7 +128,9 @@ function channelFiles({ name, agency }: FiscoNode): PlannedFile[] {
   ];
 }
 
-function text(path: string, content: string): PlannedFile {
+type TextFile = PlannedFile & { readonly source: { readonly kind: "text" } };
+
+function text(path: string, content: string): TextFile {
   return { path: `${nodeDirectory}/${path}`, mode: "0644", source: { kind: "text", text: content } };
 }
 

@@ -1,9 +1,11 @@
 import type { Path } from "../../config/findings.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { byName } from "../names.js";
+import { isAir } from "./release.js";
+import type { Standing } from "./types.js";
 
 /** A configured node and its configuration path. */
-export interface NodeOnServer {
+export interface NodeOnServer extends Standing {
   readonly name: string;
   readonly agency: string;
   readonly settings: FiscoSettings["agencies"][string]["nodes"][string];
@@ -12,17 +14,27 @@ export interface NodeOnServer {
 }
 
 /** Lists a chain's nodes in natural order: `node2` before `node10`. */
-export function placementsOf({ agencies }: Pick<FiscoSettings, "agencies">): NodeOnServer[] {
-  return Object.entries(agencies)
+export function placementsOf(fisco: Pick<FiscoSettings, "version" | "agencies">): NodeOnServer[] {
+  return Object.entries(fisco.agencies)
     .flatMap(([agency, { nodes }]) =>
-      Object.entries(nodes).map(
-        ([name, settings]): NodeOnServer => ({
+      Object.entries(nodes).map(([name, settings]): NodeOnServer => {
+        const { role = "sealer", weight = 1 } = settings;
+        const path = ["fisco", "agencies", agency, "nodes", name];
+        // The rule fisco-release-setting rejects a weight in 2.9.
+        return {
           name,
           agency,
           settings,
-          path: ["fisco", "agencies", agency, "nodes", name],
-        }),
-      ),
+          path,
+          role,
+          weight: role !== "sealer" ? 0 : isAir(fisco) ? weight : 1,
+        };
+      }),
     )
     .sort((a, b) => byName(a.name, b.name) || byName(a.agency, b.agency));
+}
+
+/** Lists a chain's sealers. */
+export function sealersOf(fisco: Pick<FiscoSettings, "version" | "agencies">): NodeOnServer[] {
+  return placementsOf(fisco).filter(({ role }) => role === "sealer");
 }

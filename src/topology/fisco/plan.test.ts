@@ -1,8 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { PlannedService } from "../model/service.js";
-import { generateFiscoMaterial } from "./material.js";
-import { type FiscoInput, fourNodes, planOf, settingsOf, sourcesOf, wefeChain } from "./testing/chain.js";
+import {
+  type FiscoInput,
+  fourNodes,
+  generateFiscoMaterial,
+  planOf,
+  settingsOf,
+  sourcesOf,
+  wefeChain,
+} from "./testing/chain.js";
 
 const wefe = planOf(settingsOf(wefeChain));
 const four = planOf(settingsOf(fourNodes));

@@ -9,17 +9,18 @@ import { faultTolerance } from "./fault-tolerance.js";
 import { fiscoMaterial } from "./material.js";
 import { planNode, sealerQuorum } from "./node.js";
 import { placementsOf } from "./placements.js";
-import { nodePorts } from "./roles.js";
+import { isAir } from "./release.js";
+import { nodeKind, nodePorts } from "./roles.js";
 import type { FiscoContext, FiscoNode, FiscoPlan, FiscoSdk } from "./types.js";
 
-/** Plans a FISCO BCOS 2.9 chain: its services, keys and certificates. */
+/** Plans a FISCO BCOS chain: its services, keys and certificates. */
 export function fiscoPlanner(context: FiscoContext): NetworkPlanner {
   return { claimPorts: () => claimPorts(context), plan: () => fiscoPart(context) };
 }
 
 function fiscoPart(context: FiscoContext): NetworkPart {
   const { fisco, services } = planFisco(context);
-  const members = services.filter(({ role }) => role === "fisco-node");
+  const members = services.filter(({ role }) => role === nodeKind(fisco).role);
   return {
     services,
     quorums: [{ name: sealerQuorum, kind: "sealer", members }],
@@ -36,29 +37,35 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
     name,
     nodes: Object.keys(agency.nodes).sort(byName),
   }));
-  const sdks = agencies.map(({ name }) => planSdk(name, fisco.sdkCertificate, nodes));
+  const air = isAir(fisco);
+  const { version, sdkCertificate = "rsa" } = fisco;
+  const sdks = agencies.map(({ name }) => planSdk(name, { version, sdkCertificate, nodes }));
   const consoleSdk = sdks.find(({ agency }) => agency === fisco.console?.agency);
-  const console = fisco.console && consoleSdk && planConsole(context, fisco.console, consoleSdk);
-  return {
-    services: [...nodes.map((node) => planNode(context, node, nodes)), ...(console ? [console] : [])],
-    fisco: {
-      version: fisco.version,
-      chainId: fisco.chainId,
-      groupId: fisco.groupId,
-      agencies,
-      nodes,
-      tolerance: faultTolerance(nodes.length),
-      genesis: {
-        maxTransactions: fisco.genesis.maxTransactions,
-        gasLimit: fisco.genesis.gasLimit,
-        timeoutMs: fisco.genesis.timeout,
-      },
-      sdkCertificate: fisco.sdkCertificate,
-      certificates: planCertificates({ agencies, sdkCertificate: fisco.sdkCertificate }),
-      validityDays: fisco.certificates.validityDays,
-      sdks,
-      ...(console ? { console: consoleName } : {}),
+  const console = !air && fisco.console && consoleSdk && planConsole(context, fisco.console, consoleSdk);
+  // The defaults are those of each release's build_chain.sh, except for permission control.
+  const { maxTransactions, gasLimit = air ? 3_000_000_000 : 300_000_000, timeout } = fisco.genesis;
+  const chain: FiscoPlan = {
+    version,
+    chainId: fisco.chainId ?? (air ? "chain0" : 1),
+    groupId: fisco.groupId ?? (air ? "group0" : 1),
+    agencies,
+    nodes,
+    tolerance: faultTolerance(nodes.map(({ weight }) => weight)),
+    genesis: {
+      maxTransactions,
+      gasLimit,
+      timeoutMs: timeout,
+      ...(air ? { permissionControl: fisco.genesis.permissionControl ?? true } : {}),
     },
+    sdkCertificate,
+    certificates: planCertificates({ version, agencies, sdkCertificate }),
+    validityDays: fisco.certificates.validityDays,
+    sdks,
+    ...(console ? { console: consoleName } : {}),
+  };
+  return {
+    services: [...nodes.map((node) => planNode(context, chain, node)), ...(console ? [console] : [])],
+    fisco: chain,
   };
 }
 
@@ -73,39 +80,38 @@ export function claimPorts({ fisco, ports }: Pick<FiscoContext, "fisco" | "ports
  * Assigns each node its server, its ports and the nodes that it dials: those before it in the list. If two nodes dialled
  * each other simultaneously, each would keep the incoming connection and drop its own as a duplicate, closing both. They
  * would retry in lockstep every 10 s, and a 2-node chain would stall with "Transaction receipt timeout" (WeFe deployment
- * manual, 7.4; FISCO-BCOS libp2p/Service.cpp: heartBeat, onConnect).
+ * manual, 7.4; FISCO-BCOS libp2p/Service.cpp: heartBeat, onConnect). 3.x has the same logic. On a running chain,
+ * `withHistory` changes the order.
  */
 function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNode[] {
   const placements = placementsOf(fisco);
-  return placements.map(({ name, agency, settings }, index) => {
-    const { server, p2pPort, channelPort, rpcPort } = settings;
+  return placements.map(({ name, agency, role, weight, settings }, index) => {
+    const { server, logLevel = fisco.logs.level, onMove = "copy" } = settings;
+    const address = placement.addressOf(server);
     const allocateSecondary = (other: number) =>
-      ports.allocate(server, secondaryPort(p2pPort, nodePorts.p2p, other));
+      ports.allocate(server, secondaryPort(settings.p2pPort, nodePorts.p2p, other));
+    const p2pPort = settings.p2pPort ?? ports.allocate(server, nodePorts.p2p);
+    const channelPort =
+      (isAir(fisco) ? settings.rpcPort : settings.channelPort) ?? allocateSecondary(nodePorts.channel);
+    const rpc = isAir(fisco)
+      ? { rpcAddress: address, rpcPort: channelPort }
+      : { rpcAddress: placement.ownAddress(), rpcPort: settings.rpcPort ?? allocateSecondary(nodePorts.rpc) };
     return {
-      name,
-      agency,
-      server,
-      address: placement.addressOf(server),
-      rpcAddress: placement.ownAddress(),
-      p2pPort: p2pPort ?? ports.allocate(server, nodePorts.p2p),
-      channelPort: channelPort ?? allocateSecondary(nodePorts.channel),
-      rpcPort: rpcPort ?? allocateSecondary(nodePorts.rpc),
+      ...{ name, agency, role, weight, server, address, p2pPort, channelPort, ...rpc, onMove },
       dials: placements.slice(0, index).map((earlier) => earlier.name),
+      log: { level: logLevel, maxFileMiB: fisco.logs.maxFileSize / 1024 ** 2 },
     };
   });
 }
 
-/** Plans an agency's SDK certificates and endpoints. A node accepts only SDKs of its own agency. */
-function planSdk(
-  agency: string,
-  sdkCertificate: "rsa" | "ec",
-  nodes: readonly Pick<FiscoNode, "agency" | "address" | "channelPort">[],
-): FiscoSdk {
-  const ca = sdkCertificate === "ec" ? certificateId.chain : certificateId.channelAuthority(agency);
+/** Plans an agency's SDK certificates and endpoints. A 2.9 node accepts only SDKs of its own agency. */
+function planSdk(agency: string, chain: Pick<FiscoPlan, "version" | "sdkCertificate" | "nodes">): FiscoSdk {
+  const ownCa = !isAir(chain) && chain.sdkCertificate === "rsa";
+  const ca = ownCa ? certificateId.channelAuthority(agency) : certificateId.chain;
   return {
     agency,
-    peers: nodes
-      .filter((node) => node.agency === agency)
+    peers: chain.nodes
+      .filter((node) => node.agency === agency && node.role !== "free")
       .map(({ address, channelPort }) => endpoint(address, channelPort)),
     material: {
       ca: fiscoMaterial.certificate(ca),

@@ -1,7 +1,15 @@
 import type { RoleTraits } from "../model/role-traits.js";
+import { isAir } from "./release.js";
 
-/** A node's default ports, used unless another service on its server uses them. */
+/** A node's default ports, used unless another service on its server uses them. 3.x serves its RPC on `channel`. */
 export const nodePorts = { p2p: 30_300, channel: 20_200, rpc: 8545 } as const;
+
+/** Returns the role and the image name of a chain's nodes. */
+export function nodeKind(chain: { readonly version: string }) {
+  return isAir(chain)
+    ? ({ role: "fisco-air-node", image: "fisco-bcos-air" } as const)
+    : ({ role: "fisco-node", image: "fisco-bcos" } as const);
+}
 
 /** The roles of a chain. Nodes connect by IP address, so they need no host entries. */
 export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
@@ -9,6 +17,11 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
     title: "FISCO BCOS nodes",
     callers: { p2p: ["fisco-node"], channel: ["fisco-console", "clients"] },
     hostOnly: ["rpc"],
+    dataPaths: () => ["/data/data"],
+  },
+  "fisco-air-node": {
+    title: "FISCO BCOS nodes",
+    callers: { p2p: ["fisco-air-node"], rpc: ["clients"] },
     dataPaths: () => ["/data/data"],
   },
   "fisco-console": { title: "FISCO BCOS console", dataPaths: () => ["/console/account"] },

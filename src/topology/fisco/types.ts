@@ -7,18 +7,27 @@ export interface FiscoContext extends StackContext {
   readonly fisco: FiscoSettings;
 }
 
-/** The fault tolerance of a PBFT chain (n ≥ 3f + 1). */
+/** The fault tolerance of a PBFT chain (n ≥ 3f + 1). In 2.9, every sealer has weight 1. */
 export interface FaultTolerance {
-  /** n: nodes that seal blocks. */
+  /** The number of nodes that seal blocks. */
   readonly sealers: number;
-  /** f: the number of tolerated failures. */
+  /** n: their total weight. */
+  readonly weight: number;
+  /** f: the weight that may fail. */
   readonly mayFail: number;
-  /** n - f: the number of connected, active sealers that the chain requires. */
+  /** n - f: the weight of connected, active sealers that the chain requires. */
   readonly needed: number;
 }
 
+/** A node's role and weight. A sealer votes, an observer only synchronises, and a free node does neither. */
+export interface Standing {
+  readonly role: "sealer" | "observer" | "free";
+  /** 0 unless it is a sealer. */
+  readonly weight: number;
+}
+
 /** One node of the chain. */
-export interface FiscoNode {
+export interface FiscoNode extends Standing {
   /** Also the name of its service. */
   readonly name: string;
   readonly agency: string;
@@ -26,19 +35,23 @@ export interface FiscoNode {
   /** Address at which the other nodes dial it. */
   readonly address: string;
   readonly p2pPort: number;
-  /** TLS port for SDKs. */
+  /** TLS port for SDKs. In 3.x, this is the RPC port. */
   readonly channelPort: number;
-  /** Address of JSON-RPC; only its own server can reach it. */
+  /** Address of JSON-RPC. In 2.9, only its own server can reach it. */
   readonly rpcAddress: string;
   readonly rpcPort: number;
   /** Names of the nodes that it dials. For each pair of nodes, exactly one dials the other. */
   readonly dials: readonly string[];
+  /** `maxFileMiB` is the size at which a log file is rotated. */
+  readonly log: { readonly level: string; readonly maxFileMiB: number };
+  /** How it gets its ledger when it moves to another server or disk. */
+  readonly onMove: "copy" | "resync";
 }
 
-/** Connection settings for an agency's applications, which may dial only their own agency's nodes. */
+/** Connection settings for an agency's applications, which dial their own agency's nodes. */
 export interface FiscoSdk {
   readonly agency: string;
-  /** `address:port` of the agency's nodes' channel ports. */
+  /** `address:port` of the SDK ports of the agency's sealers and observers. */
   readonly peers: readonly string[];
   /** Names of the generated contents of `ca.crt`, `sdk.crt` and `sdk.key`. */
   readonly material: { readonly ca: string; readonly certificate: string; readonly key: string };
@@ -70,15 +83,18 @@ export interface GenesisSettings {
   readonly maxTransactions: number;
   readonly gasLimit: number;
   readonly timeoutMs: number;
+  /** 3.x: whether only the admin account may change the membership and system settings. */
+  readonly permissionControl?: boolean;
 }
 
 export interface FiscoPlan {
-  /** Version of the nodes, which is also `supported_version`. Immutable. */
+  /** Version of the nodes. In 2.9, it is also `supported_version`, and immutable. */
   readonly version: string;
-  readonly chainId: number;
-  readonly groupId: number;
+  /** The chain and group IDs are integers in 2.9 and names in 3.x. */
+  readonly chainId: number | string;
+  readonly groupId: number | string;
   readonly agencies: readonly { readonly name: string; readonly nodes: readonly string[] }[];
-  /** Sorted by name. All are sealers. */
+  /** Sorted by name. */
   readonly nodes: readonly FiscoNode[];
   readonly tolerance: FaultTolerance;
   readonly genesis: GenesisSettings;

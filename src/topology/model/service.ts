@@ -44,8 +44,12 @@ export interface VolumeMount {
 
 /** Data of a service that outlives its container. */
 export interface PlannedVolume extends VolumeMount {
-  /** Physical name, unique on its server and stable for the life of the network. */
+  /** Physical name, unique on its server. It changes only with `directory`. */
   readonly name: string;
+  /** The directory on the server that holds the data. Default: a directory in Docker's data-root. */
+  readonly directory?: string;
+  /** The name of its Pulumi resource, if it differs from `name`. */
+  readonly resource?: string;
   /** Additional mount points of the same volume. */
   readonly alsoAt?: readonly VolumeMount[];
   /** Settings that are immutable once the volume has data, e.g. `{ "broker.id": "1" }`. */

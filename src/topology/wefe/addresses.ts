@@ -10,7 +10,7 @@ import type { WefeContext } from "./types.js";
 export interface UnionChain {
   readonly node: FiscoNode;
   readonly sdk: FiscoSdk;
-  readonly groupId: number;
+  readonly groupId: FiscoPlan["groupId"];
 }
 
 /** The addresses that a federation's services connect to. */
@@ -62,7 +62,7 @@ function chainOf(
   consoleAgency: string | undefined,
 ): UnionChain | undefined {
   const agency = consoleAgency ?? nodes.find((node) => node.server === server)?.agency ?? nodes[0]?.agency;
-  const own = nodes.filter((node) => node.agency === agency);
+  const own = nodes.filter((node) => node.agency === agency && node.role !== "free");
   const node = own.find((one) => one.server === server) ?? own[0];
   const sdk = sdks.find((one) => one.agency === agency);
   return node && sdk ? { node, sdk, groupId } : undefined;

@@ -12,8 +12,14 @@ import { type CnsEntry, cnsAddress, encodeCnsCall } from "../../../dev/lab/stubs
 import { freePorts } from "../../../dev/lab/stubs/testing/chain.js";
 import { nodeBundle } from "../../../dev/tools/bundle.js";
 import { root } from "../../../src/cli/checkout.js";
-import { fiscoMaterial, generateFiscoMaterial } from "../../../src/topology/fisco/material.js";
-import { planOf, serversOf, settingsOf, sourcesOf } from "../../../src/topology/fisco/testing/chain.js";
+import { fiscoMaterial } from "../../../src/topology/fisco/material.js";
+import {
+  generateFiscoMaterial,
+  planOf,
+  serversOf,
+  settingsOf,
+  sourcesOf,
+} from "../../../src/topology/fisco/testing/chain.js";
 import type { FiscoSdk } from "../../../src/topology/fisco/types.js";
 import type { PlannedService } from "../../../src/topology/model/service.js";
 

@@ -1,5 +1,5 @@
 import { createPrivateKey } from "node:crypto";
-import { chainKey, keyPem } from "../keys.js";
+import { type ChainKey, chainKey, keyPem } from "../keys.js";
 import type { PlannedFiscoCertificate } from "../types.js";
 import { issueCertificate, type ValidityPeriod } from "./certificate.js";
 import { ecSigner, rsaSigner, type Signer } from "./signer.js";
@@ -68,10 +68,15 @@ function holderOf({ id, key }: PlannedFiscoCertificate, { random, rsa }: KeySour
       key: createPrivateKey(pem).export({ type: "pkcs8", format: "pem" }).toString(),
     };
   }
+  const own = keyFrom({ random }, id);
+  return { signer: ecSigner(own), key: keyPem(own) };
+}
+
+/** Returns the secp256k1 key with this ID. @throws Error when its source is missing or malformed */
+export function keyFrom({ random }: Pick<KeySources, "random">, id: string): ChainKey {
   const hex = sourceOf(random, id);
   if (!/^[0-9a-f]{64}$/i.test(hex)) throw new Error(`key ${id}: expected 64 hex digits`);
-  const own = chainKey(Buffer.from(hex, "hex"));
-  return { signer: ecSigner(own), key: keyPem(own) };
+  return chainKey(Buffer.from(hex, "hex"));
 }
 
 function sourceOf(sources: Readonly<Record<string, string>>, id: string): string {

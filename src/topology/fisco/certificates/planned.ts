@@ -1,10 +1,16 @@
+import { isAir } from "../release.js";
 import type { FiscoPlan, PlannedFiscoCertificate, SubjectName } from "../types.js";
 
 /** IDs of a chain's certificates. Each also identifies the certificate's key. */
 export const certificateId = {
   chain: "chain",
   agency: (agency: string) => `agency/${agency}`,
+  /** A node's consensus key. In 3.x, it has no certificate. */
   node: (node: string) => `node/${node}`,
+  /** 3.x: a node's certificate for P2P and RPC. */
+  tls: (node: string) => `tls/${node}`,
+  /** 3.x: the key of the admin account, which has no certificate. */
+  admin: "admin",
   /** The RSA CA of an agency's SDK channel. */
   channelAuthority: (agency: string) => `channel/${agency}`,
   /** A node's certificate on its RSA channel. */
@@ -13,13 +19,14 @@ export const certificateId = {
 } as const;
 
 /**
- * Lists all certificates of a chain, each CA before the certificates that it signs. Each agency trusts only its own
+ * Lists all certificates of a chain, each CA before the certificates that it signs. In 2.9, each agency trusts only its own
  * RSA channel CA, so an SDK can connect only to its own agency's nodes.
  */
-export function planCertificates({
-  agencies,
-  sdkCertificate,
-}: Pick<FiscoPlan, "agencies" | "sdkCertificate">): PlannedFiscoCertificate[] {
+export function planCertificates(
+  chain: Pick<FiscoPlan, "version" | "agencies" | "sdkCertificate">,
+): PlannedFiscoCertificate[] {
+  const { agencies, sdkCertificate } = chain;
+  if (isAir(chain)) return planAirCertificates(chain);
   return [
     planCa(certificateId.chain, "secp256k1", subjectName("chain", "chain"), certificateId.chain),
     ...agencies.flatMap(({ name, nodes }) => {
@@ -37,17 +44,40 @@ export function planCertificates({
   ];
 }
 
-/**
- * Returns the IDs of certificates whose keys can never be replaced on a running chain: the chain CA, the nodes
- * and the CAs of agencies with nodes. SDK channel keys can be replaced, as can all keys of an agency without nodes.
- */
-export function identityIds({ agencies }: Pick<FiscoPlan, "agencies">): string[] {
+/** In 3.x, all certificates are RSA. Each agency has an intermediate CA for its nodes and its SDK. */
+function planAirCertificates({ agencies }: Pick<FiscoPlan, "agencies">): PlannedFiscoCertificate[] {
+  const key = "rsa-2048";
   return [
-    certificateId.chain,
-    ...agencies
-      .filter(({ nodes }) => nodes.length > 0)
-      .flatMap(({ name, nodes }) => [certificateId.agency(name), ...nodes.map(certificateId.node)]),
+    planCa(certificateId.chain, key, subjectName("chain", "chain"), certificateId.chain),
+    ...agencies.flatMap(({ name, nodes }): PlannedFiscoCertificate[] => {
+      const issuer = certificateId.agency(name);
+      const leaf = (id: string, subject: SubjectName) => ({ id, key, subject, use: "node", issuer }) as const;
+      return [
+        planCa(issuer, key, subjectName(name, "agency"), certificateId.chain),
+        ...nodes.map((node) => leaf(certificateId.tls(node), subjectName(node, "node"))),
+        leaf(certificateId.sdk(name), subjectName("sdk", "sdk")),
+      ];
+    }),
   ];
+}
+
+/** A key in the Pulumi state. */
+export interface PlannedKey extends Pick<PlannedFiscoCertificate, "id" | "key"> {
+  /** Whether it can never be replaced on a running chain. The keys of TLS connections and SDKs can. */
+  readonly permanent: boolean;
+}
+
+/** Lists a chain's keys. */
+export function planKeys(chain: Pick<FiscoPlan, "version" | "agencies" | "certificates">): PlannedKey[] {
+  const nodes = chain.agencies.flatMap((agency) => agency.nodes.map(certificateId.node));
+  const agencies = chain.agencies
+    .filter((one) => one.nodes.length > 0)
+    .map(({ name }) => certificateId.agency(name));
+  const permanent = [certificateId.chain, certificateId.admin, ...agencies, ...nodes];
+  const uncertified = isAir(chain) ? [certificateId.admin, ...nodes] : [];
+  return [...chain.certificates, ...uncertified.map((id) => ({ id, key: "secp256k1" as const }))].map(
+    ({ id, key }) => ({ id, key, permanent: permanent.includes(id) }),
+  );
 }
 
 function planChannelCertificates(agency: string, nodes: readonly string[]): PlannedFiscoCertificate[] {

@@ -1,8 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { connect, createServer, type SecureContextOptions } from "node:tls";
 import { describe, expect, test } from "vitest";
-import { generateFiscoMaterial } from "../material.js";
-import { fourNodes, planOf, settingsOf, sourcesOf } from "../testing/chain.js";
+import { fourNodes, generateFiscoMaterial, planOf, settingsOf, sourcesOf } from "../testing/chain.js";
 
 // The certificates must be valid now: Node's TLS uses the system clock.
 const notBefore = new Date(Date.now() - 60_000);

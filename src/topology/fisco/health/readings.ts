@@ -1,41 +1,50 @@
-/** The state that a node reports at one moment. */
-export interface FiscoNodeState {
-  readonly nodeId: string;
-  readonly version: string;
-  readonly supportedVersion: string;
-  readonly height: number;
-  /** The PBFT view. In a healthy idle chain it increases about once a second. */
-  readonly view: number;
-  /** IDs of the sealers, according to this node. */
-  readonly sealers: readonly string[];
-  /** IDs of the connected nodes. */
-  readonly peers: readonly string[];
-  /** Hash of the genesis block. */
-  readonly genesisHash: string;
+import { faultsTolerated } from "../fault-tolerance.js";
+
+/** The registered nodes of a chain, according to one node's ledger. */
+export interface ChainMembers {
+  /** Weights by node ID. */
+  readonly sealers: Readonly<Record<string, number>>;
+  readonly observers: readonly string[];
 }
 
-/** The result of probing a node once. */
-export type NodeReading =
-  | {
-      readonly kind: "no container";
-      /** Docker's state of the container: `exited`, `restarting` …, or `absent`. */
-      readonly state: string;
-    }
-  | { readonly kind: "silent" /** Why its JSON-RPC does not respond. */; readonly problem: string }
-  | { readonly kind: "answers"; readonly answers: FiscoNodeState };
+/** The state that a node reports at one moment. */
+export interface FiscoNodeState extends ChainMembers {
+  readonly nodeId: string;
+  /** The version of the binary. */
+  readonly version: string;
+  /** 2.9: the node's `supported_version`. */
+  readonly supportedVersion?: string;
+  readonly group: string;
+  readonly height: number;
+  /** The PBFT view. In a healthy idle chain, it increases about once a second in 2.9 and is constant in 3.x. */
+  readonly view: number;
+  /** 3.x: whether the node is in a view change, and whether transactions are waiting for it to end. */
+  readonly viewChange?: "none" | "idle" | "blocking";
+  /** IDs of the connected nodes. */
+  readonly peers: readonly string[];
+  /** Hash of the genesis block. Absent for a free 2.9 node, which reports nothing about its ledger. */
+  readonly genesisHash?: string;
+}
 
-/** Readings of all nodes at one moment, by name. */
-export type ChainReading = Readonly<Record<string, NodeReading>>;
+/**
+ * Checks whether a sealer made progress between two readings, or had nothing to do. An idle chain creates no blocks, so
+ * only its view advances in 2.9. In 3.x, even a healthy node can remain in a view change until it next leads.
+ */
+export function madeProgress(first: FiscoNodeState, last: FiscoNodeState): boolean {
+  if (first.height !== last.height) return true;
+  return last.viewChange === undefined ? first.view !== last.view : last.viewChange !== "blocking";
+}
 
 /** View change timeout. Each further failure multiplies it by 1.5 (TimeManager.h). */
 const viewSeconds = 3;
 const growth = 1.5;
 
 /**
- * Returns the shortest interval between two readings that guarantees progress on a healthy chain. Up to `mayFail`
- * consecutive leaders may be down, and the chain waits for each of them.
+ * Returns the shortest interval between two readings that guarantees progress on a healthy chain of this many sealers.
+ * Up to f consecutive leaders may be down, and the chain waits for each of them.
  */
-export function progressWindowSeconds(mayFail: number): number {
-  const waits = Array.from({ length: mayFail + 1 }, (_, cycle) => viewSeconds * growth ** cycle);
+export function progressWindowSeconds(sealers: number): number {
+  const length = faultsTolerated(sealers) + 1;
+  const waits = Array.from({ length }, (_, cycle) => viewSeconds * growth ** cycle);
   return Math.ceil(waits.reduce((sum, wait) => sum + wait, 0)) + 1;
 }

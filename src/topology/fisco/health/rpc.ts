@@ -1,96 +1,215 @@
 import { z } from "zod";
 import type { FiscoNodeState } from "./readings.js";
 
-/** The RPC methods used to probe a node. All except getClientVersion take the group ID. */
-export const methods = [
-  "getClientVersion",
-  "getBlockNumber",
-  "getPbftView",
-  "getSealerList",
-  "getPeers",
-  "getSyncStatus",
-] as const;
-export type Method = (typeof methods)[number];
+/** Sends one JSON-RPC request to a node and returns the body of the response. */
+export type Transport = (request: string) => Promise<string>;
 
-/** The probe methods, plus the block query, which also takes a block number. */
-export type AnyMethod = Method | "getBlockHashByNumber";
+/** An error response of a node. */
+export class RpcError extends Error {
+  readonly code: number;
 
-/** Returns the body of a JSON-RPC request. */
-export function requestBody(method: AnyMethod, groupId: number, ...more: string[]): string {
-  const params = method === "getClientVersion" ? [] : [groupId, ...more];
-  return JSON.stringify({ jsonrpc: "2.0", method, params, id: 1 });
+  constructor(method: string, { code, message }: { readonly code: number; readonly message: string }) {
+    super(`${method}: ${message} (${code})`);
+    this.code = code;
+  }
+}
+
+/** The outcome of a committed transaction. */
+export interface Receipt {
+  readonly block: number;
+  /** 0 if the transaction was executed without an exception. */
+  readonly status: number;
+  /** The ABI-encoded return value or revert reason, in hex. */
+  readonly output: string;
+  /** The data of each event, in hex. */
+  readonly events: readonly string[];
+}
+
+/** The RPC of one node. Every method throws if the node does not respond or its response is malformed. */
+export interface NodeRpc {
+  state(): Promise<FiscoNodeState>;
+  /** Returns the hash of a block, in hex without `0x`. */
+  blockHash(number: number): Promise<string>;
+  /** Submits a signed transaction. A 3.x node responds only when the transaction is committed. */
+  send(data: string): Promise<unknown>;
+  /** Returns undefined if the transaction is not in the node's ledger. */
+  receipt(hash: string): Promise<Receipt | undefined>;
 }
 
 const nodeId = z.string().regex(/^[0-9a-f]{128}$/, "not a node id");
-
-/** Numbers are hex with 0x (libdevcore/CommonJS.h: toJS). */
+const nodeIds = z.array(nodeId);
+const count = z.int().min(0);
+/** 2.9 writes numbers in hex with 0x (libdevcore/CommonJS.h: toJS). */
 const quantity = z
   .string()
   .regex(/^0x[0-9a-f]{1,13}$/, "not a hexadecimal number")
   .transform((text) => Number(text));
-
-/** A node writes hashes without 0x; its documentation shows the prefix. */
+/** Some methods write hashes with 0x, and others without. */
 const hash = z
   .string()
   .regex(/^(0x)?[0-9a-f]{64}$/, "not a hash")
   .transform((text) => text.replace(/^0x/, ""));
+const data = z.string().regex(/^(0x)?([0-9a-f]{2})*$/, "not hexadecimal data");
+const events = z.array(z.object({ data })).transform((logs) => logs.map((log) => log.data));
 
-const nonNegativeInt = z.int().min(0);
-
-const results = {
-  getClientVersion: z.object({ "FISCO-BCOS Version": z.string(), "Supported Version": z.string() }),
-  getBlockNumber: quantity,
-  getBlockHashByNumber: hash,
-  getPbftView: quantity,
-  getSealerList: z.array(nodeId),
-  getPeers: z.array(z.object({ NodeID: nodeId })),
-  getSyncStatus: z.object({ nodeId, genesisHash: hash, blockNumber: nonNegativeInt }),
-} as const satisfies Record<AnyMethod, z.ZodType>;
+/** 3.x returns some objects as a string that contains JSON. */
+function embedded<Schema extends z.ZodType>(schema: Schema) {
+  return z.preprocess((text) => parseJson(String(text)), schema);
+}
 
 const envelope = z.union([
-  z.strictObject({ id: z.unknown(), jsonrpc: z.literal("2.0"), result: z.unknown() }),
   z.object({ error: z.object({ code: z.int(), message: z.string() }) }),
+  z.strictObject({ id: z.unknown(), jsonrpc: z.literal("2.0"), result: z.unknown() }),
 ]);
 
-/** Parses the result of a response. @throws Error if it does not match the method's schema */
-export function parseRpcResult<M extends AnyMethod>(
-  method: M,
-  response: string,
-): z.output<(typeof results)[M]> {
-  const reply = envelope.safeParse(jsonOf(method, response));
-  if (!reply.success) throw new Error(`${method}: not a JSON-RPC response: ${response.slice(0, 80)}`);
-  if ("error" in reply.data)
-    throw new Error(`${method}: ${reply.data.error.message} (${reply.data.error.code})`);
-  const result = results[method].safeParse(reply.data.result);
-  if (!result.success) {
-    const [issue] = result.error.issues;
-    throw new Error(
-      `${method}: ${["result", ...(issue?.path ?? [])].join(".")}: ${issue?.message ?? "wrong"}`,
-    );
-  }
-  return result.data as z.output<(typeof results)[M]>;
+async function call<Schema extends z.ZodType>(
+  transport: Transport,
+  method: string,
+  params: readonly unknown[],
+  schema: Schema,
+): Promise<z.output<Schema>> {
+  const response = await transport(JSON.stringify({ jsonrpc: "2.0", method, params, id: 1 }));
+  const reply = envelope.safeParse(parseJson(response));
+  if (!reply.success)
+    throw new Error(`${method}: not a JSON-RPC response: ${response.slice(0, 80) || "empty response"}`);
+  if ("error" in reply.data) throw new RpcError(method, reply.data.error);
+  const result = schema.safeParse(reply.data.result);
+  if (result.success) return result.data;
+  const [issue] = result.error.issues;
+  throw new Error(`${method}: ${["result", ...(issue?.path ?? [])].join(".")}: ${issue?.message ?? "wrong"}`);
 }
 
-/** Parses a node's state from its responses. @throws Error if one is malformed */
-export function parseNodeState(responses: Readonly<Record<Method, string>>): FiscoNodeState {
-  const version = parseRpcResult("getClientVersion", responses.getClientVersion);
-  const sync = parseRpcResult("getSyncStatus", responses.getSyncStatus);
-  return {
-    nodeId: sync.nodeId,
-    version: version["FISCO-BCOS Version"],
-    supportedVersion: version["Supported Version"],
-    height: parseRpcResult("getBlockNumber", responses.getBlockNumber),
-    view: parseRpcResult("getPbftView", responses.getPbftView),
-    sealers: parseRpcResult("getSealerList", responses.getSealerList),
-    peers: parseRpcResult("getPeers", responses.getPeers).map(({ NodeID }) => NodeID),
-    genesisHash: sync.genesisHash,
-  };
-}
-
-function jsonOf(method: AnyMethod, text: string): unknown {
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new Error(`${method}: not JSON: ${text.slice(0, 80) || "empty response"}`);
+    return undefined;
   }
+}
+
+/** The error with which a free 2.9 node responds to every request about its group (librpc/Common.h: InvalidRequest). */
+const notInGroup = -40_009;
+
+/** Returns the RPC of a 2.9 node. */
+export function rpc29(transport: Transport, groupId: number): NodeRpc {
+  const query = <Schema extends z.ZodType>(method: string, schema: Schema, ...params: string[]) =>
+    call(transport, method, [groupId, ...params], schema);
+  const ledger = async () => {
+    const [height, view, sealers, observers, sync] = await Promise.all([
+      query("getBlockNumber", quantity),
+      query("getPbftView", quantity),
+      query("getSealerList", nodeIds),
+      query("getObserverList", nodeIds),
+      query("getSyncStatus", z.object({ nodeId, genesisHash: hash })),
+    ]);
+    return { ...sync, height, view, sealers: Object.fromEntries(sealers.map((id) => [id, 1])), observers };
+  };
+  const withoutLedger = async (error: unknown) => {
+    if (!(error instanceof RpcError) || error.code !== notInGroup) throw error;
+    const { NodeID } = await call(transport, "getNodeInfo", [], z.object({ NodeID: nodeId }));
+    return { nodeId: NodeID, height: 0, view: 0, sealers: {}, observers: [] };
+  };
+  return {
+    async state() {
+      const versions = z.object({ "FISCO-BCOS Version": z.string(), "Supported Version": z.string() });
+      const [client, peers, own] = await Promise.all([
+        call(transport, "getClientVersion", [], versions),
+        query("getPeers", z.array(z.object({ NodeID: nodeId }))),
+        ledger().catch(withoutLedger),
+      ]);
+      return {
+        ...own,
+        version: client["FISCO-BCOS Version"],
+        supportedVersion: client["Supported Version"],
+        group: String(groupId),
+        peers: peers.map(({ NodeID }) => NodeID),
+      };
+    },
+    blockHash: (number) => query("getBlockHashByNumber", hash, `0x${number.toString(16)}`),
+    send: (signed) => query("sendRawTransaction", z.unknown(), signed),
+    async receipt(transaction) {
+      const schema = z.object({ blockNumber: quantity, status: quantity, output: data, logs: events });
+      const found = await query("getTransactionReceipt", schema.nullable(), transaction);
+      if (!found) return undefined;
+      return { block: found.blockNumber, status: found.status, output: found.output, events: found.logs };
+    },
+  };
+}
+
+const groups = z.tuple([
+  z.object({
+    groupID: z.string().regex(/^\w{1,64}$/, "not a group id"),
+    nodeList: z.tuple([
+      z.object({ iniConfig: embedded(z.object({ binaryInfo: z.object({ version: z.string() }) })) }),
+    ]),
+  }),
+]);
+
+const consensusStatus = embedded(
+  z.object({
+    view: count,
+    timeout: z.boolean(),
+    consensusNodeList: z.array(z.object({ nodeID: nodeId, weight: z.int().min(1) })),
+  }),
+);
+
+const syncStatus = embedded(
+  z.object({
+    nodeID: nodeId,
+    blockNumber: count,
+    genesisHash: hash,
+    peers: z.array(z.object({ nodeID: nodeId })),
+  }),
+);
+
+/** Returns the RPC of a 3.x Air node, which serves one group. */
+export function rpcAir(transport: Transport): NodeRpc {
+  let known: z.output<typeof groups> | undefined;
+  const group = async () => {
+ known ??= await call(transport, "getGroupInfoList", [], groups);
+ return known[0];
+};
+  // The second parameter selects a node of the group. An Air node is the only one behind its RPC port.
+  const query = async <Schema extends z.ZodType>(method: string, schema: Schema, ...params: unknown[]) =>
+    call(transport, method, [(await group()).groupID, "", ...params], schema);
+  return {
+    async state() {
+      const { groupID, nodeList } = await group();
+      const [consensus, sync, observers] = await Promise.all([
+        query("getConsensusStatus", consensusStatus),
+        query("getSyncStatus", syncStatus),
+        query("getObserverList", nodeIds),
+      ]);
+      const sealers = Object.fromEntries(consensus.consensusNodeList.map((one) => [one.nodeID, one.weight]));
+      const registered = sync.nodeID in sealers || observers.includes(sync.nodeID);
+      const blocking = consensus.timeout && (await query("getPendingTxSize", count)) > 0;
+      return {
+        nodeId: sync.nodeID,
+        version: nodeList[0].iniConfig.binaryInfo.version,
+        group: groupID,
+        height: sync.blockNumber,
+        view: consensus.view,
+        viewChange: blocking ? "blocking" : consensus.timeout ? "idle" : "none",
+        sealers,
+        observers,
+        // Only the sync peers exclude nodes with another genesis block, but a free node does not maintain them.
+        peers: registered ? sync.peers.map(({ nodeID }) => nodeID) : await query("getGroupPeers", nodeIds),
+        genesisHash: sync.genesisHash,
+      };
+    },
+    blockHash: (number) => query("getBlockHashByNumber", hash, number),
+    send: (signed) => query("sendTransaction", z.unknown(), signed, false),
+    async receipt(transaction) {
+      const schema = z.object({ blockNumber: count, status: z.int(), output: data, logEntries: events });
+      // A 3.x node responds with an error for an unknown transaction.
+      const found = await query("getTransactionReceipt", schema.nullable(), transaction, false).catch(
+        (error: unknown) => {
+          if (!(error instanceof RpcError)) throw error;
+        },
+      );
+      if (!found) return undefined;
+      const { blockNumber: block, status, output, logEntries } = found;
+      return { block, status, output, events: logEntries };
+    },
+  };
 }

@@ -1,77 +1,134 @@
 import { isUp } from "../../quorum/health.js";
 import type { Health, Heights, MemberProbeResult, Quorum } from "../../quorum/rules.js";
-import { faultTolerance } from "../fault-tolerance.js";
-import { maxBlockLag } from "../health/evaluate.js";
-import type { FiscoNodeState } from "../health/readings.js";
-import type { FaultTolerance } from "../types.js";
+import { groupedBy } from "../../services-on.js";
+import { faultTolerance, sum } from "../fault-tolerance.js";
+import type { ChainMembers, FiscoNodeState } from "../health/readings.js";
+import { standingOf } from "../membership.js";
+import type { FaultTolerance, Standing } from "../types.js";
 
-/** The result of probing a sealer by JSON-RPC. The optional fields are absent while it does not respond. */
+/** The result of probing a node by JSON-RPC. */
 export interface SealerResponse extends MemberProbeResult {
-  /** Height of its group's chain, under the key `group 1`. */
+  /** Height of its group's chain, under a key such as `group 1`. */
   readonly heights: Heights;
-  /** Number of other sealers that it is connected to. */
-  readonly connected?: number;
-  /** Whether the block height or the PBFT view advanced between two readings. In an idle chain only the view does. */
-  readonly moving?: boolean;
-  /** The first and the last complete reading. */
-  readonly readings?: { readonly first: FiscoNodeState; readonly last: FiscoNodeState };
+  /** The first and the last reading since the node started responding, and the seconds between them. */
+  readonly readings?: {
+    readonly first: FiscoNodeState;
+    readonly last: FiscoNodeState;
+    readonly seconds: number;
+  };
 }
 
-/** The observed state of a chain's sealers. */
+/** The observed state of a chain's nodes. */
 export type SealerHealth = Health<SealerResponse>;
 
-/** The members that take part in consensus, according to one probe. */
+/** A member that responds, with its role and weight according to the newest ledger. */
+export interface RespondingNode extends Standing {
+  readonly name: string;
+  readonly state: FiscoNodeState;
+}
+
+/** The state of consensus, according to one probe. */
 export interface Consensus {
-  /**
-   * Based on the sealer list of the member with the highest block, which transactions may have changed. Falls back to
-   * the plan's members.
-   */
+  /** The state of the member with the highest block. Undefined if no member reports its ledger. */
+  readonly newest: FiscoNodeState | undefined;
+  /** The registered nodes according to `newest`. Falls back to the planned members, with their names as IDs. */
+  readonly chain: ChainMembers;
   readonly tolerance: FaultTolerance;
-  /** Members that count as sealers: those in the chain's sealer list, and those that do not respond. */
-  readonly sealing: ReadonlySet<string>;
-  /** Members that respond but do not take part in consensus, with the reason. Stopping them has no effect. */
+  readonly responding: readonly RespondingNode[];
+  /** Members that respond but cannot take part in consensus although they should, with the reason. */
   readonly idle: ReadonlyMap<string, string>;
-  /** Number of external sealers that are connected to an active member. They are assumed to be active. */
-  readonly externalSealers: number;
+  /** IDs of the sealers that take part in consensus, including `external`. */
+  readonly active: ReadonlySet<string>;
+  /** IDs of the sealers that are not members but are connected to an active member. They are assumed to be active. */
+  readonly external: readonly string[];
+  /** The weights of the remaining sealers, in ascending order. They include the members that do not respond. */
+  readonly missing: readonly number[];
 }
 
 /**
- * Determines which members take part in consensus. Responding is not enough: a member must be a sealer, be connected
- * to enough sealers for a quorum, and have caught up with the other sealers.
+ * Maximum lag in blocks. A node further behind does not take part in consensus until it catches up. The Java SDK
+ * applies the same limit before it adds a sealer.
  */
-export function consensusOf({ members }: Quorum, health: SealerHealth): Consensus {
-  const responding = members.filter((member) => isUp(member, health)).map(({ name }) => name);
-  const heightOf = (name: string) => Math.max(0, ...Object.values(health.members[name]?.heights ?? {}));
-  const lastReading = (name: string): FiscoNodeState | undefined => health.members[name]?.readings?.last;
-  const highest = Math.max(0, ...responding.map(heightOf));
-  const sealers = responding
-    .filter((name) => heightOf(name) === highest)
-    .map((name) => lastReading(name)?.sealers)
-    .find((list) => list !== undefined);
-  const tolerance = faultTolerance(sealers?.length ?? members.length);
-  const sealing = new Set(
-    members
-      .map(({ name }) => name)
-      .filter((name) => {
-        const id = lastReading(name)?.nodeId;
-        return sealers === undefined || id === undefined || sealers.includes(id);
-      }),
-  );
+export const maxBlockLag = 10;
+
+/** Container states in which a node has no P2P connections. */
+const disconnectedStates = ["absent", "created", "exited", "dead", "restarting"];
+
+/**
+ * Determines which nodes take part in consensus. Responding is not enough: a member must be a sealer, have the chain's
+ * genesis block, be connected to enough weight for a quorum, and have caught up.
+ */
+export function consensusOf({ members }: Pick<Quorum, "members">, health: SealerHealth): Consensus {
+  const states = members.flatMap((member) => {
+    const state = health.members[member.name]?.readings?.last;
+    return state && isUp(member, health) ? [{ name: member.name, state }] : [];
+  });
+  const newest = newestOf(states.map(({ state }) => state));
+  const chain = newest ?? {
+    sealers: Object.fromEntries(members.map(({ name }) => [name, 1])),
+    observers: [],
+  };
+  const tolerance = faultTolerance(Object.values(chain.sealers));
+  const weightOf = (id: string) => chain.sealers[id] ?? 0;
+  const responding = states.map((one) => ({ ...one, ...standingOf(chain, one.state.nodeId) }));
   const idle = new Map<string, string>();
-  for (const name of responding) {
-    const connected = health.members[name]?.connected ?? 0;
-    const height = heightOf(name);
-    if (!sealing.has(name)) idle.set(name, "is not among the chain's sealers");
-    else if (connected < tolerance.needed - 1)
-      idle.set(name, `is connected to ${connected} other sealers, ${tolerance.needed - 1} required`);
-    else if (highest - height > maxBlockLag) idle.set(name, `has height ${height} of ${highest}`);
+  for (const { name, state, role } of responding) {
+    const { nodeId, peers, height, genesisHash = newest?.genesisHash } = state;
+    const reached = sum([...new Set([nodeId, ...peers])].map(weightOf));
+    const twin = responding.find((other) => other.state.nodeId === nodeId)?.name;
+    if (twin !== name) idle.set(name, `has the same ID as ${twin}`);
+    else if (genesisHash !== newest?.genesisHash)
+      idle.set(
+        name,
+        `has genesis block ${shortId(genesisHash ?? "")}, but the other nodes have ${shortId(newest?.genesisHash ?? "")}`,
+      );
+    else if (role !== "sealer" || !newest) continue;
+    else if (reached < tolerance.needed)
+      idle.set(
+        name,
+        `is connected to too few sealers: weight ${reached} with its own, ${tolerance.needed} required`,
+      );
+    else if (newest.height - height > maxBlockLag)
+      idle.set(name, `is catching up: height ${height} of ${newest.height}`);
   }
-  const known = responding.map((name) => lastReading(name)?.nodeId);
-  const connectedIds = responding
-    .filter((name) => !idle.has(name))
-    .flatMap((name) => lastReading(name)?.peers ?? []);
-  const unknown = sealers?.filter((id) => !known.includes(id) && connectedIds.includes(id)) ?? [];
-  // An unrecognised sealer may be a member that does not respond, because that member's ID is unknown.
-  const externalSealers = Math.max(0, unknown.length - (members.length - responding.length));
-  return { tolerance, sealing, idle, externalSealers };
+  const working = responding.filter(({ name, role }) => role === "sealer" && !idle.has(name));
+  const others = Object.keys(chain.sealers)
+    .filter((id) => responding.every(({ state }) => state.nodeId !== id))
+    .sort((a, b) => weightOf(b) - weightOf(a));
+  // A frozen member stays connected, and its ID is unknown, so it may be any of these sealers. Assume the heaviest.
+  const frozen = members.filter(
+    ({ name }) =>
+      responding.every((one) => one.name !== name) &&
+      !disconnectedStates.includes(health.members[name]?.container.status ?? "absent"),
+  );
+  const external = others
+    .filter((id) => working.some(({ state }) => state.peers.includes(id)))
+    .slice(frozen.length);
+  return {
+    ...{ newest, chain, tolerance, responding, idle, external },
+    active: new Set([...working.map(({ state }) => state.nodeId), ...external]),
+    missing: others
+      .filter((id) => !external.includes(id))
+      .map(weightOf)
+      .reverse(),
+  };
+}
+
+/** Returns the weight that takes part in consensus. */
+export function activeWeight({ active, chain }: Consensus): number {
+  return sum([...active].map((id) => chain.sealers[id] ?? 0));
+}
+
+/** Returns the highest state among those with the most common genesis block. The others belong to another chain. */
+function newestOf(states: readonly FiscoNodeState[]): FiscoNodeState | undefined {
+  const withLedger = states.filter(({ genesisHash }) => genesisHash !== undefined);
+  const [majority = []] = [...groupedBy(withLedger, ({ genesisHash }) => genesisHash ?? "").values()].sort(
+    (a, b) => b.length - a.length,
+  );
+  return majority.toSorted((a, b) => b.height - a.height)[0];
+}
+
+/** Abbreviates a node ID or hash. */
+export function shortId(id: string): string {
+  return `${id.slice(0, 8)}…`;
 }

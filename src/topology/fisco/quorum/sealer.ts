@@ -1,4 +1,3 @@
-import { isUp } from "../../quorum/health.js";
 import { heightsOf, laggingLedgers } from "../../quorum/heights.js";
 import {
   interruption,
@@ -9,79 +8,121 @@ import {
   remainingMembers,
   type UnmetCondition,
 } from "../../quorum/rules.js";
-import { faultTolerance } from "../fault-tolerance.js";
-import { progressWindowSeconds } from "../health/readings.js";
-import { consensusOf, type SealerHealth, type SealerResponse } from "./consensus.js";
+import { faultsTolerated, sum } from "../fault-tolerance.js";
+import { madeProgress, progressWindowSeconds } from "../health/readings.js";
+import { standingText } from "../membership.js";
+import {
+  type Consensus,
+  consensusOf,
+  type RespondingNode,
+  type SealerHealth,
+  type SealerResponse,
+} from "./consensus.js";
+
+/** How long a restarted 3.x sealer may take to learn the current view. On a 3.2.0 node, it takes 4 to 7 s. */
+const viewRecoverySeconds = 10;
 
 /**
- * A chain is available while enough sealers agree on a block. A sealer has recovered when it has caught up, is
- * connected to all other running sealers and, if a quorum is running, consensus makes progress.
+ * A chain is available while sealers with enough weight agree on a block. A sealer or observer has recovered when it
+ * has caught up and is connected to all running sealers. A sealer must also make progress, if a quorum is running. A
+ * free node only has to respond.
  */
 export const sealerRules: QuorumRules<SealerResponse> = {
   kind: "sealer",
   members: "sealers",
   backWhen: "it has caught up, is connected to the other sealers and consensus progresses",
   refill: "it synchronises the whole chain from the other nodes.",
-  // Nodes with empty volumes must be too few to seal a block on their own.
-  maxEmpty: (size) => faultTolerance(size).needed - 1,
+  // Nodes with empty volumes must be too few to seal a block on their own. The start check verifies this by weight.
+  maxEmpty: (size) => size - faultsTolerated(size) - 1,
   // Empty, because the ledger name `group 1` needs no prefix.
   ledger: "",
-  serves: ({ name }, { members }) => members[name]?.connected !== undefined,
+  serves: ({ name }, { members }) => members[name]?.readings !== undefined,
   idle: (quorum, health) => consensusOf(quorum, health).idle,
-  lossWithout(unreachable, walk) {
-    const { tolerance, sealing, externalSealers } = consensusOf(walk.quorum, walk.health);
-    const { sealers, needed } = tolerance;
-    const rest = remainingMembers(walk, unreachable);
-    const activeSealers = rest.filter((name) => !walk.idle.has(name)).length + externalSealers;
-    if (activeSealers >= needed) return noLoss;
-    const others = rest.filter((name) => sealing.has(name)).length;
-    if (needed === sealers && others === sealers - 1) return interruption(sealers, sealerRules.members);
+  part({ name }, quorum, health) {
+    const node = consensusOf(quorum, health).responding.find((one) => one.name === name);
+    return node ? standingText(node) : "serving";
+  },
+  lossWithout(unreachable, simulation) {
+    const { chain, tolerance, responding, external, missing } = consensusOf(
+      simulation.quorum,
+      simulation.health,
+    );
+    const { sealers, weight, needed } = tolerance;
+    const weightOf = (name: string) => responding.find((one) => one.name === name)?.weight;
+    if (unreachable.every((name) => weightOf(name) === 0)) return noLoss;
+    // A member that is up only in the simulation has not reported its ID. Assume that it has the lowest weight.
+    const weightsOf = (names: readonly string[]) => [
+      ...names.flatMap((name) => weightOf(name) || []),
+      ...missing.slice(0, names.filter((name) => weightOf(name) === undefined).length),
+      ...external.map((id) => chain.sealers[id] ?? 0),
+    ];
+    const rest = remainingMembers(simulation, unreachable);
+    const left = sum(weightsOf(rest.filter((name) => !simulation.idle.has(name))));
+    if (left >= needed) return noLoss;
+    const present = weightsOf(rest);
+    if (present.length === sealers - 1 && sum(present) < needed)
+      return interruption(sealers, sealerRules.members);
     return refusal(
-      `${activeSealers} of ${sealers} sealers would be left, but ${needed} must agree on a block`,
+      `${weight === sealers ? `${left} of ${sealers} sealers` : `a weight of ${left} out of ${weight}`} would be left, but ${needed} must agree on a block`,
     );
   },
-  unmetMemberConditions: (quorum, { name }, health, target) => [
-    ...laggingLedgers(health, name, heightsOf(health, name), target),
-    ...disconnected(quorum, name, health),
-    ...stalled(quorum, name, health),
-  ],
-  unmetSyncConditions: (quorum, health) =>
-    quorum.members.flatMap(({ name }) => [
-      ...disconnected(quorum, name, health),
-      ...stalled(quorum, name, health),
-    ]),
-  // Only a change of height or view proves that the chain works.
-  probeTimeoutMs({ members }, health) {
-    const progressObserved = Object.values(health.members).every(
-      ({ readings, moving }) => readings === undefined || moving,
-    );
-    return progressObserved ? 0 : 1000 * progressWindowSeconds(faultTolerance(members.length).mayFail);
+  obstaclesToRemoval(quorum, name, health) {
+    const { responding } = consensusOf({ members: [...quorum.members, { name }] }, health);
+    const isSealer = responding.some((one) => one.name === name && one.role === "sealer");
+    return isSealer ? [{ member: name, condition: "is still a sealer of the chain" }] : [];
+  },
+  unmetMemberConditions(quorum, { name }, health, target) {
+    const consensus = consensusOf(quorum, health);
+    const node = consensus.responding.find((one) => one.name === name);
+    if (!node || node.role === "free") return [];
+    const seconds = health.members[name]?.readings?.seconds ?? 0;
+    const recovering = node.state.viewChange !== undefined && node.state.viewChange !== "none";
+    return [
+      ...laggingLedgers(health, name, heightsOf(health, name), target),
+      ...unmetConditions(node, consensus, health),
+      ...(recovering && seconds < viewRecoverySeconds
+        ? [{ member: name, condition: "has not joined the current view" }]
+        : []),
+    ];
+  },
+  unmetSyncConditions(quorum, health) {
+    const consensus = consensusOf(quorum, health);
+    return consensus.responding.flatMap((node) => unmetConditions(node, consensus, health));
+  },
+  probeTimeoutMs(quorum, health) {
+    const { responding, tolerance } = consensusOf(quorum, health);
+    const progressObserved = responding.every((node) => !isStalled(node, health));
+    return progressObserved ? 0 : 1000 * progressWindowSeconds(tolerance.sealers);
   },
   // A chain without fault tolerance stalls until all nodes are back. Nodes may also reconnect only after all of them
   // have been updated, e.g. when their server's address changes.
-  verifiedTogether: (quorum, health) => consensusOf(quorum, health).tolerance.mayFail === 0,
+  verifiedTogether: (quorum: Quorum, health) => consensusOf(quorum, health).tolerance.mayFail === 0,
 };
 
-/** Reports a sealer that is not connected to all other running sealers. */
-function disconnected(quorum: Quorum, name: string, health: SealerHealth): UnmetCondition[] {
-  const others = sealersUp(quorum, health).filter((other) => other !== name).length;
-  const connected = health.members[name]?.connected ?? 0;
-  return connected >= others
-    ? []
-    : [{ member: name, condition: `is connected to ${connected} of ${others} other sealers that are up` }];
+/** Checks whether a sealer has made no progress since it was first probed. */
+export function isStalled({ name, role }: RespondingNode, { members }: SealerHealth): boolean {
+  const readings = members[name]?.readings;
+  return role === "sealer" && readings !== undefined && !madeProgress(readings.first, readings.last);
 }
 
-/** Reports a sealer whose height and view are stalled although a quorum is running. */
-function stalled(quorum: Quorum, name: string, health: SealerHealth): UnmetCondition[] {
-  const { needed } = consensusOf(quorum, health).tolerance;
-  if (sealersUp(quorum, health).length < needed || health.members[name]?.moving) return [];
-  return [{ member: name, condition: "does not take part in consensus: height and view are stalled" }];
+/** Returns the responding sealers that a node is not connected to. */
+export function unconnectedSealers({ name, state }: RespondingNode, { responding }: Consensus): string[] {
+  return responding
+    .filter(
+      (other) => other.role === "sealer" && other.name !== name && !state.peers.includes(other.state.nodeId),
+    )
+    .map((other) => other.name);
 }
 
-/** Returns the sealers that respond. */
-function sealersUp(quorum: Quorum, health: SealerHealth): string[] {
-  const { sealing } = consensusOf(quorum, health);
-  return quorum.members
-    .filter((member) => sealing.has(member.name) && isUp(member, health))
-    .map(({ name }) => name);
+/** Reports a registered node that is disconnected from a sealer, or is stalled although a quorum is running. */
+function unmetConditions(node: RespondingNode, consensus: Consensus, health: SealerHealth): UnmetCondition[] {
+  if (node.role === "free") return [];
+  const unconnected = unconnectedSealers(node, consensus);
+  const running = sum(consensus.responding.map(({ weight }) => weight)) >= consensus.tolerance.needed;
+  return [
+    ...(unconnected.length > 0 ? [`is not connected to ${unconnected.join(", ")}`] : []),
+    ...(running && isStalled(node, health)
+      ? ["does not take part in consensus: height and view are stalled"]
+      : []),
+  ].map((condition) => ({ member: node.name, condition }));
 }

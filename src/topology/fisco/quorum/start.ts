@@ -1,5 +1,5 @@
 import type { HeightsByService } from "../../heights.js";
-import { faultTolerance } from "../fault-tolerance.js";
+import { faultTolerance, sum } from "../fault-tolerance.js";
 
 /** A node's state before a start. If `height` is absent, `problem` gives the reason. */
 export interface StoredHeight {
@@ -8,8 +8,12 @@ export interface StoredHeight {
   readonly server: string;
   readonly running: boolean;
   readonly height?: number;
-  /** Number of sealers listed in the node's own ledger. The node computes its quorum from this number. */
-  readonly sealers?: number;
+  readonly id?: string;
+  /**
+   * Weights by ID, from which the node computes its quorum: those in its own ledger, or in its genesis file if its
+   * volume is empty.
+   */
+  readonly sealers?: Readonly<Record<string, number>>;
   /** Whether the node's volume is empty or does not exist. */
   readonly empty?: true;
   readonly problem?: string;
@@ -25,7 +29,7 @@ export interface StartPlan {
 
 /**
  * Plans a start that cannot fork the chain. A node does not sign a block number that it has committed, so no fork is
- * possible while the nodes without the newest block are fewer than a quorum.
+ * possible while the nodes without the newest block are not a quorum according to any node's list of sealers.
  * @param recorded heights at hibernation
  */
 export function planStart(
@@ -40,13 +44,19 @@ export function planStart(
       `Next: ${next}`,
     ].join("\n"),
   });
-  const { needed } = faultTolerance(Math.min(nodes.length, ...nodes.flatMap(({ sealers }) => sealers || [])));
+  const lists = nodes.flatMap(({ sealers }) => (sealers ? [sealers] : []));
+  const weightIn = (list: Readonly<Record<string, number>>, { id = "" }: StoredHeight) => list[id] ?? 0;
+  const couldSeal = (group: readonly StoredHeight[]) =>
+    lists.some((list) => {
+      const { needed } = faultTolerance(Object.values(list));
+      return needed > 0 && sum(group.map((node) => weightIn(list, node))) >= needed;
+    });
   const unreadable = nodes.filter(({ height }) => height === undefined);
   const problems = unreadable.map(({ name, problem }) => `${name}: ${problem}`);
   const intact = nodes.filter(({ running, height, empty }) => !running && height !== undefined && !empty);
   // A running node can be stale, because Docker also starts containers on a machine restored from a snapshot.
-  // One unreadable node is safe if the quorum needs all nodes. Two such nodes might have voted out the other sealers.
-  if (unreadable.length > (needed < nodes.length ? 0 : 1))
+  // One unreadable node is safe if the quorum needs it. Two such nodes might have voted out the other sealers.
+  if (unreadable.length > (couldSeal(nodes) ? 0 : 1))
     return refusal(
       "a node that cannot be read may have newer blocks than the others",
       problems,
@@ -68,17 +78,22 @@ export function planStart(
   const runningFirst = nodes.toSorted((a, b) => Number(b.running) - Number(a.running));
   const source = runningFirst.find(({ height }) => height === newest);
   const behind = runningFirst.filter(({ height = newest }) => height < newest);
-  const excess = behind.length - (needed - 1);
-  if (!source || excess <= 0) return {};
-  const targets = behind.filter(({ empty }) => !empty).slice(0, excess);
-  if (targets.length < excess)
+  if (!source || !couldSeal(behind)) return {};
+  const targets: StoredHeight[] = [];
+  const remaining = () => behind.filter((node) => !targets.includes(node));
+  // A removed node stops synchronising, so current sealers are preferred.
+  const isSealer = (node: StoredHeight) => Number(weightIn(source.sealers ?? {}, node) > 0);
+  for (const node of behind.toSorted((a, b) => isSealer(b) - isSealer(a)))
+    if (!node.empty && couldSeal(remaining()) && lists.some((list) => weightIn(list, node) > 0))
+      targets.push(node);
+  if (couldSeal(remaining()))
     return refusal(
       `too many nodes have no data, and they would fork the chain of ${source.name}`,
       behind.filter(({ empty }) => empty).map(({ name }) => `${name}: its volume is empty`),
       'restore a backup of any age into their volumes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
     );
   const online = behind.filter((node) => node.running || targets.includes(node));
-  if (online.length >= needed && online.some(({ running }) => !running))
+  if (couldSeal(online) && online.some(({ running }) => !running))
     return refusal(
       `the nodes with stale ledgers could seal a block before they have synchronised with ${source.name}`,
       behind.map(({ name, height }) => `${name}: height ${height} of ${newest}`),

@@ -1,74 +1,64 @@
 import type { Path } from "../../../config/findings.js";
 import { type Rule, repeated } from "../../rules/rule.js";
-import { faultTolerance } from "../fault-tolerance.js";
-import { placementsOf } from "../placements.js";
-import { agencyName, agencyNodes, consoleAgency, uniqueNodeNames } from "./agencies.js";
+import { faultsTolerated } from "../fault-tolerance.js";
+import { placementsOf, sealersOf } from "../placements.js";
+import { isAir } from "../release.js";
+import { nodeKind } from "../roles.js";
+import {
+  agencyName,
+  agencyNodes,
+  agencyObservers,
+  agencyWeight,
+  consoleAgency,
+  uniqueNodeNames,
+} from "./agencies.js";
+import { releaseSettings, supportedFiscoVersion, unsupportedFeatures } from "./release.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";
 import type { FiscoStack } from "./subject.js";
 
-const supportedVersions = ["2.9.0", "2.9.1"];
-
-/** Rejects other versions, which differ in file names, keys, TLS, RPC or quorum rules. */
-export const supportedFiscoVersion: Rule<FiscoStack> = {
-  id: "fisco-not-built",
-  severity: "error",
-  holds: "the chain's version must be 2.9.0 or 2.9.1",
-  source: "project rule: 3.x has different files, keys, TLS and RPC, and a weighted quorum",
-  check({ fisco: { version } }, at) {
-    if (supportedVersions.includes(version)) return [];
-    return [
-      at(["fisco", "version"], {
-        message: `FISCO BCOS ${version} is not supported yet`,
-        found: version,
-        allowed: supportedVersions.join(" and "),
-        remedy: 'use "2.9.1", or wait for a release that supports this version',
-      }),
-    ];
-  },
-};
-
 const path = ["fisco", "agencies"];
 
-/** PBFT needs 4 nodes to tolerate one fault. A smaller chain must be accepted explicitly. */
+/** PBFT needs 4 sealers to tolerate one fault. A smaller chain must be accepted explicitly. */
 export const enoughSealers: Rule<FiscoStack> = {
   id: "fisco-quorum",
   severity: "error",
-  holds: "a chain must have at least 4 nodes, or at least 1 if `acceptNoFaultTolerance` is set",
+  holds: "a chain must have at least 4 sealers, or at least 1 if `acceptNoFaultTolerance` is set",
   source:
     "FISCO-BCOS libconsensus, ConsensusEngineBase.cpp: f = (n - 1) / 3 nodes may fail, and n - f must agree",
   check({ fisco }, at) {
-    const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);
-    if (mayFail > 0 || (fisco.acceptNoFaultTolerance && sealers > 0)) return [];
+    const sealers = sealersOf(fisco).length;
+    if (faultsTolerated(sealers) > 0 || (fisco.acceptNoFaultTolerance && sealers > 0)) return [];
     return [
       at(path, {
-        message: sealers === 0 ? "the chain has no node" : "the chain stops if one node fails",
-        found: `${sealers} ${sealers === 1 ? "node" : "nodes"}`,
-        allowed: "4 or more; 7 nodes tolerate two failures",
+        message: sealers === 0 ? "the chain has no sealer" : "the chain stops if one sealer fails",
+        found: `${sealers} ${sealers === 1 ? "sealer" : "sealers"}`,
+        allowed: "4 or more; 7 sealers tolerate two failures",
         remedy:
           sealers === 0
-            ? "add nodes to agencies.NAME.nodes"
-            : "configure 4 nodes on separate servers, or set acceptNoFaultTolerance: true",
+            ? "add nodes with the role sealer to agencies.NAME.nodes"
+            : "configure 4 sealers on separate servers, or set acceptNoFaultTolerance: true",
       }),
     ];
   },
 };
 
-/** Nodes beyond 3f + 1 add cost and slow down consensus, but do not allow more failures. */
+/** Sealers beyond 3f + 1 add cost and slow down consensus, but do not allow more failures. */
 export const sealerSurplus: Rule<FiscoStack> = {
   id: "fisco-surplus",
   severity: "warning",
-  holds: "a chain of 4 or more nodes should have 3f + 1 nodes: 4, 7, 10, …",
+  holds: "a chain of 4 or more sealers should have 3f + 1 sealers: 4, 7, 10, …",
   source: "FISCO BCOS operation manual: N = 3F + 1",
   check({ fisco }, at) {
-    const { sealers, mayFail } = faultTolerance(placementsOf(fisco).length);
+    const sealers = sealersOf(fisco).length;
+    const mayFail = faultsTolerated(sealers);
     const enough = 3 * mayFail + 1;
     if (mayFail === 0 || sealers === enough) return [];
     return [
       at(path, {
-        message: `${sealers} nodes tolerate no more failures than ${enough} nodes`,
-        found: `${sealers} nodes, of which ${mayFail} may fail`,
+        message: `${sealers} sealers tolerate no more failures than ${enough} sealers`,
+        found: `${sealers} sealers, of which ${mayFail} may fail`,
         allowed: `${enough}, or ${enough + 3} to tolerate one more failure`,
-        remedy: "use one of these node counts, or add fisco-surplus to consortium:accept",
+        remedy: "use one of these numbers of sealers, or add fisco-surplus to consortium:accept",
       }),
     ];
   },
@@ -166,6 +156,24 @@ export const logLevel: Rule<FiscoStack> = {
   },
 };
 
+/** Without permission control, every holder of an SDK certificate can change the chain. */
+export const permissionControl: Rule<FiscoStack> = {
+  id: "fisco-permission-control",
+  severity: "warning",
+  holds: "outside the trial tier, a 3.x chain should have permission control",
+  source: "FISCO-BCOS ConsensusPrecompiled.cpp: the sender is checked only if is_auth_check is set",
+  check({ tier, fisco }, at) {
+    if (tier === "trial" || !isAir(fisco) || fisco.genesis.permissionControl !== false) return [];
+    return at(["fisco", "genesis", "permissionControl"], {
+      message: "any account can remove sealers",
+      found: "false",
+      allowed: "true",
+      remedy:
+        "remove the setting before the chain is created, or add fisco-permission-control to consortium:accept",
+    });
+  },
+};
+
 /** A binary older than `supported_version` does not start. Other release lines use different files. */
 export const imageVersion: Rule<FiscoStack> = {
   id: "fisco-image-version",
@@ -173,10 +181,11 @@ export const imageVersion: Rule<FiscoStack> = {
   holds: "if the node image's tag contains a version, it must match `fisco.version`",
   source: "FISCO-BCOS libinitializer/GlobalConfigureInitializer.cpp: InvalidSupportedVersion",
   check({ fisco, images }, at) {
-    const [, tag] = /:v?(\d+\.\d+\.\d+)[^/:@]*@/.exec(images.references["fisco-bcos"] ?? "") ?? [];
+    const { image } = nodeKind(fisco);
+    const [, tag] = /:v?(\d+\.\d+\.\d+)[^/:@]*@/.exec(images.references[image] ?? "") ?? [];
     if (tag === undefined || tag === fisco.version) return [];
     return [
-      at(["images", "references", "fisco-bcos"], {
+      at(["images", "references", image], {
         message: "the image version does not match the chain",
         found: tag,
         allowed: `${fisco.version}, as in fisco.version`,
@@ -189,6 +198,8 @@ export const imageVersion: Rule<FiscoStack> = {
 /** Rules about a FISCO BCOS chain. Their subject is the whole stack, so they run without a base path. */
 export const fiscoStackRules: readonly Rule<FiscoStack>[] = [
   supportedFiscoVersion,
+  unsupportedFeatures,
+  releaseSettings,
   uniqueNodeNames,
   agencyName,
   enoughSealers,
@@ -197,10 +208,13 @@ export const fiscoStackRules: readonly Rule<FiscoStack>[] = [
   sealerSurplus,
   singleServer,
   agencyNodes,
+  agencyObservers,
+  agencyWeight,
   toleranceAccepted,
   consoleAgency,
   portRange,
   uniqueNodePorts,
   logLevel,
+  permissionControl,
   imageVersion,
 ];

@@ -2,52 +2,68 @@ import type { Finding } from "../../../config/findings.js";
 import { byName } from "../../names.js";
 import type { At, Rule } from "../../rules/rule.js";
 import { groupedBy } from "../../services-on.js";
-import { faultTolerance } from "../fault-tolerance.js";
-import { type NodeOnServer, placementsOf } from "../placements.js";
+import { faultsTolerated, sum } from "../fault-tolerance.js";
+import { type NodeOnServer, placementsOf, sealersOf } from "../placements.js";
 import type { FiscoStack } from "./subject.js";
 
 const path = ["fisco", "agencies"];
 
-/** Sealers by failure domain (server or zone). */
-type Spread = ReadonlyMap<string, readonly NodeOnServer[]>;
-
-function byServer({ fisco }: FiscoStack): Spread {
-  return groupedBy(placementsOf(fisco), ({ settings }) => settings.server);
+/** A failure domain whose loss halts the chain, or leaves too few sealers to tolerate a faulty one. */
+interface Overloaded {
+  readonly place: string;
+  readonly sealers: readonly NodeOnServer[];
+  /** The limit that it exceeds: f of the number of sealers, or f of their total weight. */
+  readonly by: "count" | "weight";
 }
 
-/** Groups sealers by zone, omitting those on a server without a zone. */
-function byZone({ fisco, servers }: FiscoStack): Spread {
-  const zoneOf = ({ settings }: NodeOnServer) => servers[settings.server]?.zone;
-  const zoned = placementsOf(fisco).filter((node) => zoneOf(node) !== undefined);
-  return groupedBy(zoned, (node) => zoneOf(node) ?? "");
-}
+const weightOf = (sealers: readonly NodeOnServer[]) => sum(sealers.map(({ weight }) => weight));
 
-/** Checks whether any failure domain has more sealers than the chain can lose. */
-function holdsTooMany(spread: Spread, mayFail: number): boolean {
-  return [...spread.values()].some((sealers) => sealers.length > mayFail);
-}
-
-/** Returns a finding for each failure domain that holds too many sealers. */
-function spreadFindings(
-  { fisco }: FiscoStack,
-  spread: Spread,
-  kind: "server" | "zone",
-  at: At,
-): readonly Finding[] {
-  const { sealers: total, mayFail } = faultTolerance(placementsOf(fisco).length);
-  // The rule fisco-quorum reports chains of fewer than 4 nodes.
-  if (fisco.acceptNoFaultTolerance || mayFail === 0) return [];
-  return [...spread]
-    .filter(([, sealers]) => sealers.length > mayFail)
+/** Returns the servers or zones that hold more than f. Servers without a zone belong to none. */
+function overloaded({ fisco, servers }: FiscoStack, kind: "server" | "zone"): Overloaded[] {
+  const all = sealersOf(fisco);
+  const placeOf = ({ settings: { server } }: NodeOnServer) =>
+    (kind === "server" ? server : servers[server]?.zone) ?? "";
+  return [...groupedBy(all, placeOf)]
+    .filter(([place]) => place !== "")
     .sort(([a], [b]) => byName(a, b))
-    .map(([place, sealers]) =>
-      at(path, {
-        message: `the chain stops when ${kind} ${place} is lost`,
-        found: `${sealers.length} of ${total} nodes: ${sealers.map(({ name }) => name).join(", ")}`,
-        allowed: `at most ${mayFail} per ${kind}, which requires ${Math.ceil(total / mayFail)} ${kind}s`,
-        remedy: `spread the nodes over more ${kind}s, or set acceptNoFaultTolerance: true`,
-      }),
-    );
+    .flatMap(([place, sealers]): Overloaded[] => {
+      if (sealers.length > faultsTolerated(all.length)) return [{ place, sealers, by: "count" }];
+      return weightOf(sealers) > faultsTolerated(weightOf(all)) ? [{ place, sealers, by: "weight" }] : [];
+    });
+}
+
+/** Returns a finding for each failure domain that holds too many sealers or too much weight. */
+function spreadFindings(stack: FiscoStack, kind: "server" | "zone", at: At): readonly Finding[] {
+  const all = sealersOf(stack.fisco);
+  const mayFail = faultsTolerated(all.length);
+  // The rule fisco-quorum reports chains of fewer than 4 sealers.
+  if (stack.fisco.acceptNoFaultTolerance || mayFail === 0) return [];
+  // A zone that has only the sealers of one server is reported as that server.
+  const onOneServer = ({ sealers }: Overloaded) =>
+    new Set(sealers.map(({ settings }) => settings.server)).size === 1;
+  return overloaded(stack, kind)
+    .filter((one) => kind === "server" || !onOneServer(one))
+    .map(({ place, sealers, by }) => {
+      const names = sealers.map(({ name }) => name).join(", ");
+      const [held, total] = [weightOf(sealers), weightOf(all)];
+      const halts = held > faultsTolerated(total);
+      const message = halts
+        ? `the chain stops when ${kind} ${place} is lost`
+        : `${kind} ${place} has a third or more of the sealers`;
+      return by === "count"
+        ? at(path, {
+            message,
+            found: `${sealers.length} of ${all.length} sealers: ${names}`,
+            allowed: `at most ${mayFail} per ${kind}, which requires ${Math.ceil(all.length / mayFail)} ${kind}s`,
+            remedy: `spread the sealers over more ${kind}s, or set acceptNoFaultTolerance: true`,
+          })
+        : at(path, {
+            message,
+            found: `weight ${held} of ${total}: ${names}`,
+            allowed: `less than a third of the total weight per ${kind}`,
+            remedy: `lower the weight of ${names}, raise the other sealers' weights to a sum of ${2 * held + 1} or more, or set acceptNoFaultTolerance: true`,
+          });
+    });
 }
 
 /** The chain must tolerate the loss of any one server. */
@@ -56,8 +72,8 @@ export const serverFaults: Rule<FiscoStack> = {
   severity: "error",
   holds: "a chain must tolerate the loss of any one server, unless `acceptNoFaultTolerance` is set",
   source:
-    "FISCO BCOS operation manual: a failure domain should contain no more consensus nodes than the chain can lose (f)",
-  check: (stack, at) => spreadFindings(stack, byServer(stack), "server", at),
+    "FISCO BCOS operation manual: a failure domain should contain no more consensus nodes than the chain can lose (f), by count and by weight",
+  check: (stack, at) => spreadFindings(stack, "server", at),
 };
 
 /** The chain must tolerate the loss of any one zone. */
@@ -66,8 +82,8 @@ export const zoneFaults: Rule<FiscoStack> = {
   severity: "error",
   holds: "a chain must tolerate the loss of any one zone, unless `acceptNoFaultTolerance` is set",
   source:
-    "FISCO BCOS operation manual: a failure domain should contain no more consensus nodes than the chain can lose (f); 4 nodes need 4 zones",
-  check: (stack, at) => spreadFindings(stack, byZone(stack), "zone", at),
+    "FISCO BCOS operation manual: a failure domain should contain no more consensus nodes than the chain can lose (f), by count and by weight; 4 nodes need 4 zones",
+  check: (stack, at) => spreadFindings(stack, "zone", at),
 };
 
 /** A chain on one server is only suitable for the trial tier. */
@@ -77,8 +93,8 @@ export const singleServer: Rule<FiscoStack> = {
   holds: "outside the trial tier, a chain's nodes should run on more than one server",
   source: "project rule: a single machine failure would destroy every replica of the ledger",
   check(stack, at) {
-    const spread = byServer(stack);
-    const [first] = spread.keys();
+    const spread = new Set(placementsOf(stack.fisco).map(({ settings }) => settings.server));
+    const [first] = spread;
     // Without acceptNoFaultTolerance, fisco-quorum or fisco-server-faults reports an error.
     if (stack.tier === "trial" || !stack.fisco.acceptNoFaultTolerance) return [];
     if (spread.size !== 1 || first === undefined) return [];
@@ -101,9 +117,9 @@ export const toleranceAccepted: Rule<FiscoStack> = {
   source: "project rule: the setting would hide the error if you later put too many nodes on one server",
   check(stack, at) {
     const { fisco } = stack;
-    const { mayFail } = faultTolerance(placementsOf(fisco).length);
     const needed =
-      mayFail === 0 || holdsTooMany(byServer(stack), mayFail) || holdsTooMany(byZone(stack), mayFail);
+      sealersOf(fisco).length === 0 ||
+      [...overloaded(stack, "server"), ...overloaded(stack, "zone")].length > 0;
     if (!fisco.acceptNoFaultTolerance || needed) return [];
     return [
       at(["fisco", "acceptNoFaultTolerance"], {

@@ -2,8 +2,7 @@ import type { NetworkStatusRules } from "../../status/network-status.js";
 import type { Observation } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
 import { type ChainHealth, evaluateChain } from "../health/evaluate.js";
-import type { ChainReading, NodeReading } from "../health/readings.js";
-import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
+import type { SealerHealth } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
 import type { FiscoPlan } from "../types.js";
 
@@ -30,18 +29,14 @@ export function evaluateChainStatus(
 ): ChainHealth | undefined {
   const health = quorums.find((one) => one.health.rules.kind === sealerRules.kind)?.health;
   if (!fisco || !health) return undefined;
-  const { members } = health as SealerHealth;
-  const reading = (which: "first" | "last"): ChainReading =>
-    Object.fromEntries(Object.entries(members).map(([name, response]) => [name, readingOf(response, which)]));
-  const observedIds = Object.fromEntries(
-    Object.entries(members).map(([name, { readings }]) => [name, readings?.last.nodeId]),
-  );
+  const observed = health as SealerHealth;
+  const ids = outputs?.nodeIds as Readonly<Record<string, string>> | undefined;
   // Without the stack's outputs, the expected node IDs are unknown.
-  return evaluateChain(
-    { version: fisco.version, nodes: (outputs?.nodeIds as typeof observedIds | undefined) ?? observedIds },
-    reading("first"),
-    reading("last"),
-  );
+  const nodes = fisco.nodes.map(({ name, role, weight }) => {
+    const id = ids ? ids[name] : observed.members[name]?.readings?.last.nodeId;
+    return { name, role, weight, id };
+  });
+  return evaluateChain({ version: fisco.version, nodes }, observed);
 }
 
 /** Returns findings for the whole chain, and for nodes that have no finding yet. */
@@ -54,11 +49,4 @@ export function chainFindings(chain: ChainHealth, reported: ReadonlySet<string>)
   if (chain.state === "healthy") return ofNodes;
   const level = chain.state === "quorum lost" ? "bad" : "warn";
   return [{ level, subject: "chain", says: chain.summary }, ...ofNodes];
-}
-
-function readingOf({ container, problem, readings }: SealerResponse, which: "first" | "last"): NodeReading {
-  if (readings) return { kind: "answers", answers: readings[which] };
-  if (container.status === "running" || container.status === "unknown")
-    return { kind: "silent", problem: problem ?? "no response" };
-  return { kind: "no container", state: container.status };
 }

@@ -3,9 +3,14 @@ import { type StackInput, type StackSettings, stackSchema } from "../../../confi
 import { onServers } from "../../placement/servers.js";
 import { PortPlan } from "../../ports.js";
 import { sha256 } from "../../sha256.js";
-import type { KeySources } from "../certificates/issue.js";
-import type { FiscoSources } from "../material.js";
+import { type KeySources, keyFrom } from "../certificates/issue.js";
+import { certificateId, planKeys } from "../certificates/planned.js";
+import { desiredFiscoGenesis, withNodeIds } from "../genesis-record.js";
+import { nodeId } from "../keys.js";
+import { fiscoMaterial, genesisFile, planMaterial } from "../material.js";
 import { claimPorts, planFisco } from "../plan.js";
+import { isAir } from "../release.js";
+import { accountAddress } from "../transactions.js";
 import type { FiscoContext, FiscoPlan } from "../types.js";
 
 const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
@@ -89,11 +94,14 @@ function rsaKeys(): readonly string[] {
 }
 
 /** Returns test key material for a plan: a digest of each ID, or one of two RSA keys. */
-export function keySources({ certificates }: Pick<FiscoPlan, "certificates">): KeySources {
+export function keySources(plan: Pick<FiscoPlan, "version" | "agencies" | "certificates">): KeySources {
+  const { certificates } = plan;
   const [ca = "", other = ""] = rsaKeys();
   return {
     random: Object.fromEntries(
-      certificates.filter(({ key }) => key === "secp256k1").map(({ id }) => [id, sha256(`test ${id}`)]),
+      planKeys(plan)
+        .filter(({ key }) => key === "secp256k1")
+        .map(({ id }) => [id, sha256(`test ${id}`)]),
     ),
     rsa: Object.fromEntries(
       certificates
@@ -107,6 +115,27 @@ export function keySources({ certificates }: Pick<FiscoPlan, "certificates">): K
 export const testTime = new Date("2026-03-01T00:00:00Z");
 
 /** Returns all test sources of a plan's material. */
-export function sourcesOf(plan: Pick<FiscoPlan, "certificates">): FiscoSources {
+export function sourcesOf(plan: FiscoPlan): FiscoSources {
   return { keys: keySources(plan), notBefore: testTime, timestampMs: testTime.getTime() };
+}
+
+/** The inputs for generating keys and certificates. */
+export interface FiscoSources {
+  readonly keys: KeySources;
+  readonly notBefore: Date;
+  readonly timestampMs: number;
+}
+
+/** Generates the material of a new chain by name, as the component does. */
+export function generateFiscoMaterial(
+  plan: FiscoPlan,
+  { keys, notBefore, timestampMs }: FiscoSources,
+): ReadonlyMap<string, string> {
+  const ids = plan.nodes.map(({ name }) => [name, nodeId(keyFrom(keys, certificateId.node(name)))]);
+  const admin = isAir(plan) ? { admin: accountAddress(keyFrom(keys, certificateId.admin)) } : {};
+  const record = withNodeIds({ ...desiredFiscoGenesis(plan), ...admin }, Object.fromEntries(ids));
+  return new Map([
+    ...planMaterial(plan).map(({ name, generate }) => [name, generate(keys, notBefore)] as const),
+    [fiscoMaterial.genesis, genesisFile(record, timestampMs)],
+  ]);
 }

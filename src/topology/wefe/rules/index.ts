@@ -3,6 +3,7 @@ import { parseCpuType } from "../../../config/cpu-type.js";
 import type { Path } from "../../../config/findings.js";
 import { formatSize } from "../../../config/units.js";
 import { wefeNeeds } from "../../../config/wefe/tiers.js";
+import { isAir } from "../../fisco/release.js";
 import type { Rule } from "../../rules/rule.js";
 import { sideRowName } from "../needs.js";
 import { defaultCredentials } from "../services.js";
@@ -82,9 +83,16 @@ export const defaultLogins: Rule<WefeStack> = {
 export const chainKind: Rule<WefeStack> = {
   id: "wefe-chain-kind",
   severity: "error",
-  holds: "the union's chain must be FISCO BCOS",
-  source: "WeFe deployment manual, 7.7",
-  check({ wefe: { chain } }, at) {
+  holds: "the union's chain must be FISCO BCOS 2.9",
+  source: "WeFe deployment manual, 7.7 and 7.8",
+  check({ fisco, wefe: { chain, union } }, at) {
+    if (fisco && isAir(fisco) && union.server !== undefined && union.existing.fisco === undefined)
+      return at(["fisco", "version"], {
+        message: "a WeFe union cannot use a 3.x chain, because its services have the 2.x SDK",
+        found: fisco.version,
+        allowed: "2.9.0 or 2.9.1",
+        remedy: 'use "2.9.1"',
+      });
     if (chain === "fisco") return [];
     return [
       at(["wefe", "chain"], {
@@ -125,7 +133,13 @@ export const consoleMissing: Rule<WefeStack> = {
   holds: "the chain of a deployed union must have a console",
   source: "WeFe deployment manual, 6.2: the union's contracts are deployed and looked up in the console",
   check({ fisco, wefe: { union } }, at) {
-    if (union.server === undefined || !fisco || fisco.console || union.existing.fisco !== undefined)
+    if (
+      union.server === undefined ||
+      !fisco ||
+      isAir(fisco) ||
+      fisco.console ||
+      union.existing.fisco !== undefined
+    )
       return [];
     return [
       at(["fisco", "console"], {

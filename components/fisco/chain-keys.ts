@@ -1,0 +1,119 @@
+import * as pulumi from "@pulumi/pulumi";
+import * as random from "@pulumi/random";
+import * as tls from "@pulumi/tls";
+import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
+import { certificateId, type PlannedKey, planKeys } from "../../src/topology/fisco/certificates/planned.js";
+import { keyPem, nodeId } from "../../src/topology/fisco/keys.js";
+import { planMaterial } from "../../src/topology/fisco/material.js";
+import { isAir } from "../../src/topology/fisco/release.js";
+import { accountAddress } from "../../src/topology/fisco/transactions.js";
+import type { FiscoPlan } from "../../src/topology/fisco/types.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import type { Material } from "../service/material.js";
+
+interface ChainKeysArgs {
+  readonly plan: FiscoPlan;
+  /** Protects identity keys from deletion. */
+  readonly protect: boolean;
+  /** The resources in the Pulumi state before this run. */
+  readonly previous: readonly StoredResource[];
+}
+
+/** The admin account of a 3.x chain. */
+interface Admin {
+  readonly address: pulumi.Output<string>;
+  /** The key's source, 64 hex digits. Secret. */
+  readonly source: pulumi.Output<string>;
+  /** PKCS#8 PEM. Secret. */
+  readonly key: pulumi.Output<string>;
+}
+
+const keyTypes: Readonly<Record<string, PlannedKey["key"]>> = {
+  "random:index/randomBytes:RandomBytes": "secp256k1",
+  "tls:index/privateKey:PrivateKey": "rsa-2048",
+};
+
+/**
+ * The keys from which a chain's crypto material is derived. CA keys never leave the encrypted state. The keys of removed
+ * nodes and agencies are retained, so that a removal can be completed or reverted after a failure.
+ */
+export class ChainKeys extends pulumi.ComponentResource {
+  /** The IDs (public keys) of the planned nodes, by name. */
+  readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
+  /** The IDs of all nodes whose keys were in the state before this run, by name. Known during preview. */
+  readonly storedIds: Readonly<Record<string, string>>;
+  readonly admin: Admin | undefined;
+  readonly #plan: FiscoPlan;
+  readonly #sources: ReadonlyMap<string, pulumi.Output<string>>;
+
+  constructor(
+    name: string,
+    { plan, protect, previous }: ChainKeysArgs,
+    opts?: pulumi.ComponentResourceOptions,
+  ) {
+    super("consortium:fisco:ChainKeys", name, {}, opts);
+    const stored = previous.flatMap(({ name: resource, type, outputs }) => {
+      const [, kind, owner = ""] = new RegExp(`^${name}-(node|agency)-(.+)$`).exec(resource) ?? [];
+      const key = keyTypes[type];
+      return kind && key
+        ? [{ id: `${kind}/${owner}`, key, permanent: true, owner, hex: String(outputs.hex) }]
+        : [];
+    });
+    const keys = new Map<string, PlannedKey>([...stored, ...planKeys(plan)].map((key) => [key.id, key]));
+    this.#plan = plan;
+    this.#sources = new Map(
+      [...keys.values()].map(({ id, key, permanent }) => {
+        const resource = `${name}-${id.replaceAll("/", "-")}`;
+        const own = { parent: this, protect: protect && permanent };
+        const source =
+          key === "secp256k1"
+            ? new random.RandomBytes(resource, { length: 32 }, own).hex
+            : new tls.PrivateKey(resource, { algorithm: "RSA", rsaBits: 2048 }, own).privateKeyPem;
+        return [id, source];
+      }),
+    );
+    const chainKeyOf = (id: string) => this.#only([id]).apply((known) => keyFrom(known, id));
+    this.nodeIds = pulumi.unsecret(
+      pulumi.output(
+        Object.fromEntries(
+          plan.nodes.map((node) => [node.name, chainKeyOf(certificateId.node(node.name)).apply(nodeId)]),
+        ),
+      ),
+    );
+    this.storedIds = Object.fromEntries(
+      stored
+        .filter(({ id, owner }) => id === certificateId.node(owner))
+        .map(({ id, owner, hex }) => [owner, nodeId(keyFrom({ random: { [id]: hex } }, id))]),
+    );
+    const { admin } = certificateId;
+    this.admin = isAir(plan)
+      ? {
+          address: pulumi.unsecret(chainKeyOf(admin).apply(accountAddress)),
+          source: pulumi.secret(this.#only([admin]).apply(({ random: known }) => known[admin] ?? "")),
+          key: pulumi.secret(chainKeyOf(admin).apply(keyPem)),
+        }
+      : undefined;
+    this.registerOutputs({});
+  }
+
+  /**
+   * Returns certificates, keys and node ids, indexed by their names in the plan. Keys are secret.
+   * @param timestampMs the chain's creation time, in milliseconds since 1970
+   */
+  material(timestampMs: pulumi.Output<number>): Material {
+    return new Map(
+      planMaterial(this.#plan).map(({ name, secret, keys, generate }) => {
+        const content = pulumi
+          .all([this.#only(keys), timestampMs])
+          .apply(([known, at]) => generate(known, new Date(at)));
+        return [name, secret ? pulumi.secret(content) : pulumi.unsecret(content)];
+      }),
+    );
+  }
+
+  /** Returns these keys only, so that the result is known during a preview that adds other keys. */
+  #only(ids: readonly string[]): pulumi.Output<KeySources> {
+    const sources = Object.fromEntries([...this.#sources].filter(([id]) => ids.includes(id)));
+    return pulumi.output(sources).apply((known) => ({ random: known, rsa: known }));
+  }
+}

@@ -1,0 +1,136 @@
+import * as pulumi from "@pulumi/pulumi";
+import { deadlineSeconds, gateMember } from "../../src/steps/gates/member.js";
+import type { GateMember } from "../../src/steps/specs.js";
+import { appliedNodes, movingNodes, nextRecord } from "../../src/topology/fisco/history.js";
+import { free } from "../../src/topology/fisco/membership.js";
+import { sealerQuorum } from "../../src/topology/fisco/node.js";
+import type { FiscoPlan } from "../../src/topology/fisco/types.js";
+import type { Plan } from "../../src/topology/model/plan.js";
+import { storedSteps } from "../../src/topology/model/state.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import type { DeploymentTarget } from "../deployment-target.js";
+import { stepOutput } from "../quorum/run-step.js";
+import type { Material } from "../service/material.js";
+import { contentOf } from "../service/service.js";
+import { step } from "../step.js";
+import type { ChainKeys } from "./chain-keys.js";
+
+export interface ChainNodesArgs {
+  readonly plan: Plan;
+  readonly fisco: FiscoPlan;
+  readonly keys: ChainKeys;
+  readonly material: Material;
+  readonly target: DeploymentTarget;
+  /** The resources in the Pulumi state before this run. */
+  readonly previous: readonly StoredResource[];
+}
+
+/**
+ * Creates a chain's nodes and reconciles its membership:
+ *
+ *   simulation → record → move → new and broken nodes → membership → other nodes, one at a time → membership
+ *
+ * The move and the first membership step run in hooks, so they are not recorded in the state.
+ * @returns the gate that verifies that all nodes are healthy, and the step that completes the membership
+ */
+export function chainNodes(
+  { plan, fisco, keys, material, target, previous }: ChainNodesArgs,
+  parent: pulumi.Resource,
+): { readonly formed: pulumi.Resource; readonly membership: pulumi.Resource } {
+  const quorum = plan.quorums.find(({ name }) => name === sealerQuorum);
+  if (!quorum) throw new Error("the plan has a chain without nodes");
+  const { version, chainId, groupId, genesis, sdkCertificate, nodes } = fisco;
+  const members = quorum.members.map((one) => gateMember(one, target.server(one.server).forSteps));
+  const applied = appliedNodes<GateMember>(previous);
+  const leaving = [...applied.values()].filter(({ name }) => nodes.every((node) => node.name !== name));
+  const [moving] = movingNodes(plan, previous);
+  const record = nextRecord(fisco, previous);
+  const secrets = { admin: keys.admin?.source };
+  const membershipWith = (idOf: (name: string) => pulumi.Input<string>) => ({
+    chain: { version, chainId, groupId, permissionControl: genesis.permissionControl },
+    quorum: {
+      ...{ name: quorum.name, kind: quorum.kind, members, deadlineSeconds },
+      ...{ stack: target.network.stack, network: target.network.id },
+    },
+    nodes: [
+      ...nodes.map(({ name, role, weight }) => ({ name, id: idOf(name), role, weight })),
+      ...Object.entries(keys.storedIds)
+        .filter(([name]) => nodes.every((node) => node.name !== name))
+        .sort()
+        .map(([name, id]) => ({ name, id, ...free })),
+    ],
+  });
+  const spec = membershipWith((name) => keys.nodeIds.apply((ids) => ids[name] ?? ""));
+  const exists = applied.size > 0;
+  // The key of a new node is unknown during preview, so its name serves as its ID.
+  const hooks = exists
+    ? simulation({ ...membershipWith((name) => keys.storedIds[name] ?? name), leaving }, moving?.name)
+    : {};
+  const recorded = step(
+    "fisco-record",
+    { step: "fisco-record", spec: record },
+    { parent, dependsOn: [target.end], protect: plan.data === "keep", hooks },
+  );
+  const [completed] = storedSteps<{ readonly revision: number }>(previous, "fisco-membership");
+  const pending = exists && completed?.spec.revision !== record.revision;
+  // The start check receives each node's image and files, because a node may have data but no container.
+  const sources = quorum.members.map((service) => {
+    const files = service.files.map((file) => [file.path, contentOf(file, material)]);
+    return [service.name, { image: target.imageOf(service), files: Object.fromEntries(files) }];
+  });
+  const { formed } = target.quorum("consortium:fisco:Sealers", quorum, {
+    material,
+    parent,
+    after: [recorded],
+    moving: moving ? [moving.name] : [],
+    startCheck: {
+      step: "fisco-prepare",
+      spec: {
+        chain: { version, chainId, groupId, sdkCertificate, nodes },
+        membership: { ...spec, leaving },
+        directories: Object.fromEntries(
+          quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),
+        ),
+        move: moving && {
+          from: applied.get(moving.name),
+          to: members.find(({ name }) => name === moving.name),
+          method: nodes.find(({ name }) => name === moving.name)?.onMove,
+        },
+      },
+      secrets: { ...secrets, sources: Object.fromEntries(sources) },
+    },
+    beforeStop: pending
+      ? (before) => ({ step: "fisco-membership", spec: { ...spec, leaving, before }, secrets })
+      : undefined,
+  });
+  const membership = step(
+    "fisco-membership",
+    {
+      step: "fisco-membership",
+      spec: { ...spec, revision: record.revision },
+      ...(keys.admin ? { secrets } : {}),
+    },
+    { parent, dependsOn: [formed, recorded], hooks },
+  );
+  return { formed, membership };
+}
+
+/** Returns hooks that list the membership changes once, and fail if one would break the quorum. They run in previews. */
+function simulation(spec: object, moving: string | undefined): pulumi.ResourceHookBinding {
+  let done: Promise<void> | undefined;
+  const simulate = async () => {
+    const printed = await stepOutput({ step: "fisco-simulate", spec });
+    const { changes, unknown } = JSON.parse(printed) as {
+      readonly changes: string[];
+      readonly unknown?: true;
+    };
+    if (unknown)
+      await pulumi.log.warn(
+        "fisco: no node responds, so the membership will be checked only when it is changed",
+      );
+    if (moving) changes.unshift(`${moving}: leave consensus, stop, move the ledger, start, rejoin`);
+    for (const change of changes) await pulumi.log.info(`fisco: ${change}`);
+  };
+  const hook = new pulumi.ResourceHook("fisco-simulation", () => (done ??= simulate()), { onDryRun: true });
+  return { beforeCreate: [hook], beforeUpdate: [hook] };
+}

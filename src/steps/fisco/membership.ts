@@ -1,0 +1,192 @@
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import type { Runtime } from "../../runtime/runtime.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import type { Receipt } from "../../topology/fisco/health/rpc.js";
+import { chainKey } from "../../topology/fisco/keys.js";
+import {
+  type Change,
+  changeText,
+  type DesiredMember,
+  planChanges,
+  quorumObstacle,
+} from "../../topology/fisco/membership.js";
+import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
+import { nextChange } from "../../topology/fisco/quorum/next-change.js";
+import { type ChainIdentity, membershipCall } from "../../topology/fisco/transactions.js";
+import { isBroken } from "../../topology/quorum/health.js";
+import { createUpLease, requireLease, withLease } from "../gates/lease.js";
+import { observeMembers } from "../gates/observe-members.js";
+import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
+import { waitForHealth } from "../gates/wait-for-health.js";
+import type { GateMember, GateQuorum } from "../specs.js";
+import type { Step } from "../step.js";
+import { rpcOf, sealerProbe } from "./sealer.js";
+import { submit } from "./submit.js";
+
+/** The desired membership of a chain. */
+export interface MembershipSpec {
+  readonly chain: ChainIdentity;
+  readonly quorum: GateQuorum;
+  /** Every node that the stack has ever had. Other nodes of the chain are left unchanged. */
+  readonly nodes: readonly DesiredMember[];
+  /** Nodes that were removed from the stack file but still have a container. Only hooks pass them. */
+  readonly leaving?: readonly GateMember[];
+}
+
+/** The key of the admin account, 64 hex digits. A 2.9 chain has none, because it accepts any account. */
+export interface MembershipSecrets {
+  readonly admin?: string;
+}
+
+/**
+ * `fisco-membership`: sends the transactions that give every node its desired role and weight. With `before`, it runs
+ * immediately before that member is stopped, so that a rolling update has the fault tolerance of the new membership.
+ */
+export const fiscoMembership: Step<MembershipSpec & { readonly before?: string }, MembershipSecrets> = {
+  run: ({ before, ...spec }, secrets) =>
+    ConnectionPool.during(async (connections) => {
+      const health = await observeChain(spec, createRuntime(connections));
+      // A broken member is replaced first, because the changes may need it.
+      if (before !== undefined && isBroken(withLeaving(spec), before, health)) return {};
+      const nodes = spec.nodes.filter(({ name, role }) => name !== before || role === "free");
+      const { newest, active } = consensusOf(withLeaving(spec), health);
+      if (newest && active.size > 0 && planChanges(newest, nodes, active).length === 0)
+        return { applied: [] };
+      refuseHibernated(spec.quorum, await readStoredState(spec.quorum, connections));
+      const applied = await withLease(createUpLease(spec.quorum), connections, "give back", () =>
+        applyMembership({ ...spec, nodes }, secrets, createRuntime(connections)),
+      );
+      return { applied };
+    }),
+};
+
+/**
+ * `fisco-simulate`: lists the changes of membership and fails if one of them would break the quorum. It assumes that
+ * the update starts the nodes that have no container or are in a crash loop.
+ */
+export const fiscoSimulation: Step<MembershipSpec> = {
+  run: (spec) =>
+    ConnectionPool.during(async (connections) => {
+      const health = await observeChain(spec, createRuntime(connections));
+      const { newest, active, responding } = consensusOf(withLeaving(spec), health);
+      if (!newest) return { unknown: true, changes: [] };
+      const starting = spec.quorum.members.filter(({ name }) =>
+        ["absent", "restarting"].includes(health.members[name]?.container.status ?? ""),
+      );
+      // Nodes that respond but are idle may be waiting for the starting ones.
+      const expected = [
+        ...starting,
+        ...responding.filter(({ role }) => role !== "sealer" || starting.length > 0),
+      ];
+      const ids = spec.nodes
+        .filter((node) => expected.some(({ name }) => name === node.name))
+        .map(({ id }) => id);
+      const live = new Set([...active, ...ids]);
+      const changes = planChanges(newest, spec.nodes, live);
+      const obstacle = quorumObstacle(newest, changes, live);
+      if (obstacle === undefined) return { changes: changes.map(changeText) };
+      const down = spec.nodes
+        .filter(({ id, role }) => !live.has(id) && (id in newest.sealers || role !== "free"))
+        .map(({ name }) => name);
+      throw new Error(
+        `fisco.agencies: the membership cannot change now: ${obstacle}. No node was changed.\n` +
+          `Inactive nodes: ${down.join(", ") || "sealers outside this stack"}\n` +
+          `Next: restore them, e.g. with ./consortium start --stack ${spec.quorum.stack}, then run pulumi up again.`,
+      );
+    }, failFast),
+};
+
+/** Returns the quorum with the nodes that are being removed. */
+export function withLeaving({ quorum, leaving = [] }: MembershipSpec): GateQuorum {
+  return { ...quorum, members: [...quorum.members, ...leaving] };
+}
+
+/** Probes all nodes once. */
+export async function observeChain(spec: MembershipSpec, runtime: Runtime): Promise<SealerHealth> {
+  return (await observeMembers(sealerProbe, withLeaving(spec).members, runtime)) as SealerHealth;
+}
+
+/**
+ * Applies the changes one at a time. Before each, waits until it keeps the quorum and the node is ready for its role.
+ * Requires the lease.
+ * @returns a description of each applied change
+ * @throws Error with the unmet conditions, or the chain's reason for rejecting a change
+ */
+export async function applyMembership(
+  spec: MembershipSpec,
+  { admin }: MembershipSecrets,
+  runtime: Runtime,
+): Promise<string[]> {
+  const quorum = withLeaving(spec);
+  const applied: string[] = [];
+  for (let height = 0; ; ) {
+    let next: ReturnType<typeof nextChange> | undefined;
+    await waitForHealth(
+      {
+        title: "the chain's membership cannot change",
+        goal: "the next membership change is safe",
+        quorum,
+        evaluate(health) {
+          next = nextChange(quorum, health as SealerHealth, spec.nodes, height);
+          return next.unmet;
+        },
+      },
+      () => observeChain(spec, runtime),
+      runtime,
+    );
+    const sender = quorum.members.find(({ name }) => name === next?.sender);
+    if (!next?.change || !sender) return applied;
+    const text = changeText(next.change);
+    // Never repeat a change: a node that misreports the membership could otherwise obtain any number of signatures.
+    if (applied.includes(text)) throw new Error(`"${text}" was committed, but the nodes do not report it`);
+    requireLease();
+    const key = admin === undefined ? undefined : chainKey(Buffer.from(admin, "hex"));
+    const call = membershipCall(spec.chain, next.change);
+    const receipt = await submit(rpcOf(await runtime.to(sender), sender), spec.chain, call, key).catch(
+      (error: unknown) => {
+        throw new Error(
+          `"${text}" was sent to ${sender.name}: ${messageOf(error)}\nNext: run pulumi up again.`,
+        );
+      },
+    );
+    refuseFailure(next.change, receipt, spec.chain);
+    process.stderr.write(`${text} (block ${receipt.block})\n`);
+    applied.push(text);
+    height = receipt.block;
+  }
+}
+
+/** Explanations of result codes (FISCO-BCOS bcos-executor, precompiled/common/Common.h). */
+const codes: Readonly<Record<string, string>> = {
+  "-50000": "the stack's account is not permitted to change the membership",
+  "-51101": "the last sealer cannot be removed",
+};
+
+/** @throws Error unless the receipt shows that the change was executed */
+export function refuseFailure(
+  change: Change,
+  { status, output, events }: Receipt,
+  { permissionControl }: Pick<ChainIdentity, "permissionControl">,
+): void {
+  const fail = (reason: string, next = "apply the change in the console, then run pulumi up again") => {
+    throw new Error(
+      `"${changeText(change)}" was not applied: ${reason}. Node ID: ${change.id}\nNext: ${next}.`,
+    );
+  };
+  const word = (hex: string) => BigInt.asIntN(256, BigInt(`0x0${hex.replace(/^0x/, "").slice(0, 64)}`));
+  if (status !== 0) {
+    // A revert reason follows a selector, an offset and a length.
+    const reason = Buffer.from(output.replace(/^0x/, ""), "hex").subarray(68).toString().replaceAll("\0", "");
+    fail(`the transaction failed with status ${status}${reason === "" ? "" : ` (${reason})`}`);
+  }
+  // The committee contract reports the result in an event, once the proposal has enough votes.
+  const result = permissionControl ? events.at(-1) : output;
+  if (result === undefined)
+    fail(
+      `proposal ${word(output)} needs the votes of other governors`,
+      "ask them to run voteProposal in the console, then run pulumi up again",
+    );
+  const code = word(result ?? "");
+  if (code < 0) fail(`${codes[String(code)] ?? "the chain rejected it"} (${code})`);
+}

@@ -1,0 +1,122 @@
+import { dirname } from "node:path/posix";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
+import { asHost } from "../../runtime/pod.js";
+import { commandLine, quote } from "../../runtime/ssh/quote.js";
+import { nodeBinary } from "../../topology/fisco/node.js";
+import { activeWeight, consensusOf } from "../../topology/fisco/quorum/consensus.js";
+import { isAir } from "../../topology/fisco/release.js";
+import { createUpLease, withLease } from "../gates/lease.js";
+import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
+import type { GateMember } from "../specs.js";
+import type { Step } from "../step.js";
+import {
+  applyMembership,
+  type MembershipSecrets,
+  type MembershipSpec,
+  observeChain,
+  withLeaving,
+} from "./membership.js";
+import { type Move, moveNode } from "./move.js";
+import { type ChainStart, isRunning, type NodeSources, prepareStart } from "./start-check.js";
+
+/** The input of `fisco-prepare`. */
+export interface PrepareSpec extends Pick<ChainStart, "chain"> {
+  readonly membership: MembershipSpec;
+  /** The directories of the ledgers that are outside Docker's data-root, by node. */
+  readonly directories: Readonly<Record<string, string>>;
+  readonly move?: Move;
+}
+
+/** `fisco-prepare`: runs once in an update, before any node is stopped or started. */
+export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
+  run: ({ chain, membership, directories, move }, { sources, ...secrets }) =>
+    ConnectionPool.during(async (connections) => {
+      const { quorum } = membership;
+      const found = await readStoredState(quorum, connections);
+      const reachable = quorum.members.filter(({ server }) => !found.away.has(server.name));
+      const onePerServer = new Map(reachable.map((member) => [member.server.name, member]));
+      if (isAir(chain))
+        await Promise.all(
+          [...onePerServer.values()].map((one) =>
+            requireVersion(one, sources[one.name]?.image ?? "", chain.version, connections),
+          ),
+        );
+      for (const member of reachable) await createDirectory(member, directories[member.name], connections);
+      const withUpLease = (work: () => Promise<unknown>) => {
+        refuseHibernated(quorum, found);
+        return withLease(createUpLease(quorum), connections, "give back", work);
+      };
+      if (membership.leaving?.length)
+        await withUpLease(() => removeInactive(membership, secrets, connections));
+      if (move) await withUpLease(() => moveNode(move, membership, secrets, connections));
+      // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
+      const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
+      if ((!hasData && found.away.size === 0) || (await isRunning(quorum, connections))) return;
+      await withUpLease(() => prepareStart({ chain, quorum }, sources));
+    }),
+};
+
+/** Checks the binary in an image, because an image's tag may not match it. */
+async function requireVersion(
+  { server }: GateMember,
+  image: string,
+  version: string,
+  connections: ConnectionPool,
+): Promise<void> {
+  const run = [
+    "docker",
+    "run",
+    "--rm",
+    "--network",
+    "none",
+    "--cap-drop",
+    "ALL",
+    "--entrypoint",
+    nodeBinary,
+    image,
+    "-v",
+  ];
+  const printed = await connections.runAsRoot(
+    asHost(server),
+    "running the node's image",
+    `${commandLine(run)} 2>&1 || true`,
+  );
+  const [, found] = /^FISCO BCOS Version\s*: (\S+)/m.exec(printed) ?? [];
+  if (found === version) return;
+  throw new Error(
+    `images: on ${server.name}, the image fisco-bcos-air ${found ? `contains FISCO BCOS ${found}` : `cannot run ${nodeBinary} -v (${printed.trim().split("\n").at(-1)})`}, but fisco.version is ${version}. No node was changed.\n` +
+      `Next: use an image of version ${version}, then run pulumi up again.`,
+  );
+}
+
+/** Creates a ledger's directory. Its parent must exist, which detects a mistyped mount point. */
+async function createDirectory(
+  { name, server }: GateMember,
+  directory: string | undefined,
+  connections: ConnectionPool,
+): Promise<void> {
+  if (directory === undefined) return;
+  const parent = dirname(directory);
+  const script = `if [ -d ${quote(parent)} ]; then mkdir -p -m 0700 ${quote(directory)}; else echo missing; fi`;
+  if ((await connections.runAsRoot(asHost(server), `creating ${directory}`, script)).trim() === "") return;
+  throw new Error(
+    `the dataDirectory of ${name}, ${parent}, is not a directory on ${server.name}. No node was changed.\n` +
+      "Next: mount the disk there or correct the path, then run pulumi up again.",
+  );
+}
+
+/** Removes the inactive sealers that left the stack file. They would otherwise block the rolling update. */
+async function removeInactive(
+  spec: MembershipSpec,
+  secrets: MembershipSecrets,
+  connections: ConnectionPool,
+): Promise<void> {
+  const runtime = createRuntime(connections);
+  const consensus = consensusOf(withLeaving(spec), await observeChain(spec, runtime));
+  if (activeWeight(consensus) < consensus.tolerance.needed) return;
+  const nodes = spec.nodes.filter(
+    ({ id, role }) => role === "free" && id in consensus.chain.sealers && !consensus.active.has(id),
+  );
+  if (nodes.length > 0) await applyMembership({ ...spec, nodes }, secrets, runtime);
+}

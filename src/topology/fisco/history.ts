@@ -1,0 +1,174 @@
+import { isDeepStrictEqual } from "node:util";
+import type { Finding, RuleDescription } from "../../config/findings.js";
+import type { Plan } from "../model/plan.js";
+import type { PlannedService } from "../model/service.js";
+import { storedSteps } from "../model/state.js";
+import type { StoredResource } from "../model/stored-resource.js";
+import { byName } from "../names.js";
+import { persistentVolumes } from "../rules/data-volume.js";
+import type { FiscoGenesisSettings } from "./genesis-record.js";
+import { free } from "./membership.js";
+import { networkFiles, sealerQuorum } from "./node.js";
+import { isAir, isOlder } from "./release.js";
+import type { FiscoNode, FiscoPlan, Standing } from "./types.js";
+
+/** The nodes that a chain has ever had. Each update stores this record in the state before it changes a node. */
+export interface ChainRecord {
+  /** Increases with every change of the record, so that reverting a failed update also reconciles the membership. */
+  readonly revision: number;
+  readonly version: string;
+  readonly nodes: Readonly<Record<string, RecordedNode>>;
+}
+
+/** A node in the {@link ChainRecord}. */
+export interface RecordedNode extends Standing {
+  readonly agency: string;
+  readonly server: string;
+  /** The revision in which it was added or last changed servers. 0 for the initial nodes. */
+  readonly joined: number;
+  /** Set if it is no longer in the stack file. */
+  readonly removed?: true;
+}
+
+/** The location of a node's container and ledger. */
+interface NodeLocation {
+  readonly server: { readonly name: string };
+  readonly volumes: readonly string[];
+}
+
+/** Rejects changes that a running chain cannot apply safely. */
+export const fiscoChangeRule = {
+  id: "fisco-change",
+  severity: "error",
+  holds: "an update must not downgrade the nodes, change a node's agency or move more than one node",
+  source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
+} as const satisfies RuleDescription;
+
+type State = readonly StoredResource[];
+
+/** Returns the record in a state. A chain from a release without records has the nodes of its genesis block. */
+function storedRecord(state: State): ChainRecord | undefined {
+  const [record] = storedSteps<ChainRecord>(state, "fisco-record");
+  if (record) return record.spec;
+  const [genesis] = storedSteps<{ readonly founding: FiscoGenesisSettings }>(state, "fisco-founding");
+  if (!genesis) return undefined;
+  const { version, nodes } = genesis.spec.founding;
+  const recorded = Object.entries(nodes).map(([name, { agency, server, weight = 1 }]) => [
+    name,
+    { agency, server, joined: 0, role: weight > 0 ? "sealer" : "free", weight },
+  ]);
+  return { revision: 0, version, nodes: Object.fromEntries(recorded) };
+}
+
+/** Returns the record that an update with this plan stores. */
+export function nextRecord({ version, nodes }: FiscoPlan, state: State): ChainRecord {
+  const last = storedRecord(state);
+  const revision = last ? last.revision + 1 : 0;
+  const current = nodes.map(({ name, agency, server, role, weight }) => {
+    const was = last?.nodes[name];
+    const joined = was && !was.removed && was.server === server ? was.joined : revision;
+    return [name, { agency, server, joined, role, weight }] as const;
+  });
+  const former = Object.entries(last?.nodes ?? {})
+    .filter(([name]) => nodes.every((node) => node.name !== name))
+    .map(([name, was]) => [name, { ...was, ...free, removed: true }] as const);
+  const next = { version, nodes: Object.fromEntries<RecordedNode>([...current, ...former]) };
+  return last && isDeepStrictEqual(last, { ...next, revision: last.revision }) ? last : { revision, ...next };
+}
+
+/** Returns the nodes as they were last applied, by name. A node is listed until its container is deleted. */
+export function appliedNodes<Member extends NodeLocation>(state: State): ReadonlyMap<string, Member> {
+  const specs = state
+    .filter(({ type, name }) => type === "command:local:Command" && name.endsWith("-quorum-check"))
+    .map(({ outputs }) => JSON.parse(String(Object(outputs.environment).CONSORTIUM_STEP ?? "{}")));
+  return new Map(
+    specs.filter(({ quorum }) => quorum === sealerQuorum).map(({ member }) => [member.name, member]),
+  );
+}
+
+/** Returns the nodes whose ledger is planned on another server or disk than it was last applied on. */
+export function movingNodes({ services }: Plan, state: State): PlannedService[] {
+  const applied = appliedNodes(state);
+  return services.filter((service) => {
+    const was = applied.get(service.name);
+    return (
+      was !== undefined &&
+      (was.server.name !== service.server || was.volumes[0] !== persistentVolumes(service)[0]?.name)
+    );
+  });
+}
+
+/**
+ * Adapts a plan to the chain's history. A node that was added or moved dials all nodes that were there before it, so it
+ * is connected without a restart of any of them. Such nodes are also updated first, so that a connection is never
+ * dropped by one node before the other dials it.
+ */
+export function withHistory(plan: Plan, fisco: FiscoPlan, state: State): Plan {
+  const record = nextRecord(fisco, state);
+  const joined = ({ name }: { readonly name: string }) => record.nodes[name]?.joined ?? 0;
+  const order = fisco.nodes.toSorted((a, b) => joined(a) - joined(b) || byName(a.name, b.name));
+  const dialledBy = (node: FiscoNode) => order.slice(0, order.indexOf(node));
+  const withDials = (service: PlannedService): PlannedService => {
+    const node = fisco.nodes.find(({ name }) => name === service.name);
+    const files = node ? networkFiles(fisco, node, dialledBy(node)) : [];
+    return {
+      ...service,
+      files: service.files.map((file) => files.find(({ path }) => path === file.path) ?? file),
+    };
+  };
+  const nodes = fisco.nodes.map((node) => ({ ...node, dials: dialledBy(node).map(({ name }) => name) }));
+  return {
+    ...plan,
+    services: plan.services.map(withDials),
+    quorums: plan.quorums.map((quorum) =>
+      quorum.name === sealerQuorum
+        ? { ...quorum, members: quorum.members.map(withDials).sort((a, b) => joined(b) - joined(a)) }
+        : quorum,
+    ),
+    networks: { ...plan.networks, fisco: { ...fisco, nodes } },
+  };
+}
+
+/** Returns the changes of a plan that violate {@link fiscoChangeRule}. */
+export function unsupportedChanges(plan: Plan, fisco: FiscoPlan, state: State): Finding[] {
+  const last = storedRecord(state);
+  if (!last) return [];
+  const { id: rule, severity } = fiscoChangeRule;
+  const findings: Omit<Finding, "rule" | "severity">[] = [];
+  // The membership step runs after all nodes were updated, so an upgrade that failed can still be reverted.
+  const [completed] = storedSteps<{ readonly chain: { readonly version: string } }>(
+    state,
+    "fisco-membership",
+  );
+  const running = completed?.spec.chain.version ?? last.version;
+  if (isAir(fisco) && isOlder(fisco.version, running))
+    findings.push({
+      path: "fisco.version",
+      message:
+        "nodes cannot be downgraded, because an older version may not read the data that a newer one wrote",
+      found: fisco.version,
+      allowed: `${running} or later`,
+      remedy: `restore version ${running} and its image`,
+    });
+  for (const { name, agency } of fisco.nodes) {
+    const was = last.nodes[name]?.agency ?? agency;
+    if (was !== agency)
+      findings.push({
+        path: `fisco.agencies.${agency}.nodes.${name}`,
+        message: `node ${name} cannot change agencies, because its key and volume belong to its first agency`,
+        found: agency,
+        allowed: was,
+        remedy: `list ${name} under ${was}, or use a new name for the node of ${agency}`,
+      });
+  }
+  const moving = movingNodes(plan, state).map(({ name }) => name);
+  if (moving.length > 1)
+    findings.push({
+      path: "fisco.agencies",
+      message: "an update can move only one node, because the node is stopped while its ledger is copied",
+      found: moving.join(", "),
+      allowed: "a new server or dataDirectory for one node",
+      remedy: `move ${moving[0]} first and the others in later updates`,
+    });
+  return findings.map((finding) => ({ ...finding, rule, severity }));
+}

@@ -1,0 +1,161 @@
+/** Encoding and signing of the transactions that the stack sends. The tests compare them with the Java SDKs'. */
+import { RLP } from "@ethereumjs/rlp";
+import { secp256k1 } from "@noble/curves/secp256k1.js";
+import { keccak_256 } from "@noble/hashes/sha3.js";
+import type { ChainKey } from "./keys.js";
+import type { Change } from "./membership.js";
+import { isAir } from "./release.js";
+import type { FiscoPlan } from "./types.js";
+
+/** The settings that determine how a chain's transactions are encoded. */
+export type ChainIdentity = Pick<FiscoPlan, "version" | "chainId" | "groupId"> & {
+  readonly permissionControl?: boolean | undefined;
+};
+
+/** A contract call. */
+export interface Call {
+  /** The contract's address: 40 hex digits without `0x`, the form by which 3.x recognises a system transaction. */
+  readonly to: string;
+  /** ABI-encoded. */
+  readonly input: Uint8Array;
+}
+
+/** A transaction before it is signed. */
+export interface UnsignedTransaction extends Call {
+  /** Unique among recent transactions. */
+  readonly nonce: bigint;
+  /** The last block that may include the transaction. */
+  readonly blockLimit: number;
+}
+
+/** A signed transaction and its hash, both in hex with `0x`. */
+export interface SignedTransaction {
+  readonly data: string;
+  readonly hash: string;
+}
+
+const address = (number: number) => number.toString(16).padStart(40, "0");
+
+/** System contracts (FISCO-BCOS PrecompiledTypeDef.h in 3.x, libprecompiled/Common.h in 2.9). */
+const contracts = {
+  consensus: address(0x1003),
+  committee: address(0x10001),
+  crypto: address(0x100a),
+  crypto2: address(0x5006),
+};
+
+/** The number of blocks for which a proposal accepts votes. The value is the Java SDK's default. */
+const proposalBlocks = 604_800;
+
+/** Returns the call that applies a membership change. With permission control, it is a proposal to the committee. */
+export function membershipCall(
+  chain: ChainIdentity,
+  { id, from, to }: Pick<Change, "id" | "from" | "to">,
+): Call {
+  const reweights = from.role === "sealer" && to.role === "sealer";
+  if (chain.permissionControl) {
+    const input =
+      to.role === "free"
+        ? encodeCall("createRmNodeProposal(string,uint256)", id, proposalBlocks)
+        : encodeCall(
+            "createSetConsensusWeightProposal(string,uint32,bool,uint256)",
+            ...[id, to.weight, reweights ? 0 : 1, proposalBlocks],
+          );
+    return { to: contracts.committee, input };
+  }
+  const direct = (input: Uint8Array) => ({ to: contracts.consensus, input });
+  if (to.role === "free") return direct(encodeCall("remove(string)", id));
+  if (to.role === "observer") return direct(encodeCall("addObserver(string)", id));
+  if (!isAir(chain)) return direct(encodeCall("addSealer(string)", id));
+  return direct(encodeCall(`${reweights ? "setWeight" : "addSealer"}(string,uint256)`, id, to.weight));
+}
+
+/** Returns a call that any account may send and that changes no contract's state. */
+export function hashCall(chain: ChainIdentity, text: string): Call {
+  return {
+    to: isAir(chain) ? contracts.crypto : contracts.crypto2,
+    input: encodeCall("keccak256Hash(bytes)", text),
+  };
+}
+
+/** Encodes a call in the Solidity ABI. The first argument is a string or bytes; the rest are integers or booleans. */
+export function encodeCall(signature: string, first: string, ...rest: readonly number[]): Uint8Array {
+  const content = Buffer.from(first);
+  const words = [32 * (1 + rest.length), ...rest, content.length].map((value) => bigEndian(value, 32));
+  const padding = Buffer.alloc((32 - (content.length % 32)) % 32);
+  return join(keccak_256(Buffer.from(signature)).subarray(0, 4), ...words, content, padding);
+}
+
+/** Returns the address of a key's account, with `0x`. */
+export function accountAddress({ point }: ChainKey): string {
+  return hex(keccak_256(point.subarray(1)).subarray(12));
+}
+
+/** Signs a transaction. Deterministic (RFC 6979). */
+export function signTransaction(
+  chain: ChainIdentity,
+  transaction: UnsignedTransaction,
+  key: ChainKey,
+): SignedTransaction {
+  return (isAir(chain) ? signTars : signRlp)(chain, transaction, key);
+}
+
+/** Gas price and limit, as in the Java SDK 2.9. A node applies the chain's own gas limit instead. */
+const gas = 30_000_000_000n;
+
+/** Signs a 2.9 transaction (FISCO-BCOS libethcore/Transaction.cpp: encodeRC2). */
+function signRlp(
+  { chainId, groupId }: ChainIdentity,
+  { nonce, blockLimit, to, input }: UnsignedTransaction,
+  key: ChainKey,
+): SignedTransaction {
+  const fields = [nonce, gas, gas, blockLimit, `0x${to}`, 0, input, Number(chainId), Number(groupId), ""];
+  const { r, s, recovery } = secp256k1.sign(keccak_256(RLP.encode(fields)), key.scalar);
+  const data = RLP.encode([...fields, 27 + recovery, r, s]);
+  return { data: hex(data), hash: hex(keccak_256(data)) };
+}
+
+/** Signs a 3.x transaction of version 0 (FISCO-BCOS bcos-tars-protocol, Transaction.tars). */
+function signTars(
+  { chainId, groupId }: ChainIdentity,
+  { nonce, blockLimit, to, input }: UnsignedTransaction,
+  key: ChainKey,
+): SignedTransaction {
+  const [chain, group, unique] = [String(chainId), String(groupId), String(nonce)];
+  const hash = keccak_256(join(bigEndian(0, 4), chain, group, bigEndian(blockLimit, 8), unique, to, input));
+  const signature = secp256k1.sign(hash, key.scalar);
+  const fields = join(
+    ...[tars.text(2, chain), tars.text(3, group), tars.integer(4, blockLimit)],
+    ...[tars.text(5, unique), tars.text(6, to), tars.bytes(7, input)],
+  );
+  const proof = join(signature.toBytes("compact"), [signature.recovery]);
+  const data = join(tars.struct(1, fields), tars.bytes(2, hash), tars.bytes(3, proof));
+  return { data: hex(data), hash: hex(hash) };
+}
+
+/** Encodes Tars fields. Each starts with one byte that holds its tag and its type. */
+const tars = {
+  head: (tag: number, type: number) => [(tag << 4) | type],
+  /** A positive integer, in the smallest signed type that holds it. */
+  integer(tag: number, value: number): Buffer {
+    const type = [2 ** 7, 2 ** 15, 2 ** 31, Infinity].findIndex((limit) => value < limit);
+    return join(tars.head(tag, type), bigEndian(value, 2 ** type));
+  },
+  /** ASCII text of up to 255 characters. */
+  text: (tag: number, value: string): Buffer => join(tars.head(tag, 6), [value.length], value),
+  bytes: (tag: number, value: Uint8Array): Buffer =>
+    join(tars.head(tag, 13), tars.head(0, 0), tars.integer(0, value.length), value),
+  struct: (tag: number, fields: Uint8Array): Buffer => join(tars.head(tag, 10), fields, tars.head(0, 11)),
+};
+
+function join(...parts: readonly (Uint8Array | string | readonly number[])[]): Buffer {
+  return Buffer.concat(parts.map((part) => Buffer.from(part)));
+}
+
+function bigEndian(value: number, bytes: number): Buffer {
+  return Buffer.from(value.toString(16).padStart(2 * bytes, "0"), "hex");
+}
+
+function hex(bytes: Uint8Array): string {
+  return `0x${Buffer.from(bytes).toString("hex")}`;
+}
