@@ -9,6 +9,7 @@ import { imageArchive } from "./archive.js";
 import { type ImageGroup, imageGroups, images } from "./catalog.js";
 import type { LabImage } from "./image.js";
 import { layerTar } from "./layer.js";
+import { readSavedImage, type SavedImage } from "./saved.js";
 
 const indexed = z.strictObject({
   name: z.string(),
@@ -77,7 +78,7 @@ export async function buildFabricImageSet(
   return relative(root, folder);
 }
 
-async function computeInputChecksum(image: LabImage): Promise<string> {
+async function computeInputChecksum(image: LabImage | SavedImage): Promise<string> {
   const common = ["archive.ts", "image.ts", "layer.ts"].map((file) =>
     checkoutPath("dev", "lab", "images", file),
   );
@@ -87,17 +88,18 @@ async function computeInputChecksum(image: LabImage): Promise<string> {
 /** Writes an image archive into a directory atomically. */
 async function writeImage(
   folder: string,
-  image: LabImage,
+  image: LabImage | SavedImage,
   onLine: (line: string) => void,
 ): Promise<IndexedImage> {
-  const { config, layers } = await image.content(onLine);
+  const { config, layers } =
+    "archive" in image ? await readSavedImage(image.archive) : await image.content(onLine);
   const tag = `${image.name}:${image.version}`;
   const file = `${image.name}.tar`;
   const archive = await imageArchive(
     tag,
     archOf(process.arch),
     config,
-    await Promise.all(layers.map(layerTar)),
+    await Promise.all(layers.map((layer) => (Buffer.isBuffer(layer) ? layer : layerTar(layer)))),
   );
   await writeFile(join(folder, `${file}.partial`), archive.tar);
   await rename(join(folder, `${file}.partial`), join(folder, file));

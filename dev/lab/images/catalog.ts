@@ -4,6 +4,7 @@ import { fabricPeer } from "./fabric-peer/image.js";
 import { fabricTools } from "./fabric-tools/image.js";
 import { fabricZookeeper } from "./fabric-zookeeper/image.js";
 import { fiscoBcos } from "./fisco-bcos/image.js";
+import { fiscoBcosAir } from "./fisco-bcos-air/image.js";
 import { fiscoConsole } from "./fisco-console/image.js";
 import type { LabImage } from "./image.js";
 import { mariadb } from "./mariadb/image.js";
@@ -13,6 +14,7 @@ import { nginx } from "./nginx/image.js";
 import { pause } from "./pause/image.js";
 import { redis } from "./redis/image.js";
 import { registry } from "./registry/image.js";
+import type { SavedImage } from "./saved.js";
 import { wefeStub } from "./wefe-stub/image.js";
 
 /**
@@ -24,15 +26,17 @@ export const imageGroups = {
   fabric: [registry, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer, fabricTools],
   /** FISCO BCOS stubs. */
   fisco: [registry, fiscoBcos, fiscoConsole],
+  /** A FISCO BCOS 3.x Air node: the stub, or the archive that `CONSORTIUM_FISCO3_IMAGE` names. */
+  fisco3: [registry, fiscoBcosAir],
   /** Images of the WeFe package fixture and its chain. */
   wefe: [registry, mariadb, mongo, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
   /** Images preloaded on the lab's Kubernetes nodes: Fabric and the pod sandbox. */
   kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
-} as const satisfies Readonly<Record<string, readonly LabImage[]>>;
+} as const satisfies Readonly<Record<string, readonly (LabImage | SavedImage)[]>>;
 export type ImageGroup = keyof typeof imageGroups;
 
 /** All lab images, without duplicates. */
-export const images: readonly LabImage[] = [...new Set<LabImage>(Object.values(imageGroups).flat())];
+export const images: readonly (LabImage | SavedImage)[] = [...new Set(Object.values(imageGroups).flat())];
 
 /** Parses a group name. @throws Error that lists the valid groups */
 export function imageGroupOf(name: string): ImageGroup {

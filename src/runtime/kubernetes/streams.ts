@@ -31,7 +31,15 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
   );
   const socket = await openWithTimeout(
     name,
-    new PortForward(config).portForward(to.cluster.namespace, name, [port], received, failed, sent),
+    // The library returns a function instead of a socket only if it is asked to retry.
+    new PortForward(config).portForward(
+      to.cluster.namespace,
+      name,
+      [port],
+      received,
+      failed,
+      sent,
+    ) as Promise<WebSocket>,
   );
   socket.once("close", () => stream.push(null));
   stream.once("end", () => stream.destroy()).once("close", () => socket.terminate());

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { build } from "esbuild";
 import { z } from "zod";
 import { ChannelClient } from "../../../dev/lab/stubs/fisco/channel-client.js";
-import { type CnsEntry, cnsAddress, encodeCnsCall } from "../../../dev/lab/stubs/fisco/cns.js";
+import { type CnsEntry, cnsAddress, encodeInsert } from "../../../dev/lab/stubs/fisco/cns.js";
 import { freePorts } from "../../../dev/lab/stubs/testing/chain.js";
 import { nodeBundle } from "../../../dev/tools/bundle.js";
 import { root } from "../../../src/cli/checkout.js";
@@ -118,7 +118,7 @@ export class LoopbackChain {
     const files = this.sdkFiles("union");
     const credentials = { key: files["sdk.key"], certificate: files["sdk.crt"], authority: files["ca.crt"] };
     const client = await ChannelClient.open(this.peers[0] ?? "", credentials, 1);
-    await client.send({ to: cnsAddress, data: encodeCnsCall({ method: "insert", ...entry }) }, 60);
+    await client.send({ to: cnsAddress, data: encodeInsert(entry) }, 60);
     client.close();
     await this.#untilAll("getBlockNumber", z.literal("0x1"));
   }

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
+import { Values } from "../fisco/abi.js";
 import { type ChannelClient, ReceiptTimeout } from "../fisco/channel-client.js";
-import { type CnsEntry, cnsAddress, encodeCnsCall } from "../fisco/cns.js";
-import { fromInt256, nameTaken } from "../fisco/ledger.js";
+import { type CnsEntry, cnsAddress, encodeInsert, nameTaken } from "../fisco/cns.js";
 
 /** The context of a console command. */
 export interface ConsoleContext {
@@ -66,18 +66,17 @@ async function deploy(
   if ((await client.names(name, version)).length > 0)
     return failure(nameTaken, "The contract name and version already exist");
   const deployed = await client.send(
-    { contract: name, data: `0x${Buffer.from(text).toString("hex")}` },
+    { to: "", data: `0x${Buffer.from(text).toString("hex")}` },
     receiptSeconds,
   );
-  const data = encodeCnsCall({
-    method: "insert",
+  const data = encodeInsert({
     name,
     version,
     address: deployed.contractAddress,
     abi: "[]",
   });
   const registered = await client.send({ to: cnsAddress, data }, receiptSeconds);
-  const code = fromInt256(registered.output);
+  const code = new Values(registered.output).number(0);
   if (code !== 1) return failure(code, "The contract name and version already exist");
   return (
     `transaction hash: ${deployed.transactionHash}\ncontract address: ${deployed.contractAddress}\n` +

@@ -1,11 +1,14 @@
 import { randomBytes } from "node:crypto";
 import { connect, type TLSSocket } from "node:tls";
 import { z } from "zod";
+import { encodeCall, hexOf, Values } from "./abi.js";
 import type { Credentials } from "./certificates.js";
-import { type CnsEntry, cnsAddress, decodeStrings, encodeCnsCall } from "./cns.js";
+import { type CnsEntry, cnsAddress, cnsMethods } from "./cns.js";
 import { encodeFrame, frameReader, kinds } from "./frames.js";
 import type { Transaction } from "./ledger.js";
 import { peerTls } from "./p2p.js";
+import { encodeTransaction } from "./rlp-transaction.js";
+import { accountOf } from "./signature.js";
 
 const response = z.object({
   result: z.unknown().optional(),
@@ -39,7 +42,7 @@ export class ChannelClient {
   readonly #socket: TLSSocket;
   readonly #waiting = new Map<string, (content: string) => void>();
   readonly #group: number;
-  readonly #account = `0x${randomBytes(20).toString("hex")}`;
+  readonly #privateKey = randomBytes(32);
   #failure: Error | undefined;
 
   private constructor(socket: TLSSocket, group: number) {
@@ -114,9 +117,18 @@ export class ChannelClient {
   }
 
   /** Sends a transaction and waits for its receipt. @throws ReceiptTimeout after `seconds` */
-  async send(content: Omit<Transaction, "from" | "nonce">, seconds: number): Promise<ReceiptResult> {
-    const signed = { ...content, from: this.#account, nonce: randomBytes(16).toString("hex") };
-    const raw = `0x${Buffer.from(JSON.stringify(signed)).toString("hex")}`;
+  async send(content: Pick<Transaction, "to" | "data">, seconds: number): Promise<ReceiptResult> {
+    const version = z.object({ "Chain Id": z.string() }).parse(await this.rpc("getClientVersion", []));
+    const raw = encodeTransaction(
+      {
+        ...content,
+        nonce: String(BigInt(hexOf(randomBytes(16)))),
+        blockLimit: Number(await this.rpc("getBlockNumber", [])) + 500,
+        chainId: Number(version["Chain Id"]),
+        groupId: this.#group,
+      },
+      this.#privateKey,
+    );
     const hash = z.string().parse(await this.rpc("sendRawTransaction", [raw]));
     const deadline = Date.now() + seconds * 1000;
     while (Date.now() < deadline) {
@@ -129,14 +141,14 @@ export class ChannelClient {
 
   /** Queries the name service. Entries are ordered from oldest to newest. */
   async names(name: string, version?: string): Promise<readonly CnsEntry[]> {
-    const data = encodeCnsCall(
-      version === undefined ? { method: "byName", name } : { method: "byNameAndVersion", name, version },
-    );
+    const data =
+      version === undefined
+        ? encodeCall(cnsMethods.byName, name)
+        : encodeCall(cnsMethods.byNameAndVersion, name, version);
     const { output } = callResult.parse(
-      await this.rpc("call", [{ from: this.#account, to: cnsAddress, value: "0x0", data }]),
+      await this.rpc("call", [{ from: accountOf(this.#privateKey), to: cnsAddress, value: "0x0", data }]),
     );
-    const [text = "[]"] = decodeStrings(output.slice(2), 1);
-    return cnsResult.parse(JSON.parse(text));
+    return cnsResult.parse(JSON.parse(new Values(output).text(0)));
   }
 
   #query(kind: number, content: string, seconds: number): Promise<string> {

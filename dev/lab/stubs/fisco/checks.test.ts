@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { type Issued, issue } from "../testing/certificates.js";
 import { configIni, genesis as genesisFile, writeChain } from "../testing/chain.js";
 import { nodeIdOf, requireCredentials } from "./certificates.js";
-import { genesisMismatch, parseGenesis } from "./genesis.js";
+import { parseGenesis } from "./genesis.js";
 import { groupConfig } from "./group-config.js";
 import { parseIni } from "./ini.js";
 import { readNode } from "./node.js";
@@ -89,10 +89,8 @@ test("the genesis marker covers all immutable settings, but not node order or th
     ["enable_free_storage=false", "enable_free_storage=true"],
   ] as const) {
     const other = of(genesisFile(sealers).replace(from, to));
-    expect(genesisMismatch(other, first.mark)).toContain("The Genesis Data is inconsistent");
+    expect(other.mark).not.toBe(first.mark);
   }
-  expect(genesisMismatch(first, first.mark)).toBeUndefined();
-  expect(genesisMismatch(first, undefined)).toBeUndefined();
 });
 
 test.each([
@@ -217,12 +215,6 @@ describe("the RSA channel", () => {
 
 test.each([
   ["a mismatched node.nodeid", "conf/node.nodeid", `${"0".repeat(128)}\n`, "not the id of conf/node.key"],
-  [
-    "a genesis without this node",
-    "conf/group.1.genesis",
-    genesisFile([String(a)]),
-    "is not listed in node.N",
-  ],
   ["no channel key", "conf/channel_cert/node.key", undefined, "conf/channel_cert/node.key: missing"],
   ["no group.1.ini", "conf/group.1.ini", undefined, "conf/group.1.ini: missing"],
 ])("a node directory with %s is rejected", async (_, file, text, message) => {

@@ -1,5 +1,7 @@
 import { sha256 } from "../../../../src/topology/sha256.js";
 import { type Ini, parseIni } from "./ini.js";
+import type { GenesisBlock } from "./ledger.js";
+import { shortNodeId } from "./log.js";
 import {
   flag,
   integerInRange,
@@ -29,17 +31,12 @@ const settings: Settings = {
   evm: { enable_free_storage: optional(flag) },
 };
 
-/** A group's genesis block, as defined by its file. */
-export interface Genesis {
+/** A group's genesis block, as defined by its file. The timestamp is part of the hash, but not of the marker. */
+export interface Genesis extends GenesisBlock {
   readonly groupId: number;
   /** Sorted sealer ids. A node's index is its position in this list. */
   readonly sealers: readonly string[];
   readonly maxTransactions: number;
-  readonly timeoutSeconds: number;
-  /** The immutable settings, without the timestamp. A node stores them at its first start and checks them later. */
-  readonly mark: string;
-  /** Hash of block 0. Includes the timestamp. */
-  readonly hash: string;
 }
 
 /** Parses group.N.genesis. @throws Error with one finding per line */
@@ -58,7 +55,6 @@ export function parseGenesis(name: string, file: string): Genesis {
     groupId,
     sealers: [...sealers].sort(),
     maxTransactions: Number(setting(ini, "consensus", "max_trans_num")),
-    timeoutSeconds: Number(setting(ini, "consensus", "consensus_timeout")),
     mark,
     hash: `0x${sha256(`${mark} ${setting(ini, "group", "timestamp")}`)}`,
   };
@@ -76,18 +72,4 @@ function genesisMarker(ini: Ini, sealers: readonly string[]): string {
     setting(ini, "tx", "gas_limit"),
     setting(ini, "consensus", "consensus_timeout"),
   ].join("-");
-}
-
-/** Returns an error message if the genesis differs from the marker stored at an earlier start. */
-export function genesisMismatch(genesis: Genesis, storedMarker: string | undefined): string | undefined {
-  if (storedMarker === undefined || storedMarker === genesis.mark) return undefined;
-  return (
-    `The Genesis Data is inconsistent with the initial Genesis Data: group.${genesis.groupId}.genesis was changed after ` +
-    `the first start\n  first start: ${storedMarker}\n  now:         ${genesis.mark}`
-  );
-}
-
-/** Abbreviates a node id for log lines. */
-export function shortNodeId(id: string): string {
-  return `${id.slice(0, 8)}...`;
 }

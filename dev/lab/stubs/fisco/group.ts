@@ -1,289 +1,298 @@
 import { z } from "zod";
-import { shortNodeId } from "./genesis.js";
-import { type Block, block, hashOf, type Ledger, seal, type Transaction, transaction } from "./ledger.js";
-import { proposer, quorumSize } from "./quorum.js";
+import { Agreement, agreementMessages } from "./agreement.js";
+import { type Block, block, type Ledger, seal, type Transaction, transaction } from "./ledger.js";
+import { type Level, shortNodeId } from "./log.js";
+import { isQuorum, sealersOf } from "./quorum.js";
+
+const status = z.strictObject({
+  type: z.literal("status"),
+  genesis: z.string(),
+  /** Settings that must match on all nodes. */
+  alike: z.string(),
+  number: z.int(),
+  hash: z.string(),
+  view: z.int(),
+  /** Whether the sender is a sealer that reaches a quorum. */
+  ready: z.boolean(),
+});
+export type Status = z.infer<typeof status>;
 
 /** Messages between the nodes of a group. */
 export const message = z.discriminatedUnion("type", [
-  z.strictObject({
-    type: z.literal("status"),
-    genesis: z.string(),
-    /** Settings that must match on all nodes. */
-    alike: z.string(),
-    number: z.int(),
-    hash: z.string(),
-    view: z.int(),
-  }),
-  z.strictObject({ type: z.literal("transaction"), transaction }),
-  z.strictObject({ type: z.literal("prepare"), block }),
-  z.strictObject({ type: z.literal("sign"), hash: z.string() }),
-  z.strictObject({ type: z.literal("commit"), block }),
+  status,
+  z.strictObject({ type: z.literal("transactions"), transactions: z.array(transaction) }),
+  z.strictObject({ type: z.literal("blocks"), blocks: z.array(block) }),
   z.strictObject({ type: z.literal("want"), from: z.int().min(1) }),
+  ...agreementMessages,
 ]);
 export type Message = z.infer<typeof message>;
 
-/** The node's identity, transport, logger and clock, which are injected into a group. */
+/** The node's identity, limits, transport, logger and clock, which are injected into a group. */
 export interface GroupContext {
   readonly nodeId: string;
   /** Settings that must match on all nodes; see src/topology/fisco/node.ts. */
   readonly alike: string;
+  readonly maxTransactions: number;
+  /** Minimum time between two blocks. */
+  readonly sealMs: number;
+  /** Sends a message, or drops it if the node is not connected. */
   send(to: string, message: Message): void;
-  log(level: "info" | "warning" | "error", text: string): void;
+  log(level: Level, text: string): void;
   /** Milliseconds since 1970. */
   now(): number;
 }
 
-/** The last reported status of a connected node. */
-interface Peer {
-  readonly number: number;
-  readonly hash: string;
-  readonly view: number;
-}
+/** The reason why a client's transaction is not admitted to the pool. */
+export type Refusal = "known" | "nonce in pool" | "nonce in ledger" | "block limit";
 
 /** Maximum number of blocks per batch to a lagging node. */
-const syncBatchSize = 50;
+const syncBatchSize = 200;
+/** A transaction's `blockLimit` may be at most this far above the height. */
+const maxBlockLimit = 1000;
+/** Upstream's default consensus timeout. A node that is silent for this long does not count towards a quorum. */
+export const timeoutMs = 3000;
 
 /**
- * A simplified model of a group's transaction pool, consensus and synchronisation. With a quorum, the first sealer
- * increments the view every second, or proposes a block if transactions are pending; the block commits once a quorum
- * has signed it. The observable behaviour matches upstream: an idle healthy chain has a constant height and an
- * increasing view, and without a quorum both are constant.
+ * The transaction pool, block synchronisation and consensus of a group, as far as 2.x and 3.x behave alike. Nodes send
+ * their status only to registered nodes, so an unregistered or removed node is connected but receives no blocks.
+ * The first sealer that reaches a quorum proposes. Subclasses derive the PBFT view that a client sees.
  */
-export class Group {
-  readonly #ledger: Ledger;
-  readonly #context: GroupContext;
-  readonly #connected = new Set<string>();
-  readonly #peers = new Map<string, Peer>();
-  readonly #pool = new Map<string, Transaction>();
-  /** The block that this node has signed but not committed. The node proposes it again before any new block. */
-  #signed: Block | undefined;
-  #proposal: { readonly block: Block; readonly signers: Set<string>; readonly since: number } | undefined;
-  #view = 1;
+export abstract class Group {
+  protected readonly ledger: Ledger;
+  protected readonly context: GroupContext;
+  readonly #agreement: Agreement;
+  readonly #peers = new Map<string, Status & { readonly at: number }>();
+  /** Pending transactions by nonce, oldest first. */
+  readonly #pool = new Map<string, { readonly content: Transaction; readonly at: number }>();
+  #committedAt = Number.NEGATIVE_INFINITY;
+  #wantedAt = Number.NEGATIVE_INFINITY;
+
+  abstract readonly view: number;
+  /** Called for each status of another node, including one with another genesis block. */
+  protected abstract onStatus(from: string, reported: Status): void;
+  /** Called after a block is stored. */
+  protected abstract onBlock(stored: Block): void;
 
   constructor(ledger: Ledger, context: GroupContext) {
-    this.#ledger = ledger;
-    this.#context = context;
+    this.ledger = ledger;
+    this.context = context;
+    this.#agreement = new Agreement(ledger, {
+      ...context,
+      nextBlock: () => this.#nextBlock(),
+      // Pending transactions make some sealer finish this height, even if the proposer fails or all nodes restart.
+      onSigned: (signed) => this.#admit(signed.transactions),
+      onDecided: (decided) => this.#decided(decided),
+    });
   }
 
-  get view(): number {
-    return this.#view;
-  }
-
+  /** Number of pending transactions. */
   get waiting(): number {
     return this.#pool.size;
   }
 
-  /** Nodes of the same group that are connected, by id. */
-  get peers(): ReadonlyMap<string, Peer> {
+  /** Milliseconds that the oldest pending transaction has waited since the last block. */
+  protected get stalledMs(): number {
+    const [oldest] = this.#pool.values();
+    return oldest ? this.context.now() - Math.max(oldest.at, this.#committedAt) : 0;
+  }
+
+  /** The last status of each connected node that is registered or ahead of this one. */
+  get peers(): ReadonlyMap<string, Status> {
     return this.#peers;
   }
 
-  /** Connected sealers, including this node. */
-  get liveSealers(): readonly string[] {
-    const observed = this.#seen();
-    return this.#ledger.genesis.sealers.filter((id) => observed.has(id));
+  /** Number and hash of the highest block of this node and its peers. */
+  get highest(): { readonly number: number; readonly hash: string } {
+    const known = [...this.#peers.values()];
+    return known.reduce((best, peer) => (peer.number > best.number ? peer : best), this.ledger.tip);
+  }
+
+  /** Position in the sealer list, or -1. */
+  get index(): number {
+    return sealersOf(this.ledger.members).indexOf(this.context.nodeId);
+  }
+
+  /** Whether this node is a sealer or an observer according to its own ledger. */
+  get registered(): boolean {
+    return this.ledger.members.has(this.context.nodeId);
+  }
+
+  /** Whether this node is a sealer that reaches a quorum. */
+  protected get ready(): boolean {
+    return this.index !== -1 && isQuorum(this.ledger.members, [this.context.nodeId, ...this.#responsive()]);
+  }
+
+  /** The sealer that proposes the next block, or undefined without a quorum. */
+  protected get proposer(): string | undefined {
+    const candidates = this.#responsive().filter((id) => {
+      const peer = this.#peers.get(id);
+      return peer?.ready && peer.number + 5 >= this.ledger.tip.number;
+    });
+    if (this.ready) candidates.push(this.context.nodeId);
+    return sealersOf(this.ledger.members).find((id) => candidates.includes(id));
   }
 
   connected(id: string): void {
-    this.#connected.add(id);
-    this.#context.send(id, this.#status());
-    for (const waiting of this.#pool.values())
-      this.#context.send(id, { type: "transaction", transaction: waiting });
+    if (this.registered && this.ledger.members.has(id)) this.context.send(id, this.#status());
   }
 
   disconnected(id: string): void {
-    this.#connected.delete(id);
     this.#peers.delete(id);
   }
 
-  /** Accepts a client transaction and broadcasts it. Returns its hash. */
-  submit(content: Transaction): string {
-    if (this.#admit(content)) this.#broadcast({ type: "transaction", transaction: content });
-    return hashOf(content);
+  /** Admits a client's transaction and sends it to the sealers. */
+  submit(content: Transaction): Refusal | undefined {
+    const pending = this.#pool.get(content.nonce)?.content;
+    if (pending) return pending.hash === content.hash ? "known" : "nonce in pool";
+    if (this.ledger.hasNonce(content.nonce)) return "nonce in ledger";
+    const ahead = content.blockLimit - this.ledger.tip.number;
+    if (ahead < 1 || ahead > maxBlockLimit) return "block limit";
+    this.#admit([content]);
+    this.#send(sealersOf(this.ledger.members), { type: "transactions", transactions: [content] });
+    return undefined;
   }
 
   receive(from: string, payload: Message): void {
-    if (payload.type === "status") this.#onStatus(from, payload);
-    if (payload.type === "status" || !this.#peers.has(from)) return;
-    if (payload.type === "transaction") this.#admit(payload.transaction);
-    if (payload.type === "prepare") this.#onPrepare(from, payload.block);
-    if (payload.type === "sign") this.#onSign(from, payload.hash);
-    if (payload.type === "commit") this.#onCommit(from, payload.block);
-    if (payload.type === "want")
-      for (const old of this.#ledger.from(payload.from, syncBatchSize))
-        this.#context.send(from, { type: "commit", block: old });
+    if (payload.type === "status") this.#receiveStatus(from, payload);
+    else if (payload.type === "transactions") this.#admit(payload.transactions);
+    else if (payload.type === "want") {
+      if (this.ledger.members.has(from))
+        this.context.send(from, {
+          type: "blocks",
+          blocks: [...this.ledger.from(payload.from, syncBatchSize)],
+        });
+    } else if (!this.#peers.has(from)) return;
+    else if (payload.type === "blocks") this.#receiveBlocks(from, payload.blocks);
+    else this.#agreement.receive(from, payload);
   }
 
-  /** Broadcasts this node's status, and increments the view if the chain is idle. Call once per second. */
+  /** Broadcasts this node's status and repeats messages that may be lost. Call once per second. */
   tick(): void {
-    this.#broadcast(this.#status());
-    const { sealers } = this.#ledger.genesis;
-    const first = proposer(sealers, this.#seen());
-    if (first === undefined) {
-      this.#proposal = undefined;
-      this.#context.log(
-        "warning",
-        `[g:${this.#groupId}][CONSENSUS][PBFT]ViewChangeWarning: not enough sealers,` +
-          `live=${this.liveSealers.length},needed=${quorumSize(sealers.length)},view=${this.#view}`,
-      );
-    } else if (first === this.#context.nodeId && !this.seal() && !this.#proposal) {
-      this.#raiseView(this.#view + 1);
-      this.#broadcast(this.#status());
-    }
+    if (!this.registered) return;
+    this.broadcastStatus();
+    this.#agreement.repeat();
+    const overdue = [...this.#pool.values()].filter(({ at }) => this.context.now() - at >= 1000);
+    const { proposer } = this;
+    if (proposer !== undefined && overdue.length > 0)
+      this.#send([proposer], { type: "transactions", transactions: overdue.map(({ content }) => content) });
   }
 
-  /** Proposes a block if this node is the proposer and transactions are pending. Returns whether it did. */
-  seal(): boolean {
-    const { timeoutSeconds, maxTransactions, sealers } = this.#ledger.genesis;
-    if (proposer(sealers, this.#seen()) !== this.#context.nodeId) return false;
-    if (this.#proposal && this.#context.now() - this.#proposal.since < timeoutSeconds * 1000) return false;
-    this.#proposal = undefined;
-    if (this.#signed && !this.#ledger.follows(this.#signed)) this.#signed = undefined;
-    const waiting = [...this.#pool.values()].slice(0, maxTransactions);
-    if (!this.#signed && waiting.length === 0) return false;
-    this.#propose(this.#signed ?? this.#sealed(waiting));
-    return true;
+  /** Starts agreement on a block if transactions are pending and this node is the proposer. */
+  seal(): void {
+    if (this.#pool.size === 0 || this.context.now() - this.#committedAt < this.context.sealMs) return;
+    if (this.proposer === this.context.nodeId) this.#agreement.start();
   }
 
-  #sealed(waiting: readonly Transaction[]): Block {
-    const { tip } = this.#ledger;
-    return seal(tip, this.#context.nodeId, this.#context.now(), waiting);
+  protected broadcastStatus(): void {
+    this.#send(this.ledger.members.keys(), this.#status());
   }
 
-  #propose(next: Block): void {
-    this.#proposal = { block: next, signers: new Set([this.#context.nodeId]), since: this.#context.now() };
-    this.#signed = next;
-    this.#context.log(
+  #nextBlock(): Block | undefined {
+    const { nodeId, maxTransactions, log, now } = this.context;
+    const pending = [...this.#pool.values()].slice(0, maxTransactions).map(({ content }) => content);
+    if (pending.length === 0) return undefined;
+    const next = seal(this.ledger.tip, nodeId, now(), pending);
+    log(
       "info",
-      `[g:${this.#groupId}][CONSENSUS][SEALER]++++++++++++++++ Generating seal on,blkNum=${next.number},` +
-        `tx=${next.transactions.length},nodeIdx=${this.#index},hash=${next.hash.slice(2, 10)}...`,
+      `[CONSENSUS][SEALER]++++++++++++++++ Generating seal on,blkNum=${next.number},tx=${pending.length},` +
+        `nodeIdx=${this.index},hash=${next.hash.slice(2, 10)}...`,
     );
-    this.#broadcast({ type: "prepare", block: next });
-    this.#commitWhenSigned();
+    return next;
   }
 
-  #onStatus(from: string, payload: Extract<Message, { type: "status" }>): void {
-    const { genesis } = this.#ledger;
+  #decided(next: Block): void {
+    // As upstream, a sealer learns of its own removal, because it takes part in that block. An observer does not.
+    const before = sealersOf(this.ledger.members);
+    this.#append([next]);
+    this.#send(new Set([...before, ...this.ledger.members.keys()]), { type: "blocks", blocks: [next] });
+    this.broadcastStatus();
+  }
+
+  #receiveStatus(from: string, reported: Status): void {
+    const { genesis, members, tip } = this.ledger;
     const problem =
-      payload.genesis !== genesis.hash
-        ? `genesisHash=${payload.genesis},own=${genesis.hash}`
-        : payload.alike !== this.#context.alike
-          ? `must-match settings ${payload.alike},own=${this.#context.alike}`
+      reported.genesis !== genesis.hash
+        ? `genesisHash=${reported.genesis},own=${genesis.hash}`
+        : reported.alike !== this.context.alike
+          ? `must-match settings ${reported.alike},own=${this.context.alike}`
           : undefined;
-    if (problem !== undefined) {
-      this.#context.log(
-        "error",
-        `[g:${this.#groupId}][SYNC] node does not belong to this group,nodeID=${shortNodeId(from)},${problem}`,
-      );
-      this.#peers.delete(from);
-      return;
-    }
     const known = this.#peers.has(from);
-    this.#peers.set(from, { number: payload.number, hash: payload.hash, view: payload.view });
-    // Reply with this node's status, because a new peer ignores other messages until it has verified the genesis hash.
-    if (!known) this.#context.send(from, this.#status());
-    if (payload.view > this.#view) this.#raiseView(payload.view);
-    if (payload.number > this.#ledger.tip.number)
-      this.#context.send(from, { type: "want", from: this.#ledger.tip.number + 1 });
-  }
-
-  #raiseView(view: number): void {
-    const [before, index] = [this.#view, this.#index];
-    this.#view = view;
-    if (index === -1) return;
-    const { number, hash } = this.#ledger.tip;
-    const group = `[g:${this.#groupId}][CONSENSUS]`;
-    const { sealers } = this.#ledger.genesis;
-    if ((number + before) % sealers.length === index)
-      this.#context.log(
-        "info",
-        `${group}[SEALER]++++++++++++++++ Generating seal on,blkNum=${number + 1},tx=0,nodeIdx=${index},hash=${hash.slice(2, 10)}...`,
+    if (problem === undefined && (members.has(from) || reported.number > tip.number)) {
+      this.#peers.set(from, { ...reported, at: this.context.now() });
+      // A removed node may be the only one with the block that removed it.
+      if (this.registered ? !known : reported.number < tip.number) this.context.send(from, this.#status());
+      if (reported.number > tip.number) this.#want(from);
+    } else this.#peers.delete(from);
+    if (problem !== undefined)
+      this.context.log(
+        "error",
+        `[SYNC] node does not belong to this group,nodeID=${shortNodeId(from)},${problem}`,
       );
-    else
-      this.#context.log(
+    this.onStatus(from, reported);
+  }
+
+  #receiveBlocks(from: string, blocks: readonly Block[]): void {
+    const fresh = blocks.filter(({ number }) => number > this.ledger.tip.number);
+    if (!fresh[0] || !this.ledger.follows(fresh[0])) return;
+    this.#append(fresh);
+    this.broadcastStatus();
+    this.#wantedAt = Number.NEGATIVE_INFINITY;
+    if ((this.#peers.get(from)?.number ?? 0) > this.ledger.tip.number) this.#want(from);
+  }
+
+  #want(from: string): void {
+    if (this.context.now() - this.#wantedAt < 1000) return;
+    this.#wantedAt = this.context.now();
+    this.context.send(from, { type: "want", from: this.ledger.tip.number + 1 });
+  }
+
+  #append(blocks: readonly Block[]): void {
+    this.ledger.append(blocks);
+    this.#agreement.advance();
+    this.#committedAt = this.context.now();
+    const { members, tip } = this.ledger;
+    for (const [nonce, { content }] of this.#pool) if (!this.#valid(content)) this.#pool.delete(nonce);
+    for (const [id, peer] of this.#peers)
+      if (!members.has(id) && peer.number <= tip.number) this.#peers.delete(id);
+    for (const next of blocks) {
+      this.context.log(
         "info",
-        `${group}addRawPrepare,height=${number + 1},reqIdx=${(number + before) % sealers.length},hash=${hash.slice(2, 10)}...,time=0`,
+        `[CONSENSUS][PBFT]^^^^^^^^Report,num=${next.number},sealerIdx=${sealersOf(members).indexOf(next.sealer)},` +
+          `hash=${next.hash.slice(2, 10)}...,next=${next.number + 1},tx=${next.transactions.length},nodeIdx=${this.index}`,
       );
-    this.#context.log(
-      "info",
-      `${group}[PBFT]checkTimeout Succ,view=${before},toView=${view},nodeIdx=${index},changeCycle=1,myNode=${shortNodeId(this.#context.nodeId)},timecost=0`,
-    );
-    this.#context.log(
-      "info",
-      `${group}[PBFT]checkAndChangeView: Reach consensus,org_view=${before},cur_changeCycle=1,curView=${before},view=${view}`,
-    );
+      this.onBlock(next);
+    }
   }
 
-  #onPrepare(from: string, next: Block): void {
-    if (!this.#ledger.follows(next) || proposer(this.#ledger.genesis.sealers, this.#seen()) !== from) return;
-    if (this.#index === -1) return;
-    this.#signed = next;
-    this.#context.send(from, { type: "sign", hash: next.hash });
+  #admit(transactions: readonly Transaction[]): void {
+    for (const content of transactions)
+      if (!this.#pool.has(content.nonce) && this.#valid(content))
+        this.#pool.set(content.nonce, { content, at: this.context.now() });
   }
 
-  #onSign(from: string, hash: string): void {
-    if (this.#proposal?.block.hash !== hash || !this.#ledger.genesis.sealers.includes(from)) return;
-    this.#proposal.signers.add(from);
-    this.#commitWhenSigned();
+  #valid({ nonce, blockLimit }: Transaction): boolean {
+    return !this.ledger.hasNonce(nonce) && blockLimit > this.ledger.tip.number;
   }
 
-  #commitWhenSigned(): void {
-    const proposal = this.#proposal;
-    if (!proposal || proposal.signers.size < quorumSize(this.#ledger.genesis.sealers.length)) return;
-    this.#proposal = undefined;
-    this.#append(proposal.block);
-    this.#broadcast({ type: "commit", block: proposal.block });
+  #responsive(): string[] {
+    return [...this.#peers].filter(([, { at }]) => this.context.now() - at <= timeoutMs).map(([id]) => id);
   }
 
-  #onCommit(from: string, next: Block): void {
-    if (this.#ledger.follows(next)) this.#append(next);
-    else if (next.number > this.#ledger.tip.number + 1)
-      this.#context.send(from, { type: "want", from: this.#ledger.tip.number + 1 });
+  #send(ids: Iterable<string>, payload: Message): void {
+    for (const id of ids) if (id !== this.context.nodeId) this.context.send(id, payload);
   }
 
-  #append(next: Block): void {
-    this.#ledger.append(next);
-    this.#signed = undefined;
-    for (const content of next.transactions) this.#pool.delete(hashOf(content));
-    this.#context.log(
-      "info",
-      `[g:${this.#groupId}][CONSENSUS][PBFT]^^^^^^^^Report,num=${next.number},sealerIdx=${this.#ledger.genesis.sealers.indexOf(next.sealer)},` +
-        `hash=${next.hash.slice(2, 10)}...,next=${next.number + 1},tx=${next.transactions.length},nodeIdx=${this.#index}`,
-    );
-  }
-
-  #admit(content: Transaction): boolean {
-    const hash = hashOf(content);
-    if (this.#pool.has(hash) || this.#ledger.receipt(hash)) return false;
-    this.#pool.set(hash, content);
-    return true;
-  }
-
-  #broadcast(payload: Message): void {
-    for (const id of this.#connected) this.#context.send(id, payload);
-  }
-
-  #status(): Message {
-    const { number, hash } = this.#ledger.tip;
+  #status(): Status {
+    const { genesis, tip } = this.ledger;
+    const { view, ready, context } = this;
     return {
       type: "status",
-      genesis: this.#ledger.genesis.hash,
-      alike: this.#context.alike,
-      number,
-      hash,
-      view: this.#view,
+      genesis: genesis.hash,
+      alike: context.alike,
+      number: tip.number,
+      hash: tip.hash,
+      view,
+      ready,
     };
-  }
-
-  #seen(): ReadonlySet<string> {
-    return new Set([this.#context.nodeId, ...this.#peers.keys()]);
-  }
-
-  get #groupId(): number {
-    return this.#ledger.genesis.groupId;
-  }
-
-  get #index(): number {
-    return this.#ledger.genesis.sealers.indexOf(this.#context.nodeId);
   }
 }

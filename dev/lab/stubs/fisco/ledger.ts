@@ -1,19 +1,19 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { sha256 } from "../../../../src/topology/sha256.js";
-import { type CnsEntry, cnsAddress, decodeCnsCall } from "./cns.js";
-import { type Genesis, genesisMismatch } from "./genesis.js";
+import { Journal } from "./journal.js";
+import type { Members } from "./quorum.js";
 
-/**
- * A stub transaction, which is unsigned JSON instead of upstream's signed RLP. A transaction that deploys a contract
- * has no `to`, and names the contract in `contract`.
- */
-export const transaction = z.strictObject({
+/** A decoded transaction. Only the node that receives it from a client verifies its signature. */
+export const transaction = z.object({
+  hash: z.string(),
   from: z.string(),
   nonce: z.string(),
-  to: z.string().optional(),
-  contract: z.string().optional(),
+  /** The transaction expires when the chain reaches this height. */
+  blockLimit: z.number(),
+  /** Empty if the transaction deploys a contract. */
+  to: z.string(),
   data: z.string(),
 });
 export type Transaction = z.infer<typeof transaction>;
@@ -29,26 +29,26 @@ export const block = z.strictObject({
 });
 export type Block = z.infer<typeof block>;
 
-/** The result of a transaction. */
-export interface Receipt {
-  readonly blockNumber: number;
-  readonly transactionHash: string;
-  /** Address of the deployed contract, otherwise zero. */
-  readonly contractAddress: string;
-  /** `0x0` on success. */
-  readonly status: string;
-  readonly output: string;
+/** The identity of block 0. */
+export interface GenesisBlock {
+  /** The immutable settings. A node stores them at its first start and checks them later. */
+  readonly mark: string;
+  readonly hash: string;
 }
 
-const zeroAddress = `0x${"0".repeat(40)}`;
-/** Status of a call to an address without a contract (`CallAddressError`). */
-export const noSuchContract = "0x1a";
-/** Result of inserting an existing name and version (upstream's CODE_ADDRESS_AND_VERSION_EXIST). */
-export const nameTaken = -51200;
+/** The state that results from a chain's transactions. It is rebuilt from the blocks at every start. */
+export interface State<Outcome> {
+  /** The nodes that agree on the next block. */
+  readonly members: Members;
+  execute(content: Transaction): Outcome;
+}
 
-/** Hashes a transaction's content. */
-export function hashOf(content: Transaction): string {
-  return `0x${sha256(JSON.stringify([content.from, content.nonce, content.to, content.contract, content.data]))}`;
+/** A committed transaction, its position and its result. */
+export interface Receipt<Outcome> {
+  readonly transaction: Transaction;
+  readonly block: Block;
+  readonly index: number;
+  readonly outcome: Outcome;
 }
 
 /** Seals transactions into a block on top of `parent`. */
@@ -65,42 +65,37 @@ export function seal(
     timestamp,
     transactions: [...transactions],
   };
-  return { ...content, hash: blockHash(content) };
-}
-
-/** Hashes a block's content. */
-function blockHash(content: Omit<Block, "hash">): string {
-  const hashes = content.transactions.map(hashOf);
-  return `0x${sha256(JSON.stringify([content.number, content.parent, content.sealer, content.timestamp, hashes]))}`;
+  const hashes = transactions.map(({ hash }) => hash);
+  return { ...content, hash: `0x${sha256(JSON.stringify({ ...content, transactions: hashes }))}` };
 }
 
 /** A group's blocks, stored in a directory, and the state derived from them. */
-export class Ledger {
-  readonly #file: string;
+export class Ledger<Outcome = unknown> {
+  readonly folder: string;
+  readonly genesis: GenesisBlock;
+  readonly #state: State<Outcome>;
+  readonly #journal: Journal;
   readonly #blocks: Block[] = [];
-  readonly #names: CnsEntry[] = [];
-  readonly #contracts = new Set<string>();
-  readonly #receipts = new Map<string, Receipt>();
-  readonly genesis: Genesis;
+  readonly #nonces = new Set<string>();
+  readonly #receipts = new Map<string, Receipt<Outcome>>();
 
   /**
-   * Opens or creates the ledger directory. If a crash truncated the last line of the block file, that line is dropped.
+   * Opens or creates the ledger directory.
    * @throws Error if the genesis changed since the first start, or the blocks are not consecutive
    */
-  constructor(folder: string, genesis: Genesis) {
+  constructor(folder: string, genesis: GenesisBlock, state: State<Outcome>) {
+    this.folder = folder;
     this.genesis = genesis;
-    const own = join(folder, `group${genesis.groupId}`);
-    mkdirSync(own, { recursive: true });
-    const markFile = join(own, "genesis.mark");
-    const storedMarker = existsSync(markFile) ? readFileSync(markFile, "utf8").trim() : undefined;
-    const problem = genesisMismatch(genesis, storedMarker);
-    if (problem !== undefined) throw new Error(problem);
-    if (storedMarker === undefined) writeFileSync(markFile, `${genesis.mark}\n`);
-    this.#file = join(own, "blocks");
-    const lines = existsSync(this.#file) ? readFileSync(this.#file, "utf8").split("\n") : [""];
-    const cut = lines.pop();
-    if (cut !== "") writeFileSync(this.#file, lines.map((line) => `${line}\n`).join(""));
-    for (const line of lines) this.#take(block.parse(JSON.parse(line)));
+    this.#state = state;
+    mkdirSync(folder, { recursive: true });
+    this.#journal = new Journal(join(folder, "blocks"));
+    const [mark, ...blocks] = this.#journal.recover();
+    if (mark === undefined) this.#journal.append([genesis.mark]);
+    else if (mark !== genesis.mark)
+      throw new Error(
+        `The Genesis Data is inconsistent with the initial Genesis Data\n  first start: ${mark}\n  now:         ${genesis.mark}`,
+      );
+    for (const stored of blocks) this.#take(block.parse(stored));
   }
 
   /** Number and hash of the newest block. */
@@ -108,17 +103,23 @@ export class Ledger {
     return this.#blocks.at(-1) ?? { number: 0, hash: this.genesis.hash };
   }
 
-  /** Checks whether a block extends the newest one. */
-  follows(next: Block): boolean {
-    return (
-      next.number === this.tip.number + 1 && next.parent === this.tip.hash && next.hash === blockHash(next)
-    );
+  get members(): Members {
+    return this.#state.members;
   }
 
-  /** Appends a block durably. @throws Error if it does not extend the newest block */
-  append(next: Block): void {
-    this.#take(next);
-    appendFileSync(this.#file, `${JSON.stringify(next)}\n`, { flush: true });
+  get receipts(): ReadonlyMap<string, Receipt<Outcome>> {
+    return this.#receipts;
+  }
+
+  /** Checks whether a block extends the newest one. */
+  follows(next: Block): boolean {
+    return next.number === this.tip.number + 1 && next.parent === this.tip.hash;
+  }
+
+  /** Appends blocks durably. @throws Error if one does not extend its predecessor */
+  append(blocks: readonly Block[]): void {
+    for (const next of blocks) this.#take(next);
+    this.#journal.append(blocks);
   }
 
   /** Returns up to `most` blocks, starting at `number`. */
@@ -126,64 +127,22 @@ export class Ledger {
     return this.#blocks.slice(number - 1, number - 1 + most);
   }
 
-  /** Returns a transaction's receipt, or undefined if it is not yet in a block. */
-  receipt(hash: string): Receipt | undefined {
-    return this.#receipts.get(hash);
+  /** Returns the hash of a block, or undefined if it does not exist. */
+  hashAt(number: number): string | undefined {
+    return number === 0 ? this.genesis.hash : this.#blocks[number - 1]?.hash;
   }
 
-  /** Returns name service entries in insertion order. */
-  names(name: string, version?: string): readonly CnsEntry[] {
-    return this.#names.filter(
-      (entry) => entry.name === name && (version === undefined || entry.version === version),
-    );
-  }
-
-  /** Checks whether a contract is deployed at the address. */
-  has(address: string): boolean {
-    return this.#contracts.has(address.toLowerCase());
+  hasNonce(nonce: string): boolean {
+    return this.#nonces.has(nonce);
   }
 
   #take(next: Block): void {
     if (!this.follows(next)) throw new Error(`block ${next.number} does not follow block ${this.tip.number}`);
     this.#blocks.push(next);
-    for (const content of next.transactions) {
-      const hash = hashOf(content);
-      this.#receipts.set(hash, {
-        blockNumber: next.number,
-        transactionHash: hash,
-        ...this.#execute(content, hash),
-      });
+    for (const [index, content] of next.transactions.entries()) {
+      this.#nonces.add(content.nonce);
+      const outcome = this.#state.execute(content);
+      this.#receipts.set(content.hash, { transaction: content, block: next, index, outcome });
     }
   }
-
-  #execute(content: Transaction, hash: string): Pick<Receipt, "contractAddress" | "status" | "output"> {
-    if (content.to === undefined) {
-      const contractAddress = `0x${sha256(hash).slice(0, 40)}`;
-      this.#contracts.add(contractAddress);
-      return { contractAddress, status: "0x0", output: "0x" };
-    }
-    const result = { contractAddress: zeroAddress, status: "0x0" };
-    if (content.to === cnsAddress) return { ...result, output: this.#insert(content.data) };
-    if (this.has(content.to)) return { ...result, output: "0x" };
-    return { ...result, status: noSuchContract, output: "0x" };
-  }
-
-  #insert(data: string): string {
-    const call = decodeCnsCall(data);
-    if (call?.method !== "insert") return int256(nameTaken);
-    if (this.names(call.name, call.version).length > 0) return int256(nameTaken);
-    const { name, version, address, abi } = call;
-    this.#names.push({ name, version, address, abi });
-    return int256(1);
-  }
-}
-
-/** Encodes a Solidity int256 as 0x-prefixed hex. */
-export function int256(value: number): string {
-  return `0x${BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, "0")}`;
-}
-
-/** Reads an int256. */
-export function fromInt256(hex: string): number {
-  return Number(BigInt.asIntN(256, BigInt(hex)));
 }

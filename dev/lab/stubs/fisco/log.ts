@@ -13,11 +13,16 @@ export function logFileName(at: Date): string {
   return `log_${at.getFullYear()}${zeroPad(at.getMonth() + 1)}${zeroPad(at.getDate())}${zeroPad(at.getHours())}.${zeroPad(at.getMinutes())}.log`;
 }
 
-/** Formats a line like FISCO BCOS 2.x: `level|time|[MODULE]text`. */
+/** Formats a line like FISCO BCOS: `level|time|[MODULE]text`. */
 export function logLine(level: Level, at: Date, text: string): string {
   const day = `${at.getFullYear()}-${zeroPad(at.getMonth() + 1)}-${zeroPad(at.getDate())}`;
   const time = `${zeroPad(at.getHours())}:${zeroPad(at.getMinutes())}:${zeroPad(at.getSeconds())}.${zeroPad(at.getMilliseconds(), 3)}000`;
   return `${level}|${day} ${time}|${text}\n`;
+}
+
+/** Abbreviates a node id for log lines. */
+export function shortNodeId(id: string): string {
+  return `${id.slice(0, 8)}...`;
 }
 
 /** A log that rotates hourly and by size. Like upstream, it never deletes files. */

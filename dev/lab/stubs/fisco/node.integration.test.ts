@@ -3,8 +3,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { writeChain } from "../testing/chain.js";
+import { encodeCall, precompiled, Values } from "./abi.js";
 import { ChannelClient, ReceiptTimeout } from "./channel-client.js";
-import { cnsAddress, encodeCnsCall } from "./cns.js";
+import { cnsAddress, encodeInsert } from "./cns.js";
 import { type RunningNode, readNode, startNode } from "./node.js";
 
 const running: RunningNode[] = [];
@@ -43,10 +44,9 @@ test.each(["rsa", "ec"] as const)(
     await until("the view increases", () => one.chain.group.view > view + 1);
     const peer = `127.0.0.1:${chain.nodes[0]?.ports.channel}`;
     const client = await ChannelClient.open(peer, credentials(chain.sdk), 1);
-    const deployed = await client.send({ contract: "HelloWorld", data: "0x00" }, 10);
+    const deployed = await client.send({ to: "", data: "0x00" }, 10);
     expect(deployed.status).toBe("0x0");
-    const data = encodeCnsCall({
-      method: "insert",
+    const data = encodeInsert({
       name: "HelloWorld",
       version: "1.0",
       address: deployed.contractAddress,
@@ -78,7 +78,7 @@ test("with one of two nodes down, the view does not advance and a transaction ge
     credentials(chain.sdk),
     1,
   );
-  await expect(client.send({ contract: "HelloWorld", data: "0x00" }, 3)).rejects.toThrow(ReceiptTimeout);
+  await expect(client.send({ to: "", data: "0x00" }, 3)).rejects.toThrow(ReceiptTimeout);
   expect(node.chain.group.view).toBe(1);
   expect(await client.rpc("getBlockNumber", [])).toBe("0x0");
   client.close();
@@ -113,13 +113,64 @@ test("a node that was down catches up, and its data survives a restart", async (
     credentials(chain.sdk),
     1,
   );
-  await client.send({ contract: "One", data: "0x00" }, 10);
+  await client.send({ to: "", data: "0x00" }, 10);
   client.close();
   const late = await start(chain.nodes[3] ?? never());
   await until("the late node has the block", () => late.chain.ledger.tip.number === 1);
   for (const node of running.splice(0)) node.stop();
   const again = await start(chain.nodes[3] ?? never());
   expect(again.chain.ledger.tip.number).toBe(1);
+});
+
+test("a node that the genesis file does not list answers group requests only while it is registered", async () => {
+  const chain = await writeChain(folder(), [[], [0]], "rsa", 1);
+  const [first, second] = [chain.nodes[0] ?? never(), chain.nodes[1] ?? never()];
+  const [sealer, joiner] = [await start(first), await start(second)];
+  const open = ({ ports }: typeof first) =>
+    ChannelClient.open(`127.0.0.1:${ports.channel}`, credentials(chain.sdk), 1);
+  const [client, late] = [await open(first), await open(second)];
+  const change = async (method: string, id: string) => {
+    const { output } = await client.send(
+      { to: precompiled(0x1003), data: encodeCall(`${method}(string)`, id) },
+      10,
+    );
+    return new Values(output).number(0);
+  };
+  const inSync = () => until("in sync", () => joiner.chain.ledger.tip.hash === sealer.chain.ledger.tip.hash);
+  const refusal = "Don't send request to this node who doesn't belong to the group (-40009)";
+
+  await expect(late.rpc("getBlockNumber", [])).rejects.toThrow(refusal);
+  expect(await late.rpc("getNodeInfo", [])).toMatchObject({
+    NodeID: second.id,
+    Agency: "agencyA",
+    Node: "node1",
+  });
+  expect([
+    await change("remove", first.id),
+    await change("addObserver", "ab"),
+    await change("remove", second.id),
+  ]).toEqual([-51101, -51100, 0]);
+  expect(await late.rpc("getPeers", [])).toMatchObject([{ NodeID: first.id }]);
+  expect(joiner.chain.ledger.tip.number).toBe(0);
+
+  expect(await change("addObserver", second.id)).toBe(1);
+  await inSync();
+  expect(await late.rpc("getObserverList", [])).toEqual([second.id]);
+  expect(await change("addSealer", second.id)).toBe(1);
+  await inSync();
+  expect(await late.rpc("getSealerList", [])).toEqual([first.id, second.id].sort());
+  expect(
+    await late.send({ to: precompiled(0x5006), data: encodeCall("keccak256Hash(bytes)", "") }, 10),
+  ).toMatchObject({
+    status: "0x0",
+    output: "0xc5d2460186f7233c927e7db2dcc703c0e500b653ca82273b7bfad8045d85a470",
+  });
+
+  expect(await change("remove", second.id)).toBe(1);
+  await inSync();
+  await expect(late.rpc("getSyncStatus", [])).rejects.toThrow(refusal);
+  client.close();
+  late.close();
 });
 
 test("two nodes that dial each other simultaneously lose both sessions (WeFe deployment manual, 7.4)", async () => {

@@ -1,15 +1,19 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { readdirSync } from "node:fs";
+import { createServer } from "node:http";
+import { join } from "node:path";
 import { type Credentials, nodeIdOf, requireCredentials, requireNodeKey } from "./certificates.js";
 import { openChannel } from "./channel.js";
+import { credentials, optionalFile, read } from "./files.js";
 import { type Genesis, parseGenesis } from "./genesis.js";
-import { Group } from "./group.js";
 import { groupConfig } from "./group-config.js";
+import { postHandler } from "./json-rpc.js";
 import { Ledger } from "./ledger.js";
 import { Log } from "./log.js";
 import { type NodeConfig, nodeConfig, simulatedVersion } from "./node-config.js";
-import { listening, Peers } from "./p2p.js";
-import { type Chain, handleRpcRequest, rpcServer } from "./rpc.js";
+import { type Dialling, listening, Peers } from "./p2p.js";
+import { type Chain, handleRpcRequest } from "./rpc.js";
+import { Contracts } from "./state.js";
+import { RotatingGroup } from "./views.js";
 
 /** The validated files that a node reads at startup. */
 export interface NodeFiles {
@@ -57,8 +61,6 @@ export function readNode(folder: string, configFile: string, now: Date): NodeFil
   const channelLeaf =
     config.channelKeys === "ec" ? leaf : requireCredentials({ names: channelNames, ...channel }, "rsa", now);
   const { genesis, alike } = readGroup(folder, config);
-  if (!genesis.sealers.includes(nodeId))
-    throw new Error(`group.${genesis.groupId}.genesis: this node's id ${nodeId} is not listed in node.N`);
   return { config, genesis, alike, nodeId, peer, channel, channelIssuer: channelLeaf.issuer };
 }
 
@@ -78,31 +80,6 @@ function readGroup(
   };
 }
 
-function credentials(
-  folder: string,
-  names: { key: string; certificate: string; authority: string },
-): Credentials {
-  return {
-    key: read(folder, names.key),
-    certificate: read(folder, names.certificate),
-    authority: read(folder, names.authority),
-  };
-}
-
-function read(folder: string, path: string): string {
-  const text = optionalFile(folder, path);
-  if (text === undefined) throw new Error(`${path}: missing`);
-  return text;
-}
-
-function optionalFile(folder: string, path: string): string | undefined {
-  try {
-    return readFileSync(resolve(folder, path), "utf8");
-  } catch {
-    return undefined;
-  }
-}
-
 /** A running node. */
 export interface RunningNode {
   readonly chain: Chain;
@@ -111,23 +88,22 @@ export interface RunningNode {
 }
 
 /** Opens the ledger and the three ports. @throws Error if the data belongs to another chain or a port is in use */
-export async function startNode(
-  folder: string,
-  files: NodeFiles,
-  dialling: "at once" | "together",
-): Promise<RunningNode> {
+export async function startNode(folder: string, files: NodeFiles, dialling: Dialling): Promise<RunningNode> {
   const { config, genesis, nodeId } = files;
   const log = new Log(join(folder, config.log.path), config.log.level, config.log.maxBytes);
-  const ledger = new Ledger(join(folder, config.dataPath), genesis);
+  const contracts = new Contracts(genesis.sealers);
+  const ledger = new Ledger(join(folder, config.dataPath, `group${genesis.groupId}`), genesis, contracts);
   log.write(
     "info",
     `[INITIALIZER]FISCO-BCOS ${simulatedVersion} stub,nodeID=${nodeId},group=${genesis.groupId},number=${ledger.tip.number}`,
   );
-  const group: Group = new Group(ledger, {
+  const group = new RotatingGroup(ledger, {
     nodeId,
     alike: files.alike,
+    maxTransactions: genesis.maxTransactions,
+    sealMs: 0,
     send: (to, payload) => peers.send(to, payload),
-    log: (level, text) => log.write(level, text),
+    log: (level, text) => log.write(level, `[g:${genesis.groupId}]${text}`),
     now: Date.now,
   });
   const peers: Peers = new Peers({
@@ -136,18 +112,10 @@ export async function startNode(
     nodeId,
     log,
     dialling,
-    onConnected: (id) => group.connected(id),
-    onDisconnected: (id) => group.disconnected(id),
-    onMessage: (from, payload) => group.receive(from, payload),
-  });
-  const chain: Chain = {
-    nodeId,
-    chainId: config.chainId,
-    supportedVersion: config.supportedVersion,
-    ledger,
     group,
-    sessions: () => peers.sessions,
-  };
+    identify: (key) => nodeIdOf("peer certificate", key),
+  });
+  const chain: Chain = { ...files, ledger, contracts, group, sessions: () => peers.sessions };
   const channel = await openChannel({
     listen: config.channel,
     credentials: files.channel,
@@ -155,14 +123,17 @@ export async function startNode(
     log,
     answer: (request) => handleRpcRequest(chain, request),
   });
-  const rpc = rpcServer(chain, (line) => log.write("info", line));
+  const rpc = createServer(
+    postHandler((request) => {
+      log.write("info", `[RPC][${/"method"\s*:\s*"(\w+)"/.exec(request)?.[1] ?? "?"}]request`);
+      return handleRpcRequest(chain, request);
+    }),
+  );
   await listening(rpc, config.rpc, "rpc.jsonrpc_listen_port");
   await peers.start();
-  const timers = [setInterval(() => group.tick(), 1000), setInterval(() => group.seal(), 100)];
   return {
     chain,
     stop() {
-      for (const timer of timers) clearInterval(timer);
       peers.stop();
       channel.close();
       rpc.closeAllConnections();

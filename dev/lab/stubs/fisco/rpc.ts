@@ -1,29 +1,28 @@
-import { createServer, type Server } from "node:http";
+import { X509Certificate } from "node:crypto";
 import { z } from "zod";
-import { cnsAddress, decodeCnsCall, encodeStrings } from "./cns.js";
-import type { Group } from "./group.js";
-import { type Ledger, noSuchContract, transaction } from "./ledger.js";
-import { simulatedVersion } from "./node-config.js";
+import { precompiled } from "./abi.js";
+import { type Credentials, commonName } from "./certificates.js";
+import type { Genesis } from "./genesis.js";
+import type { Refusal } from "./group.js";
+import { parsed, RpcError } from "./json-rpc.js";
+import type { Ledger } from "./ledger.js";
+import { type NodeConfig, simulatedVersion } from "./node-config.js";
 import type { Session } from "./p2p.js";
-import { toleratedFailures } from "./quorum.js";
+import { isQuorum, observersOf, sealersOf, toleratedFailures } from "./quorum.js";
+import { decodeTransaction } from "./rlp-transaction.js";
+import { type Contracts, type Outcome, statuses } from "./state.js";
+import type { RotatingGroup } from "./views.js";
 
 /** The node state that RPC methods read. */
 export interface Chain {
   readonly nodeId: string;
-  readonly chainId: number;
-  readonly supportedVersion: string;
-  readonly ledger: Ledger;
-  readonly group: Group;
+  readonly config: NodeConfig;
+  readonly genesis: Genesis;
+  readonly peer: Credentials;
+  readonly ledger: Ledger<Outcome>;
+  readonly contracts: Contracts;
+  readonly group: RotatingGroup;
   readonly sessions: () => readonly Session[];
-}
-
-/** A JSON-RPC error response. */
-class RpcError extends Error {
-  readonly code: number;
-  constructor(code: number, message: string) {
-    super(message);
-    this.code = code;
-  }
 }
 
 const request = z.object({
@@ -37,76 +36,107 @@ const hex = (value: number) => `0x${value.toString(16)}`;
 
 type Method = (chain: Chain, params: readonly unknown[]) => unknown;
 
-/** Methods that do not take a group id as their first parameter. */
+/** Methods that do not check the group id, and that an unregistered node answers. */
 const nodeMethods: Readonly<Record<string, Method>> = {
   getClientVersion: (chain) => ({
     "Build Time": "",
     "Build Type": "stub",
-    "Chain Id": String(chain.chainId),
+    "Chain Id": String(chain.config.chainId),
     "FISCO-BCOS Version": `${simulatedVersion}-stand-in`,
     "Git Branch": "",
     "Git Commit Hash": "",
-    "Supported Version": chain.supportedVersion,
+    "Supported Version": chain.config.supportedVersion,
   }),
-  getGroupList: (chain) => [chain.ledger.genesis.groupId],
+  getGroupList: ({ group, genesis }) => (group.registered ? [genesis.groupId] : []),
+  getNodeInfo: ({ nodeId, config, peer }) => {
+    const { issuer, subject } = new X509Certificate(peer.certificate);
+    const endpoint = `${config.p2p.ip}:${config.p2p.port}`;
+    return describe({ id: nodeId, endpoint, agency: commonName(issuer), node: commonName(subject) });
+  },
+  getNodeIDList: (chain) => [chain.nodeId, ...chain.sessions().map(({ id }) => id)],
+  getPeers: (chain) => chain.sessions().map(describe),
 };
+
+function describe({ id, endpoint, agency, node }: Session) {
+  return { Agency: agency, IPAndPort: endpoint, Node: node, NodeID: id, Topic: [] };
+}
 
 /** Group methods. The first parameter is the group id, which the caller validates. */
 const groupMethods: Readonly<Record<string, Method>> = {
   getBlockNumber: ({ ledger }) => hex(ledger.tip.number),
   getPbftView: ({ group }) => hex(group.view),
-  getSealerList: ({ ledger }) => ledger.genesis.sealers,
-  getObserverList: () => [],
-  getNodeIDList: (chain) => [chain.nodeId, ...chain.sessions().map(({ id }) => id)],
-  getGroupPeers: ({ ledger }) => ledger.genesis.sealers,
-  getPeers: (chain) =>
-    chain.sessions().map(({ id, endpoint, agency, node }) => ({
-      Agency: agency,
-      IPAndPort: endpoint,
-      Node: node,
-      NodeID: id,
-      Topic: [],
-    })),
+  getSealerList: ({ ledger }) => sealersOf(ledger.members),
+  getObserverList: ({ ledger }) => observersOf(ledger.members),
+  getGroupPeers: ({ ledger }) => [...sealersOf(ledger.members), ...observersOf(ledger.members)],
   getSyncStatus,
   getConsensusStatus,
   getPendingTxSize: ({ group }) => hex(group.waiting),
   getBlockHashByNumber: ({ ledger }, [desired]) => {
-    const number = Number(desired);
-    if (number === 0) return ledger.genesis.hash;
-    const found = Number.isInteger(number) ? ledger.from(number, 1)[0] : undefined;
-    if (!found) throw new RpcError(-40005, "BlockNumber does not exist");
-    return found.hash;
+    const found = ledger.hashAt(Number(desired));
+    if (found === undefined) throw new RpcError(-40004, "BlockNumber does not exist");
+    return found;
   },
   getTotalTransactionCount: ({ ledger }) => ({
     blockNumber: hex(ledger.tip.number),
-    failedTxSum: "0x0",
-    txSum: hex(ledger.from(1, ledger.tip.number).reduce((sum, block) => sum + block.transactions.length, 0)),
+    failedTxSum: hex([...ledger.receipts.values()].filter(({ outcome }) => outcome.status !== "None").length),
+    txSum: hex(ledger.receipts.size),
   }),
-  sendRawTransaction: ({ group }, [raw]) => {
-    const read = transaction.safeParse(parsed(Buffer.from(String(raw).slice(2), "hex").toString("utf8")));
-    if (!read.success)
-      throw new RpcError(-40009, "Invalid transaction: the stub accepts only the stub SDK's transactions");
-    return group.submit(read.data);
-  },
-  getTransactionReceipt: ({ ledger }, [hash]) => {
-    const receipt = ledger.receipt(String(hash));
-    return receipt ? { ...receipt, blockNumber: hex(receipt.blockNumber) } : null;
-  },
-  call: (chain, [argument]) => {
+  sendRawTransaction,
+  getTransactionReceipt,
+  call: ({ ledger, contracts }, [argument]) => {
     const { to, data } = callArgument.parse(argument);
-    const currentBlockNumber = hex(chain.ledger.tip.number);
-    if (to.toLowerCase() !== cnsAddress)
-      return { currentBlockNumber, output: "0x", status: chain.ledger.has(to) ? "0x0" : noSuchContract };
-    const call = decodeCnsCall(data);
-    if (call === undefined || call.method === "insert")
-      return { currentBlockNumber, output: "0x", status: "0x0" };
-    const found = chain.ledger.names(
-      call.name,
-      call.method === "byNameAndVersion" ? call.version : undefined,
-    );
-    return { currentBlockNumber, output: `0x${encodeStrings([JSON.stringify(found)])}`, status: "0x0" };
+    const { status, output } = contracts.call(to.toLowerCase(), data);
+    return { currentBlockNumber: hex(ledger.tip.number), output, status: statuses[status] };
   },
 };
+
+/** Upstream's names of the reasons to refuse a transaction (libtxpool/TxPool.cpp). */
+const refusals: Readonly<Record<Refusal, string>> = {
+  known: "TransactionAlreadyKown",
+  "nonce in pool": "TxPoolNonceCheckFail",
+  "nonce in ledger": "TransactionNonceCheckFail",
+  "block limit": "BlockLimitCheckFailed",
+};
+
+function sendRawTransaction({ group, config, genesis }: Chain, [raw]: readonly unknown[]): string {
+  const refused = (reason: string) => new RpcError(-32603, `INTERNAL_ERROR: : ${reason}`);
+  let decoded: ReturnType<typeof decodeTransaction>;
+  try {
+    decoded = decodeTransaction(String(raw));
+  } catch (error) {
+    throw refused(`invalid rc2 transaction format, ${error instanceof Error ? error.message : error}`);
+  }
+  const { chainId, groupId, ...content } = decoded;
+  if (chainId !== config.chainId) throw refused("InvalidChainId");
+  if (groupId !== genesis.groupId) throw refused("InvalidGroupId");
+  const refusal = group.submit(content);
+  if (refusal) throw refused(refusals[refusal]);
+  return content.hash;
+}
+
+function getTransactionReceipt({ ledger }: Chain, [hash]: readonly unknown[]) {
+  const receipt = ledger.receipts.get(String(hash));
+  if (!receipt) return null;
+  const { transaction, block, index, outcome } = receipt;
+  return {
+    blockHash: block.hash,
+    blockNumber: hex(block.number),
+    contractAddress: outcome.contractAddress ?? precompiled(0),
+    from: transaction.from,
+    gasUsed: "0x0",
+    input: transaction.data,
+    logs: [],
+    logsBloom: `0x${"0".repeat(512)}`,
+    output: outcome.output,
+    remainGas: "0x0",
+    root: `0x${"0".repeat(64)}`,
+    status: statuses[outcome.status],
+    statusMsg: outcome.status,
+    to: transaction.to || precompiled(0),
+    transactionHash: transaction.hash,
+    transactionIndex: hex(index),
+  };
+}
 
 function getSyncStatus({ nodeId, ledger, group }: Chain) {
   const { number, hash } = ledger.tip;
@@ -116,13 +146,13 @@ function getSyncStatus({ nodeId, ledger, group }: Chain) {
     latestHash: peer.hash,
     nodeId: id,
   }));
-  const highest = Math.max(number, ...peers.map(({ blockNumber }) => blockNumber));
+  const { highest } = group;
   return {
     blockNumber: number,
     genesisHash: ledger.genesis.hash,
-    isSyncing: highest > number,
-    knownHighestNumber: highest,
-    knownLatestHash: peers.find(({ blockNumber }) => blockNumber === highest)?.latestHash ?? hash,
+    isSyncing: highest.number > number,
+    knownHighestNumber: highest.number,
+    knownLatestHash: highest.hash,
     latestHash: hash,
     nodeId,
     peers,
@@ -131,11 +161,11 @@ function getSyncStatus({ nodeId, ledger, group }: Chain) {
   };
 }
 
-function getConsensusStatus({ nodeId, ledger, group }: Chain) {
-  const { sealers, groupId } = ledger.genesis;
+function getConsensusStatus({ nodeId, ledger, group, genesis: { groupId } }: Chain) {
+  const sealers = sealersOf(ledger.members);
   const { number, hash } = ledger.tip;
   const live = group.liveSealers;
-  const stuck = live.length < sealers.length - toleratedFailures(sealers.length);
+  const stuck = !isQuorum(ledger.members, live);
   return [
     {
       accountType: sealers.includes(nodeId) ? 1 : 0,
@@ -177,33 +207,12 @@ export function handleRpcRequest(chain: Chain, text: string): string {
         "METHOD_NOT_FOUND: The method being requested is not available on this server",
       );
     const [group, ...rest] = params;
-    if (group !== chain.ledger.genesis.groupId) throw new RpcError(-40001, "GroupID does not exist");
+    if (group !== chain.genesis.groupId) throw new RpcError(-40001, "GroupID does not exist");
+    // Upstream's Rpc::checkRequest, which getPendingTxSize does not call.
+    if (!chain.group.registered && method !== "getPendingTxSize")
+      throw new RpcError(-40009, "Don't send request to this node who doesn't belong to the group");
     return JSON.stringify({ id, jsonrpc: "2.0", result: inGroup(chain, rest) });
   } catch (error) {
-    const known = error instanceof RpcError ? error : new RpcError(-32602, "INVALID_PARAMS");
-    return JSON.stringify({ error: { code: known.code, message: known.message }, id, jsonrpc: "2.0" });
-  }
-}
-
-/** Creates the JSON-RPC server: plain HTTP, POST on any path. */
-export function rpcServer(chain: Chain, log: (line: string) => void): Server {
-  return createServer((incoming, outgoing) => {
-    const pieces: Buffer[] = [];
-    incoming.on("data", (piece: Buffer) => pieces.push(piece));
-    incoming.on("end", () => {
-      const text = Buffer.concat(pieces).toString("utf8");
-      log(`[RPC][${/"method"\s*:\s*"(\w+)"/.exec(text)?.[1] ?? "?"}]request`);
-      const body = incoming.method === "POST" ? handleRpcRequest(chain, text) : "";
-      outgoing.writeHead(incoming.method === "POST" ? 200 : 405, { "content-type": "application/json" });
-      outgoing.end(body);
-    });
-  });
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
+    return (error instanceof RpcError ? error : new RpcError(-32602, "INVALID_PARAMS")).response(id);
   }
 }

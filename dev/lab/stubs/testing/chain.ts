@@ -29,11 +29,13 @@ const base = 1_700_000_000_000;
 /**
  * Writes a chain's directories.
  * @param links for each node, the indexes of the nodes it dials
+ * @param sealers the genesis file lists this many of the first nodes
  */
 export async function writeChain(
   root: string,
   links: readonly (readonly number[])[],
   channel: "rsa" | "ec" = "rsa",
+  sealers = links.length,
 ): Promise<TestChain> {
   const ca = issue({ commonName: "chain", unit: "chain", kind: "ec", ca: true });
   const agency = issue({ commonName: "agencyA", unit: "agency", kind: "ec", ca: true, issuer: ca });
@@ -61,7 +63,7 @@ export async function writeChain(
       "config.ini",
       configIni(node, links[index]?.map((to) => nodes[to]?.ports.p2p ?? 0) ?? [], channel),
     );
-    write(node.folder, "conf/group.1.genesis", genesis(ids));
+    write(node.folder, "conf/group.1.genesis", genesis(ids.slice(0, sealers)));
     write(node.folder, "conf/group.1.ini", "[storage]\ntype=rocksdb\n[tx_pool]\nlimit=150000\n");
     write(node.folder, "conf/ca.crt", ca.pem);
     write(node.folder, "conf/node.crt", own.pem + agency.pem);

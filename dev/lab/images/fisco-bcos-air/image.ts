@@ -1,0 +1,56 @@
+import { resolve } from "node:path";
+import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { baseEntries } from "../base.js";
+import { type LabImage, searchPath } from "../image.js";
+import { nodeEntries, nodeInputs } from "../node.js";
+import { programEntry } from "../program.js";
+import type { SavedImage } from "../saved.js";
+import { stubLabels } from "../stub.js";
+
+const [name, version] = ["fisco-bcos-air", "3.2.0"];
+
+/** Path of the node's program, as in upstream's image. */
+export const program = "/usr/local/bin/fisco-bcos";
+
+const stub: LabImage = {
+  name,
+  version,
+  inputs: [
+    checkoutPath("dev", "lab", "images", "fisco-bcos-air", "image.ts"),
+    checkoutPath("dev", "lab", "images", "stub.ts"),
+    checkoutPath("dev", "lab", "stubs", "fisco"),
+    checkoutPath("dev", "lab", "stubs", "fisco-air"),
+    ...nodeInputs,
+  ],
+  async content(onLine) {
+    return {
+      config: {
+        env: [searchPath],
+        entrypoint: [program],
+        command: ["--version"],
+        ports: ["30300/tcp", "20200/tcp"],
+        labels: stubLabels(name, `fiscoorg/fiscobcos:v${version}`, version),
+      },
+      layers: [
+        await baseEntries(),
+        await nodeEntries(onLine),
+        [
+          await programEntry("/usr/local/lib/fisco-bcos.mjs", "dev/lab/stubs/fisco-air/main.ts"),
+          {
+            kind: "file",
+            path: program,
+            mode: 0o755,
+            content: '#!/bin/sh\nexec node /usr/local/lib/fisco-bcos.mjs "$@"\n',
+          },
+        ],
+      ],
+    };
+  },
+};
+
+const archive = process.env.CONSORTIUM_FISCO3_IMAGE;
+
+/** The stub, or the image in the archive that `CONSORTIUM_FISCO3_IMAGE` names. See README.md in this directory. */
+export const fiscoBcosAir: LabImage | SavedImage = archive
+  ? { name, version, inputs: [resolve(archive)], archive: resolve(archive) }
+  : stub;

@@ -1,0 +1,102 @@
+import { EventEmitter } from "node:events";
+import { Group, type GroupContext, type Status, timeoutMs } from "../fisco/group.js";
+import type { Block, Ledger } from "../fisco/ledger.js";
+import { isQuorum, sealersOf } from "../fisco/quorum.js";
+
+/**
+ * A 3.x group. The view changes only if a leader fails to propose, so an idle chain has a constant view and no timeout,
+ * even without a quorum. A node starts with a timeout, which ends when a quorum agrees on a view.
+ */
+export class AirGroup extends Group {
+  view = 0;
+  timedOut = true;
+  /** Number of timeouts since the last view change. */
+  changeCycle = 0;
+  /** Emits `block` with the number of each stored block, and the hash of each of its transactions. */
+  readonly events = new EventEmitter();
+  readonly #leaderPeriod: number;
+  readonly #startedAt: number;
+  /** Upstream's PBFT messages carry no genesis hash, so these include nodes of another genesis block. */
+  readonly #heard = new Map<string, Status & { readonly at: number }>();
+  #wasSealer: boolean;
+  /** A node that becomes a sealer keeps its initial timeout until the next view change. This is the view until then. */
+  #promotedIn: number | undefined;
+
+  constructor(ledger: Ledger, leaderPeriod: number, context: GroupContext) {
+    super(ledger, context);
+    this.#leaderPeriod = leaderPeriod;
+    this.#startedAt = context.now();
+    this.#wasSealer = this.index !== -1;
+  }
+
+  /** Index of the sealer whose turn is next. */
+  get leaderIndex(): number {
+    return this.#leaderOf(this.ledger.tip.number + 1, this.view);
+  }
+
+  override tick(): void {
+    // The timer runs from the start until the first view change, and later only while transactions are pending.
+    const starting = this.view === 0 && this.#promotedIn === undefined;
+    const waitedMs = starting ? this.context.now() - this.#startedAt : this.stalledMs;
+    if (this.timedOut && this.#mayRecover()) this.#enter(Math.max(this.#othersView(), this.view + 1));
+    else if (this.index !== -1 && waitedMs > timeoutMs * (this.changeCycle + 1)) {
+      [this.timedOut, this.#promotedIn] = [true, undefined];
+      this.changeCycle++;
+      this.context.log(
+        "warning",
+        `[CONSENSUS][PBFT]After onTimeout,view=${this.view},changeCycle=${this.changeCycle}`,
+      );
+    }
+    super.tick();
+  }
+
+  protected onStatus(from: string, reported: Status): void {
+    this.#heard.set(from, { ...reported, at: this.context.now() });
+    if (this.index === -1) return;
+    if (
+      this.peers.has(from) &&
+      reported.view > (this.timedOut ? (this.#promotedIn ?? Number.POSITIVE_INFINITY) : this.view)
+    )
+      this.#enter(reported.view);
+  }
+
+  protected onBlock({ number, timestamp, transactions }: Block): void {
+    const [wasSealer, sealers] = [this.#wasSealer, sealersOf(this.ledger.members)];
+    this.#wasSealer = this.index !== -1;
+    this.events.emit("block", number);
+    for (const { hash } of transactions) this.events.emit(hash);
+    const synchronised = number < this.highest.number || timestamp < this.#startedAt;
+    if (!this.#wasSealer || synchronised) return;
+    if (!wasSealer) this.#promotedIn = this.timedOut ? this.#othersView() : undefined;
+    else if (this.#promotedIn !== undefined) {
+      if (this.#leaderOf(number, this.#promotedIn) === this.index) this.#enter(this.#promotedIn + 1);
+    } else if (!this.timedOut) {
+      const leader = sealers[this.#leaderOf(number, this.view)] ?? "";
+      if (leader !== this.context.nodeId && !this.peers.has(leader)) this.#enter(this.view + 1);
+    }
+  }
+
+  /** Sealers do not answer the view change request of a node that is behind them. */
+  #mayRecover(): boolean {
+    const { now, nodeId } = this.context;
+    if (this.index === -1 || this.#promotedIn !== undefined) return false;
+    if (this.stalledMs > timeoutMs || now() - this.#startedAt < timeoutMs) return false;
+    const level = [...this.#heard].filter(
+      ([, { at, number }]) => now() - at <= timeoutMs && number <= this.ledger.tip.number,
+    );
+    return isQuorum(this.ledger.members, [nodeId, ...level.map(([id]) => id)]);
+  }
+
+  #othersView(): number {
+    return Math.max(0, ...[...this.#heard.values()].map(({ view }) => view));
+  }
+
+  #enter(view: number): void {
+    [this.view, this.timedOut, this.changeCycle, this.#promotedIn] = [view, false, 0, undefined];
+    this.context.log("info", `[CONSENSUS][PBFT]reachNewView,view=${view}`);
+  }
+
+  #leaderOf(number: number, view: number): number {
+    return (view + Math.floor(number / this.#leaderPeriod)) % sealersOf(this.ledger.members).length;
+  }
+}
