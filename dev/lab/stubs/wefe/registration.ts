@@ -5,9 +5,9 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
+import { Values } from "../fisco/abi.js";
 import { type ChannelClient, ReceiptTimeout } from "../fisco/channel-client.js";
-import { cnsAddress, encodeCnsCall } from "../fisco/cns.js";
-import { fromInt256, nameTaken } from "../fisco/ledger.js";
+import { cnsAddress, encodeInsert, nameTaken } from "../fisco/cns.js";
 
 type Fields = Record<string, string | number>;
 
@@ -45,8 +45,7 @@ export async function registerNode(
   const [contract] = (await chain.names("UnionNodeContract")).slice(-1);
   if (!contract) throw new Error("UnionNodeContract is not registered in CNS");
   const abi = JSON.stringify({ blockchainNodeId, after: await heightOf(chain) });
-  const data = encodeCnsCall({
-    method: "insert",
+  const data = encodeInsert({
     name: table,
     version: nodeId,
     address: contract.address,
@@ -62,7 +61,7 @@ export async function registerNode(
       `transaction error，blockchain response error: ${error.message} (return_code ${error.code})`,
     );
   });
-  if (fromInt256(output) === nameTaken) throw failed("data already exists");
+  if (new Values(output).number(0) === nameTaken) throw failed("data already exists");
   log("INFO", "UnionNode contract insert transaction: success");
 }
 
