@@ -15,19 +15,21 @@ import { purge } from "./commands/purge.js";
 import { repair } from "./commands/repair.js";
 import { replace } from "./commands/replace.js";
 import { restart } from "./commands/restart.js";
+import { sdk } from "./commands/sdk.js";
 import { start } from "./commands/start.js";
 import { stats } from "./commands/stats.js";
 import { status } from "./commands/status.js";
 import { stop } from "./commands/stop.js";
 import { validate } from "./commands/validate.js";
+import { verify } from "./commands/verify.js";
 import { wake } from "./commands/wake.js";
-import { authoringCommands, clientCommands, networkChangeCommands } from "./networks.js";
+import { authoringCommands, networkChangeCommands } from "./networks.js";
 
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [...authoringCommands, validate, check, plan, firewall],
   Inspect: [status, ps, logs, stats, images, drift, events],
-  Connect: [...clientCommands, exec, env],
+  Connect: [verify, sdk, exec, env],
   Operate: [restart, stop, start, hibernate, wake],
   "Migrate and recover": [...networkChangeCommands, repair, replace],
   Remove: [forget, purge],

@@ -12,8 +12,8 @@ With --json, a command prints one JSON document, even if a precondition fails or
 events commands print one JSON object per line instead. If a command exits with status 2 or you decline a prompt, it
 might not print JSON.
 
-With --json, errors in the stack file use the format of validate --json. This does not apply to verify and events,
-which do not validate the stack file.
+With --json, errors in the stack file use the format of validate --json. This does not apply to events, and not
+always to verify and sdk, which validate the stack file only if they need it.
 
 Exit status:
   0  success

@@ -357,6 +357,7 @@ test("wake --force retains the hibernation record when it cannot acquire the lea
 });
 
 describe("the help", () => {
+  // Commands of one network type, and generic commands whose help has a section for each type.
   const specific = [
     "init",
     "wefe-package",

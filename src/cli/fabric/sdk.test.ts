@@ -1,13 +1,10 @@
-import { mkdtempSync, statSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { OperatedOrganization } from "../../steps/fabric/specs.js";
 import { connectionProfile, withExternalEndpoints } from "../../topology/fabric/profile.js";
 import { sdkBundle } from "../../topology/fabric/sdk-bundle.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import { clusterPlan } from "../../topology/kubernetes/testing.js";
-import { applicationOf, writeBundle } from "./sdk.js";
+import { applicationOf } from "./sdk.js";
 
 const plan = clusterPlan();
 const [org1] = plan.networks.fabric?.organizations ?? [];
@@ -47,11 +44,4 @@ test.each([
   ["Org1", undefined, "Org1 has only Admin"],
 ])("an export for organisation %s and user %s fails with %j", (organization, user, output) => {
   expect(() => bundleOf(["Admin"], organization, user)).toThrow(output);
-});
-
-test("only the owner can read the key, and nothing is overwritten", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "sdk-"));
-  await writeBundle(folder, bundle);
-  expect(statSync(join(folder, "msp/keystore/key.pem")).mode & 0o777).toBe(0o600);
-  await expect(writeBundle(folder, bundle)).rejects.toThrow("is not empty");
 });

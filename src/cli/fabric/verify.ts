@@ -1,38 +1,27 @@
-import { InvalidArgumentError } from "commander";
+import { Option } from "commander";
 import type { Operations } from "../../steps/fabric/specs.js";
 import type { PeerReading, Verification } from "../../steps/fabric/verification.js";
 import { UsageError } from "../cli-command.js";
-import type { CliCommand } from "../command.js";
+import type { CommonVerifyOptions, Verifier } from "../command-extension.js";
 import { joinLines } from "../output/output.js";
+import { parsePositiveInteger } from "../output/positive-integer.js";
 import { table } from "../output/table.js";
 import { readOperations } from "./operations.js";
 
-const details = `
+const help = `
 Queries two account balances on each of the stack's peers in the channel and compares the results. The chaincode must
 be compatible with Fabric's example02. Each peer is queried through a server of its own organisation, with a client
-identity of that organisation.
+identity of that organisation. --deadline applies to each organisation.
 
-With --write, the command first submits a transfer between the two accounts through a peer of the first organisation.
-It then waits until all peers return the new balances.
+The transaction of --write is a transfer between the two accounts, through a peer of the first organisation.`;
 
-Examples:
-  ./consortium verify --stack dev
-  ./consortium verify --stack dev --write --amount 1 --json
-
-Exit status:
-  0  all peers returned the same values
-  1  the peers returned different or unexpected values
-  2  the peers could not be queried`;
-
-/** Parsed command-line options. */
-export interface VerifyOptions {
-  readonly write?: true;
+/** Parsed command-line options with their defaults. */
+export interface VerifyOptions extends CommonVerifyOptions {
   readonly channel?: string;
   readonly chaincode?: string;
   readonly from: string;
   readonly to: string;
   readonly amount: number;
-  readonly deadline: number;
 }
 
 /** The result of a verification. */
@@ -47,55 +36,42 @@ export interface VerifyReport {
   readonly agree: boolean;
 }
 
-export const verify: CliCommand<VerifyOptions> = {
-  name: "verify",
-  summary: "Verify that all Fabric peers return the same values",
-  description: "Verify that all Fabric peers return the same values, optionally after a test transaction.",
-  details,
-  needs: "stack",
-  auditName: "verify --write",
-  configure: (command) =>
-    command
-      .option("--write", "submit a transfer first")
-      .option("--channel <name>", "channel (default: the first)")
-      .option("--chaincode <name>", "chaincode (default: the channel's first)")
-      .option("--from <account>", "source account", "A")
-      .option("--to <account>", "destination account", "B")
-      .option("--amount <number>", "amount to transfer", parsePositiveInteger, 1)
-      .option("--deadline <seconds>", "timeout per organisation", parsePositiveInteger, 300),
-  dryRun: "with --write, show the transfer without submitting it",
-  json: "print the report as JSON",
-  async run({ place, options }) {
+/** `verify` for a Fabric network. */
+export const fabricVerifier: Verifier<Partial<VerifyOptions>> = {
+  key: "fabric",
+  title: "Fabric",
+  help,
+  examples: ["verify --stack dev", "verify --stack dev --write --amount 1 --json"],
+  options: [
+    new Option("--channel <name>", "channel (default: the first)"),
+    new Option("--chaincode <name>", "chaincode (default: the channel's first)"),
+    new Option("--from <account>", "source account (default: A)"),
+    new Option("--to <account>", "destination account (default: B)"),
+    new Option("--amount <number>", "amount to transfer (default: 1)").argParser(parsePositiveInteger),
+  ],
+  async prepare(place, given) {
+    const options = { from: "A", to: "B", amount: 1, ...given };
     const operations = await readOperations(place);
-    const apply = async () => {
-      const report = await runVerify(operations, options).catch(asUsageError);
+    const run = async () => {
+      const report = await runVerify(operations, options);
       return { report, text: verificationText(report), status: report.agree ? 0 : 1 };
     };
-    if (!options.write) return apply();
+    if (!options.write) return { run };
+    const { stack } = operations;
     const { from, to, amount } = options;
     const { channel, chaincode } = verificationOf(operations, options);
-    const subject = { channel, chaincode: chaincode.name };
     const named = {
       ...(options.channel ? { channel } : {}),
       ...(options.chaincode ? { chaincode: chaincode.name } : {}),
     };
-    return {
-      report: { stack: operations.stack, ...subject, transfer: { from, to, amount }, readings: [] },
-      text: `stack ${operations.stack}: transfer ${amount} from ${from} to ${to} in ${channel} / ${chaincode.name}\n`,
-      change: { confirm: false, audit: { ...named, from, to, amount }, apply },
+    const transaction = {
+      report: { stack, channel, chaincode: chaincode.name, transfer: { from, to, amount }, readings: [] },
+      text: `stack ${stack}: transfer ${amount} from ${from} to ${to} in ${channel} / ${chaincode.name}\n`,
+      audit: { ...named, from, to, amount },
     };
+    return { transaction, run };
   },
 };
-
-/** Turns errors into usage errors, so that one message is shown instead of a stack trace. */
-function asUsageError(error: unknown): never {
-  throw error instanceof Error ? new UsageError(error.message) : error;
-}
-
-function parsePositiveInteger(text: string): number {
-  if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError("Expected a positive integer.");
-  return Number(text);
-}
 
 /** Reads the balances. With `write`, transfers and reads them again. @throws UsageError if there is no chaincode */
 async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {

@@ -108,6 +108,21 @@ export async function exportState(place: StackRef, timeoutSeconds = 120): Promis
   return JSON.parse(text) as StateExport;
 }
 
+/** Reads a stack output with its secrets decrypted. @throws UsageError when the stack or the output cannot be read */
+export async function readOutput<Output>(
+  place: StackRef,
+  name: string,
+  timeoutSeconds = 120,
+): Promise<Output> {
+  const args = ["stack", "output", name, "--json", "--show-secrets"];
+  const done = await callBackend(args, { ...place, timeoutSeconds });
+  if (done.code !== 0)
+    throw new UsageError(
+      `cannot read the output "${name}" of stack ${place.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
+    );
+  return JSON.parse(done.stdout) as Output;
+}
+
 /** Replaces the stack's state. @throws UsageError when it cannot be written */
 export async function importState(place: StackRef, state: StateExport): Promise<void> {
   const stdin = JSON.stringify(state);

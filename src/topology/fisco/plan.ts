@@ -11,6 +11,7 @@ import { planNode, sealerQuorum } from "./node.js";
 import { placementsOf } from "./placements.js";
 import { isAir } from "./release.js";
 import { nodeKind, nodePorts } from "./roles.js";
+import { sdkConfigFile } from "./sdk-bundle.js";
 import type { FiscoContext, FiscoNode, FiscoPlan, FiscoSdk } from "./types.js";
 
 /** Plans a FISCO BCOS chain: its services, keys and certificates. */
@@ -136,6 +137,10 @@ function planConsole(
   settings: NonNullable<FiscoContext["fisco"]["console"]>,
   sdk: FiscoSdk,
 ): PlannedService {
+  const config = sdkConfigFile(
+    { version: context.fisco.version, groupId: context.fisco.groupId ?? 1 },
+    sdk.peers,
+  );
   return {
     name: consoleName,
     container: containerOf(context, consoleName),
@@ -150,7 +155,7 @@ function planConsole(
     hosts: {},
     volumes: [dataVolume(context, consoleName, "account", `${consoleDirectory}/account`)],
     files: [
-      file("config.toml", "0644", { kind: "text", text: configuration(sdk.peers) }),
+      file("config.toml", "0644", { kind: "text", text: config }),
       file("ca.crt", "0644", { kind: "material", name: sdk.material.ca }),
       file("sdk.crt", "0644", { kind: "material", name: sdk.material.certificate }),
       file("sdk.key", "0600", { kind: "material", name: sdk.material.key }),
@@ -173,21 +178,4 @@ function planConsole(
 
 function file(name: string, mode: PlannedFile["mode"], source: PlannedFile["source"]): PlannedFile {
   return { path: `${consoleDirectory}/conf/${name}`, mode, source };
-}
-
-/** Renders `config.toml` for console 2.9, with the keys of its config-example.toml. */
-function configuration(peers: readonly string[]): string {
-  return `[cryptoMaterial]
-certPath = "conf"
-
-[network]
-peers = [${peers.map((peer) => `"${peer}"`).join(", ")}]
-
-[account]
-keyStoreDir = "account"
-accountFileFormat = "pem"
-
-[threadPool]
-maxBlockingQueueSize = "102400"
-`;
 }

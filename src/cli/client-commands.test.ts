@@ -1,0 +1,152 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { connectionProfile } from "../topology/fabric/profile.js";
+import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
+import { verifyAll } from "./commands/verify.js";
+import { createProgram } from "./program.js";
+
+/* Runs `verify` and `sdk` in this process on stacks with Fabric, a chain or both. Pulumi is a stub. */
+
+const pulumi = vi.hoisted(() => ({ outputs: {} as Record<string, unknown>, calls: [] as string[] }));
+vi.mock("../runtime/process.js", async (original) => ({
+  ...(await original<object>()),
+  async tryRun(words: readonly string[]) {
+    pulumi.calls.push(words.join(" "));
+    return { code: 0, stdout: JSON.stringify(pulumi.outputs[words[3] ?? ""] ?? {}), stderr: "" };
+  },
+}));
+
+const { fabric, ...common } = referenceStack();
+const plan = fabricPlanOf(referenceStack(), "dev");
+const profiles = plan.networks.fabric.organizations
+  .filter(({ name }) => name === "Org1")
+  .map((organization) => ["Org1", connectionProfile(plan, organization, "CA", "CA")]);
+const credentials = { peers: ["10.0.1.21:20200"], ca: "CA", certificate: "CRT", key: "SECRET" };
+pulumi.outputs = {
+  operations: {
+    stack: "dev",
+    organizations: [
+      { name: "Org1", identities: { Shop: { certificate: "CRT", key: "SECRET" } }, caCertificate: "CA" },
+    ],
+    channels: [{ name: "mychannel", chaincodes: [{ name: "mycc" }] }],
+  },
+  connectionProfiles: Object.fromEntries(profiles),
+  sdks: { bank: credentials, Org1: credentials, idle: { ...credentials, peers: [] } },
+  chainAdmin: { address: "0xab", key: "SECRET" },
+};
+
+const chain = (version: string) => ({
+  version,
+  acceptNoFaultTolerance: true,
+  agencies: { bank: { nodes: { node0: "k1", node1: "k2" } }, Org1: { nodes: { node2: "k3", node3: "k4" } } },
+});
+const stacks = {
+  fabric: { fabric },
+  air: { fisco: chain("3.7.3") },
+  old: { fisco: chain("2.9.1") },
+  both: { fabric, fisco: chain("3.7.3") },
+};
+
+let folder = "";
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "clients-"));
+  pulumi.calls.length = 0;
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+/** Runs a command and returns everything that it printed. */
+async function run(stack: keyof typeof stacks, line: string): Promise<string> {
+  const large = { cpus: 64, memory: "512GiB", disk: "9TiB" };
+  const servers = Object.entries(common.servers ?? {}).map(([name, one]) => [name, { ...one, ...large }]);
+  const settings = {
+    ...common,
+    servers: Object.fromEntries(servers),
+    ...stacks[stack],
+  };
+  const config = Object.entries(settings).map(([key, value]) => [`consortium:${key}`, value]);
+  const file = join(folder, "Pulumi.dev.yaml");
+  writeFileSync(file, JSON.stringify({ config: Object.fromEntries(config) }));
+  const out = line.startsWith("sdk") ? ["--out", join(folder, "out")] : [];
+  const spies = [process.stdout, process.stderr].map((one) => vi.spyOn(one, "write").mockReturnValue(true));
+  try {
+    await createProgram(() => {}).parseAsync([...line.split(" "), "--file", file, ...out], { from: "user" });
+    return spies.flatMap((spy) => spy.mock.calls.map(([text]) => text)).join("");
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}
+
+test.each([
+  { stack: "fabric", line: "sdk Org1", keys: ["msp/keystore/key.pem"], audit: { user: "Shop" } },
+  { stack: "old", line: "sdk bank", keys: ["conf/sdk.key"], audit: {} },
+  {
+    stack: "air",
+    line: "sdk bank --admin",
+    keys: ["conf/admin.pem", "conf/sdk.key"],
+    audit: { admin: "0xab" },
+  },
+  { stack: "both", line: "sdk bank", keys: ["conf/sdk.key"], audit: {} },
+  { stack: "both", line: "sdk Org1", keys: ["msp/keystore/key.pem"], audit: { user: "Shop" } },
+  { stack: "both", line: "sdk Org1 --network fisco", keys: ["conf/sdk.key"], audit: {} },
+] as const)(
+  "$line on the stack $stack writes keys only to $keys, with mode 0600, and is audited",
+  async ({ stack, line, keys, audit }) => {
+    expect(await run(stack, line)).not.toContain("SECRET");
+    const inOut = (path: string) => join(folder, "out", path);
+    const written = readdirSync(inOut(""), { recursive: true, encoding: "utf8" })
+      .filter(
+        (path) => statSync(inOut(path)).isFile() && readFileSync(inOut(path), "utf8").includes("SECRET"),
+      )
+      .map((path) => [path, statSync(inOut(path)).mode & 0o777]);
+    expect(written.sort()).toEqual(keys.map((path) => [path, 0o600]));
+    const event = JSON.parse(readFileSync(join(folder, ".consortium/events.jsonl"), "utf8"));
+    expect(event.arguments).toEqual({ organization: line.split(" ")[1], ...audit });
+    await expect(run(stack, line)).rejects.toThrow("is not empty");
+  },
+);
+
+test.each([
+  { stack: "air", line: "verify --from A", says: "--from applies only to Fabric, not to FISCO BCOS" },
+  { stack: "both", line: "sdk bank --user Shop", says: "--user applies only to Fabric, not to FISCO BCOS" },
+  { stack: "fabric", line: "sdk Org1 --admin", says: "--admin applies only to FISCO BCOS, not to Fabric" },
+  { stack: "fabric", line: "sdk Org1 --network fisco", says: "stack dev has no FISCO BCOS network" },
+  { stack: "old", line: "sdk bank --admin", says: "2.9.1 chain has no admin account" },
+  { stack: "air", line: "sdk shop", says: "shop is not a deployed agency; the stack has bank, Org1" },
+  { stack: "air", line: "sdk idle", says: "idle has no sealer or observer" },
+] as const)("$line on the stack $stack fails with: $says", async ({ stack, line, says }) => {
+  await expect(run(stack, line)).rejects.toThrow(says);
+});
+
+test("verify on a chain reads no Pulumi secret", async () => {
+  expect(await run("air", "verify --write --dry-run")).toContain("a hash in group group0");
+  expect(pulumi.calls.filter((call) => call.includes("--show-secrets"))).toEqual([]);
+});
+
+test("verify --write submits a transaction to each network of a stack", async () => {
+  expect(JSON.parse(await run("both", "verify --write --amount 3 --dry-run --json"))).toMatchObject({
+    transfer: { from: "A", to: "B", amount: 3 },
+    chain: { group: "group0" },
+  });
+});
+
+const ending = (status: number) => ({
+  run: async () => ({ report: { agree: status === 0 }, text: `status ${status}\n`, status }),
+});
+
+test.each([
+  { statuses: [0, 0], status: 0, agree: true },
+  { statuses: [1, 0], status: 1, agree: false },
+  { statuses: [0, 2], status: 2, agree: false },
+  { statuses: [2, 1], status: 1, agree: false },
+])("networks with the exit statuses $statuses give $status", async ({ statuses, status, agree }) => {
+  expect(await verifyAll(statuses.map(ending), () => {})).toMatchObject({ status, report: { agree } });
+});
+
+test("a network that cannot be queried does not hide the result of another", async () => {
+  const show = vi.fn();
+  const failing = { run: () => Promise.reject(new Error("no chaincode")) };
+  await expect(verifyAll([failing, ending(0)], show)).rejects.toThrow("no chaincode");
+  expect(show).toHaveBeenCalledWith("status 0\n");
+});

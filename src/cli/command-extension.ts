@@ -1,0 +1,121 @@
+/** The interfaces through which a network type implements `verify` and `sdk`. `networks.ts` lists the implementations. */
+import type { Command, Option } from "commander";
+import { readStackFile } from "../config/load.js";
+import type { NetworkKey } from "../config/networks.js";
+import { UsageError } from "./cli-command.js";
+import type { EventArguments } from "./operations/event-file.js";
+import { loadPlan, type StackRef } from "./operations/stack-ref.js";
+
+/** A network type's part of a generic command. */
+export interface CommandExtension {
+  readonly key: NetworkKey;
+  /** The type's name in help and messages. */
+  readonly title: string;
+  /** Its paragraphs of the help. */
+  readonly help: string;
+  /** Example command lines, without the program's name. */
+  readonly examples: readonly string[];
+  /** Options that apply only to this type. They must not have a default value. */
+  readonly options: readonly Option[];
+}
+
+/** The options of `verify` for every network type. */
+export interface CommonVerifyOptions {
+  readonly write?: true;
+  /** In seconds. */
+  readonly deadline: number;
+}
+
+/** The result of verifying one network. */
+export interface Verdict {
+  /** This type's keys of the JSON report. */
+  readonly report: object;
+  readonly text: string;
+  /** 0 if the nodes agree, 1 if they differ, 2 if some could not be queried. */
+  readonly status: number;
+}
+
+/** A verification that is ready to run. */
+export interface PreparedVerification {
+  /** The transaction that `run` submits with `--write`: its dry-run output and its arguments for the audit log. */
+  readonly transaction?: Omit<Verdict, "status"> & { readonly audit: EventArguments };
+  /** @throws Error if there is no result */
+  run(): Promise<Verdict>;
+}
+
+/** A network type's part of `verify`. */
+export interface Verifier<Options = never> extends CommandExtension {
+  /** Must not change anything. @throws UsageError */
+  prepare(place: StackRef, options: CommonVerifyOptions & Options): Promise<PreparedVerification>;
+}
+
+/** The files that an application needs to connect to a network. */
+export interface ClientBundle {
+  /** The exported identity, for messages, e.g. `Shop of Org1`. */
+  readonly subject: string;
+  /** Identifies it in the JSON report and the audit log. Holds no secret. */
+  readonly identity: EventArguments;
+  /** Contents by relative path. */
+  readonly files: Readonly<Record<string, string>>;
+  /** The paths of the files that hold a private key. */
+  readonly secrets: readonly string[];
+}
+
+/** A network type's part of `sdk`. */
+export interface BundleExporter<Options = never> extends CommandExtension {
+  /** The key under which the type's settings list its organisations by name. */
+  readonly organizationsKey: string;
+  /** @throws UsageError */
+  bundle(place: StackRef, organization: string, options: Options): Promise<ClientBundle>;
+}
+
+/** Returns a command's help: its introduction, each type's paragraphs, all examples and the exit statuses. */
+export function extendedHelp(introduction: string, all: readonly CommandExtension[], exits: string): string {
+  const examples = all.flatMap((one) => one.examples.map((example) => `  ./consortium ${example}`));
+  return [
+    introduction,
+    ...all.map(({ title, help }) => `${title}:${help.replaceAll(/\n(?=.)/g, "\n  ")}`),
+    ["Examples:", ...examples].join("\n"),
+    `Exit status:${exits}`,
+  ].join("\n\n");
+}
+
+/** Adds each type's options under its own heading. */
+export function addExtensionOptions(command: Command, all: readonly CommandExtension[]): void {
+  for (const { title, options } of all)
+    for (const option of options) command.addOption(option.helpGroup(`${title} options:`));
+}
+
+/** An extension with the unvalidated settings of its network. */
+type Configured<Extension> = Extension & { readonly settings: unknown };
+
+/**
+ * Returns the extensions for the networks in a stack file.
+ * @throws ConfigurationError or UsageError if there is none
+ */
+export async function extensionsFor<Extension extends CommandExtension>(
+  place: StackRef,
+  all: readonly Extension[],
+): Promise<[Configured<Extension>, ...Configured<Extension>[]]> {
+  const { raw } = readStackFile(place.file);
+  const [first, ...rest] = all.flatMap((one) => (raw[one.key] ? [{ ...one, settings: raw[one.key] }] : []));
+  if (first) return [first, ...rest];
+  // If the file is unreadable, this reports the reason.
+  await loadPlan(place);
+  const supported = all.map(({ title }) => title).join(" or ");
+  throw new UsageError(`stack ${place.stack} has no ${supported} network, which this command requires`);
+}
+
+/** @throws UsageError if an option of a type other than the `selected` ones is set */
+export function rejectForeignOptions(
+  options: object,
+  all: readonly CommandExtension[],
+  selected: readonly CommandExtension[],
+): void {
+  const titles = selected.map(({ title }) => title);
+  for (const { title, options: own } of all.filter((one) => !titles.includes(one.title))) {
+    const set = own.find((option) => option.attributeName() in options);
+    if (set)
+      throw new UsageError(`${set.long} applies only to ${title}, not to ${titles.join(" or ")}; omit it`);
+  }
+}

@@ -1,0 +1,93 @@
+import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { Option } from "commander";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
+import {
+  addExtensionOptions,
+  type BundleExporter,
+  type ClientBundle,
+  extendedHelp,
+  extensionsFor,
+  rejectForeignOptions,
+} from "../command-extension.js";
+import { bundleExporters } from "../networks.js";
+import type { StackRef } from "../operations/stack-ref.js";
+
+const introduction = `
+Writes the configuration and credentials of one organisation's application, and a README with a sample program. Key
+files are readable only by you. The command reads the stack outputs and does not contact any server.`;
+
+const exits = `
+  0  the files were written
+  2  the stack outputs could not be read, or the output directory is not empty`;
+
+interface SdkOptions {
+  readonly out: string;
+  readonly network?: string;
+}
+
+export const sdk: CliCommand<SdkOptions> = {
+  name: "sdk",
+  summary: "Export the configuration and credentials for an application",
+  description: "Export the configuration and credentials that an application needs to connect to a network.",
+  details: extendedHelp(introduction, bundleExporters, exits),
+  needs: "stack",
+  configure(command) {
+    const types = bundleExporters.map(({ key }) => key);
+    command
+      .argument("<organization>", "the application's organisation or agency")
+      .requiredOption("--out <folder>", "output directory; must be new or empty")
+      .addOption(new Option("--network <type>", "the network, if several have that name").choices(types));
+    addExtensionOptions(command, bundleExporters);
+  },
+  dryRun: "list the files without writing them",
+  json: "print the result as JSON {folder, organization, files, …}",
+  async run({ place, options }, organization: string) {
+    const exporter = await exporterOf(place, organization, options.network);
+    rejectForeignOptions(options, bundleExporters, [exporter]);
+    const bundle = await exporter.bundle(place, organization, options as never);
+    await requireEmpty(options.out);
+    const report = { folder: options.out, ...bundle.identity, files: Object.keys(bundle.files) };
+    const subject = `${bundle.subject} to ${options.out}`;
+    const apply = async () => {
+      await writeBundle(options.out, bundle);
+      return { report, text: `Exported ${subject}; see README.md in that directory\n` };
+    };
+    const text = `stack ${place.stack}: export ${subject}: ${report.files.join(", ")}\n`;
+    return { report, text, change: { confirm: false, audit: bundle.identity, apply } };
+  },
+};
+
+/** Selects the first network that has this organisation. If none has it, the first network reports the error. */
+async function exporterOf(place: StackRef, name: string, type: string | undefined): Promise<BundleExporter> {
+  const allowed = bundleExporters.filter(({ key }) => type === undefined || key === type);
+  const present = await extensionsFor(place, allowed);
+  const owner = present.find(({ settings, organizationsKey }) =>
+    Object.hasOwn(Object(Object(settings)[organizationsKey]), name),
+  );
+  return owner ?? present[0];
+}
+
+/** @throws UsageError when the directory exists and is not empty */
+async function requireEmpty(folder: string): Promise<void> {
+  if ((await readdir(folder).catch(() => [])).length > 0)
+    throw new UsageError(`${folder} is not empty; choose another directory with --out`);
+}
+
+/** Writes a bundle into a directory. @throws UsageError when it is not empty or not writable */
+async function writeBundle(folder: string, { files, secrets }: ClientBundle): Promise<void> {
+  await requireEmpty(folder);
+  try {
+    for (const [path, content] of Object.entries(files)) {
+      await mkdir(dirname(join(folder, path)), { recursive: true });
+      await writeFile(join(folder, path), content, {
+        flag: "wx",
+        mode: secrets.includes(path) ? 0o600 : 0o644,
+      });
+    }
+  } catch (error) {
+    throw new UsageError(`${folder} cannot be written: ${messageOf(error)}`);
+  }
+}

@@ -1,0 +1,12 @@
+import type { FiscoPlan } from "../../topology/fisco/types.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { UsageError } from "../cli-command.js";
+import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+
+/** Plans a stack that has a chain. @throws ConfigurationError for an invalid stack file, UsageError without a chain */
+export async function loadChain(place: StackRef): Promise<{ plan: Plan; chain: FiscoPlan }> {
+  const plan = await loadPlan(place);
+  const chain = plan.networks.fisco;
+  if (!chain) throw new UsageError(`stack ${place.stack} has no FISCO BCOS chain`);
+  return { plan, chain };
+}

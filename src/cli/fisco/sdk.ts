@@ -1,0 +1,50 @@
+import { Option } from "commander";
+import { isAir } from "../../topology/fisco/release.js";
+import {
+  type AdminAccount,
+  keyFiles,
+  type SdkCredentials,
+  sdkBundle,
+} from "../../topology/fisco/sdk-bundle.js";
+import { UsageError } from "../cli-command.js";
+import type { BundleExporter } from "../command-extension.js";
+import { readOutput } from "../operations/stack-ref.js";
+import { loadChain } from "./load-chain.js";
+
+const help = `
+Writes config.toml, which lists the agency's sealers and observers, and the agency's SDK certificate and key in conf/.
+The Java SDK and the console of the chain's major version load these files unchanged.`;
+
+/** `sdk` for a FISCO BCOS chain. */
+export const fiscoBundleExporter: BundleExporter<{ readonly admin?: true }> = {
+  key: "fisco",
+  title: "FISCO BCOS",
+  help,
+  examples: ["sdk bank --stack fisco3 --out ~/shop", "sdk bank --stack fisco3 --admin --out ~/governor"],
+  options: [
+    new Option("--admin", "3.x only: also export the admin account, which governs the chain, and select it"),
+  ],
+  organizationsKey: "agencies",
+  async bundle(place, agency, options) {
+    const { chain } = await loadChain(place);
+    if (options.admin && !isAir(chain))
+      throw new UsageError(`a FISCO BCOS ${chain.version} chain has no admin account; omit --admin`);
+    const sdks = await readOutput<Readonly<Record<string, SdkCredentials>>>(place, "sdks");
+    const credentials = Object.hasOwn(sdks, agency) ? sdks[agency] : undefined;
+    if (!credentials)
+      throw new UsageError(
+        `${agency} is not a deployed agency; the stack has ${Object.keys(sdks).join(", ")}`,
+      );
+    if (credentials.peers.length === 0)
+      throw new UsageError(
+        `${agency} has no sealer or observer to connect to. Add one to fisco.agencies.${agency}.nodes and run pulumi up`,
+      );
+    const admin = options.admin && (await readOutput<AdminAccount>(place, "chainAdmin"));
+    return {
+      subject: `the SDK certificate of ${agency}${admin ? ` and the admin account ${admin.address}` : ""}`,
+      identity: { organization: agency, ...(admin ? { admin: admin.address } : {}) },
+      files: sdkBundle(chain, agency, credentials, admin),
+      secrets: Object.values(keyFiles),
+    };
+  },
+};
