@@ -176,8 +176,8 @@ export class DockerTarget implements DeploymentTarget {
       });
       const volumes = dataVolumes(service, network, server, {
         parent,
-        // The engine does not replace a protected resource.
-        protect: this.#keep && !moving.includes(service.name),
+        protect: this.#keep,
+        moving: moving.includes(service.name),
         hooks,
         dependsOn: [this.end],
       });

@@ -63,8 +63,13 @@ export function chainNodes(
   const spec = membershipWith((name) => keys.nodeIds.apply((ids) => ids[name] ?? ""));
   const exists = applied.size > 0;
   // The key of a new node is unknown during preview, so its name serves as its ID.
+  const simulated = membershipWith((name) => keys.storedIds[name] ?? name);
+  // A planned server may have a new host key, so only the nodes that move or leave are probed as last applied.
+  const deployed = [...applied.values()].map(
+    (was) => members.find(({ name }) => name === was.name && name !== moving?.name) ?? was,
+  );
   const hooks = exists
-    ? simulation({ ...membershipWith((name) => keys.storedIds[name] ?? name), leaving }, moving?.name)
+    ? simulation({ ...simulated, quorum: { ...simulated.quorum, members: deployed }, moving: moving?.name })
     : {};
   const recorded = step(
     "fisco-record",
@@ -116,20 +121,13 @@ export function chainNodes(
 }
 
 /** Returns hooks that list the membership changes once, and fail if one would break the quorum. They run in previews. */
-function simulation(spec: object, moving: string | undefined): pulumi.ResourceHookBinding {
+function simulation(spec: object): pulumi.ResourceHookBinding {
   let done: Promise<void> | undefined;
   const simulate = async () => {
     const printed = await stepOutput({ step: "fisco-simulate", spec });
-    const { changes, unknown } = JSON.parse(printed) as {
-      readonly changes: string[];
-      readonly unknown?: true;
-    };
-    if (unknown)
-      await pulumi.log.warn(
-        "fisco: no node responds, so the membership will be checked only when it is changed",
-      );
-    if (moving) changes.unshift(`${moving}: leave consensus, stop, move the ledger, start, rejoin`);
-    for (const change of changes) await pulumi.log.info(`fisco: ${change}`);
+    const { changes } = JSON.parse(printed) as { readonly changes?: readonly string[] };
+    if (!changes) await pulumi.log.warn("fisco: no node responds, so changes of membership cannot be listed");
+    for (const change of changes ?? []) await pulumi.log.info(`fisco: ${change}`);
   };
   const hook = new pulumi.ResourceHook("fisco-simulation", () => (done ??= simulate()), { onDryRun: true });
   return { beforeCreate: [hook], beforeUpdate: [hook] };

@@ -55,12 +55,16 @@ function requireMaterial(material: Material, name: string, user: string): pulumi
 /**
  * Creates a service's data volumes, which are retained when their resources are deleted. Removing a service from the
  * configuration or replacing a resource keeps the data. Only an explicit teardown or purge deletes it.
+ * @param opts with `moving`, the volumes are replaced by volumes on the service's new server or disk
  */
 export function dataVolumes(
   service: PlannedService,
   network: NetworkIdentity,
   { provider }: Server,
-  opts: pulumi.CustomResourceOptions & { readonly protect: boolean },
+  {
+    moving,
+    ...opts
+  }: pulumi.CustomResourceOptions & { readonly protect: boolean; readonly moving?: boolean },
 ): docker.Volume[] {
   return service.volumes.map(({ name, frozen, directory, resource = name }) => {
     const settings = Object.entries(frozen).map(([key, value]) => ({
@@ -73,10 +77,21 @@ export function dataVolumes(
         name,
         driver: "local",
         ...(directory === undefined ? {} : { driverOpts: { type: "none", o: "bind", device: directory } }),
-        labels: [...settings, ...labels(network, service)],
+        labels: [
+          ...settings,
+          ...labels(network, service),
+          // A new provider does not cause a replacement, but a new label does.
+          ...(moving ? [{ label: labelKey.server, value: service.server }] : []),
+        ],
       },
       // Docker cannot change a volume's labels. The preflight and the genesis record detect changes to `frozen` values.
-      { ...opts, provider, retainOnDelete: true, ignoreChanges: ["labels"] },
+      {
+        ...opts,
+        provider,
+        retainOnDelete: true,
+        // The engine does not replace a protected resource.
+        ...(moving ? { protect: false } : { ignoreChanges: ["labels"] }),
+      },
     );
   });
 }

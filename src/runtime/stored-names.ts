@@ -10,6 +10,8 @@ export const labelKey = {
   spec: "consortium.spec",
   /** Docker: name of the planned service. */
   service: "consortium.service",
+  /** Docker: the server of a volume that was created by a move. */
+  server: "consortium.server",
   /** Docker: the checksum of a container's uploaded files. */
   files: "consortium.files",
   /** Docker: the ID of this container's sidecar. */

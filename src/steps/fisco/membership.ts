@@ -1,18 +1,13 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
+import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Receipt } from "../../topology/fisco/health/rpc.js";
 import { chainKey } from "../../topology/fisco/keys.js";
-import {
-  type Change,
-  changeText,
-  type DesiredMember,
-  planChanges,
-  quorumObstacle,
-} from "../../topology/fisco/membership.js";
+import { type Change, changeText, type DesiredMember, planChanges } from "../../topology/fisco/membership.js";
 import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
-import { nextChange } from "../../topology/fisco/quorum/next-change.js";
+import { nextChange, simulateChanges } from "../../topology/fisco/quorum/next-change.js";
 import { type ChainIdentity, membershipCall } from "../../topology/fisco/transactions.js";
 import { isBroken } from "../../topology/quorum/health.js";
 import { createUpLease, requireLease, withLease } from "../gates/lease.js";
@@ -61,38 +56,29 @@ export const fiscoMembership: Step<MembershipSpec & { readonly before?: string }
     }),
 };
 
-/**
- * `fisco-simulate`: lists the changes of membership and fails if one of them would break the quorum. It assumes that
- * the update starts the nodes that have no container or are in a crash loop.
- */
-export const fiscoSimulation: Step<MembershipSpec> = {
+/** The input of `fisco-simulate`. Its quorum has the deployed nodes, as they were last applied. */
+export interface SimulationSpec extends MembershipSpec {
+  /** The node whose ledger moves, if any. */
+  readonly moving?: string;
+}
+
+/** `fisco-simulate`: lists the changes of membership, and fails if one of them would break the quorum. */
+export const fiscoSimulation: Step<SimulationSpec> = {
   run: (spec) =>
     ConnectionPool.during(async (connections) => {
-      const health = await observeChain(spec, createRuntime(connections));
-      const { newest, active, responding } = consensusOf(withLeaving(spec), health);
-      if (!newest) return { unknown: true, changes: [] };
-      const starting = spec.quorum.members.filter(({ name }) =>
-        ["absent", "restarting"].includes(health.members[name]?.container.status ?? ""),
+      const { quorum, nodes, moving } = spec;
+      // Under load, a single probe can miss a node.
+      const result = await poll(
+        { pauseMs: 1000 },
+        async () =>
+          simulateChanges(quorum, await observeChain(spec, createRuntime(connections)), nodes, moving),
+        (simulated, elapsedMs) => simulated?.obstacle === undefined || elapsedMs > 10_000,
       );
-      // Nodes that respond but are idle may be waiting for the starting ones.
-      const expected = [
-        ...starting,
-        ...responding.filter(({ role }) => role !== "sealer" || starting.length > 0),
-      ];
-      const ids = spec.nodes
-        .filter((node) => expected.some(({ name }) => name === node.name))
-        .map(({ id }) => id);
-      const live = new Set([...active, ...ids]);
-      const changes = planChanges(newest, spec.nodes, live);
-      const obstacle = quorumObstacle(newest, changes, live);
-      if (obstacle === undefined) return { changes: changes.map(changeText) };
-      const down = spec.nodes
-        .filter(({ id, role }) => !live.has(id) && (id in newest.sealers || role !== "free"))
-        .map(({ name }) => name);
+      if (result?.obstacle === undefined) return { changes: result?.changes.map(changeText) };
       throw new Error(
-        `fisco.agencies: the membership cannot change now: ${obstacle}. No node was changed.\n` +
-          `Inactive nodes: ${down.join(", ") || "sealers outside this stack"}\n` +
-          `Next: restore them, e.g. with ./consortium start --stack ${spec.quorum.stack}, then run pulumi up again.`,
+        `fisco.agencies: the membership cannot change now: ${result.obstacle}. No node was changed.\n` +
+          `Inactive nodes: ${result.inactive.join(", ") || "sealers outside this stack"}\n` +
+          `Next: restore them, e.g. with ./consortium start --stack ${quorum.stack}, then run pulumi up again.`,
       );
     }, failFast),
 };

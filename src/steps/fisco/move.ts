@@ -1,17 +1,19 @@
 import { PassThrough } from "node:stream";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import { asHost } from "../../runtime/pod.js";
 import { noLimit } from "../../runtime/limits.js";
+import { asHost } from "../../runtime/pod.js";
+import { poll } from "../../runtime/poll.js";
 import { asRoot, outputOf } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
 import { observer, standingOf } from "../../topology/fisco/membership.js";
-import { activeWeight, consensusOf } from "../../topology/fisco/quorum/consensus.js";
+import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
 import type { FiscoNode } from "../../topology/fisco/types.js";
 import { acceptScript } from "../gates/bootstrap-marker.js";
 import { runContainerAction } from "../gates/container-action.js";
+import { confirmationMs } from "../gates/observe.js";
 import type { GateMember } from "../specs.js";
 import {
   applyMembership,
@@ -108,9 +110,14 @@ async function leaveConsensus(
   connections: ConnectionPool,
 ): Promise<boolean> {
   const runtime = createRuntime(connections);
-  const consensus = consensusOf(withLeaving(spec), await observeChain(spec, runtime));
+  // A node of a halted chain is stopped without a quorum check, so a single probe is not enough to decide that.
+  const consensus = await poll(
+    { pauseMs: 1000 },
+    async () => consensusOf(withLeaving(spec), await observeChain(spec, runtime)),
+    (observed, elapsedMs) => hasQuorum(observed) || elapsedMs > confirmationMs,
+  );
   const node = spec.nodes.find((one) => one.name === name);
-  if (!node || activeWeight(consensus) < consensus.tolerance.needed) return false;
+  if (!node || !hasQuorum(consensus)) return false;
   if (standingOf(consensus.chain, node.id).role !== "sealer") return true;
   if (consensus.tolerance.sealers === 1) return false;
   await applyMembership({ ...spec, nodes: [{ ...node, ...observer }] }, secrets, runtime);

@@ -4,7 +4,7 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { asHost } from "../../runtime/pod.js";
 import { commandLine, quote } from "../../runtime/ssh/quote.js";
 import { nodeBinary } from "../../topology/fisco/node.js";
-import { activeWeight, consensusOf } from "../../topology/fisco/quorum/consensus.js";
+import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
 import { isAir } from "../../topology/fisco/release.js";
 import { createUpLease, withLease } from "../gates/lease.js";
 import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
@@ -114,7 +114,7 @@ async function removeInactive(
 ): Promise<void> {
   const runtime = createRuntime(connections);
   const consensus = consensusOf(withLeaving(spec), await observeChain(spec, runtime));
-  if (activeWeight(consensus) < consensus.tolerance.needed) return;
+  if (!hasQuorum(consensus)) return;
   const nodes = spec.nodes.filter(
     ({ id, role }) => role === "free" && id in consensus.chain.sealers && !consensus.active.has(id),
   );

@@ -15,7 +15,7 @@ import {
   nodeDirectory,
   nodeProgram,
 } from "../../topology/fisco/node.js";
-import { activeWeight, consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
+import { consensusOf, hasQuorum, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
@@ -72,7 +72,7 @@ export async function isRunning(quorum: ChainStart["quorum"], connections: Conne
   const consensus = consensusOf(quorum, health as SealerHealth);
   return (
     Object.values(health.members).every(({ container }) => container.status === "running") ||
-    activeWeight(consensus) >= consensus.tolerance.needed
+    hasQuorum(consensus)
   );
 }
 

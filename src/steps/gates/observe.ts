@@ -15,7 +15,7 @@ export async function observe(
 }
 
 /** How long a member must fail its probes before it counts as down. This is four times the timeout of one probe. */
-const confirmationMs = 20_000;
+export const confirmationMs = 20_000;
 
 /**
  * Probes a quorum to decide whether these members can be stopped. A member that is down may always be stopped, so a

@@ -114,9 +114,9 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
   };
 }
 
-/** Returns the weight that takes part in consensus. */
-export function activeWeight({ active, chain }: Consensus): number {
-  return sum([...active].map((id) => chain.sealers[id] ?? 0));
+/** Checks whether the sealers that take part in consensus can commit a block. */
+export function hasQuorum({ active, chain, tolerance }: Consensus): boolean {
+  return sum([...active].map((id) => chain.sealers[id] ?? 0)) >= tolerance.needed;
 }
 
 /** Returns the highest state among those with the most common genesis block. The others belong to another chain. */

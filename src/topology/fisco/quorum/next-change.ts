@@ -1,7 +1,14 @@
 import { whyDown } from "../../quorum/health.js";
 import type { Quorum, UnmetCondition } from "../../quorum/rules.js";
-import { type Change, type DesiredMember, planChanges, quorumObstacle, standingOf } from "../membership.js";
-import { type Consensus, consensusOf, maxBlockLag, type SealerHealth } from "./consensus.js";
+import {
+  type Change,
+  type DesiredMember,
+  observer,
+  planChanges,
+  quorumObstacle,
+  standingOf,
+} from "../membership.js";
+import { type Consensus, consensusOf, hasQuorum, maxBlockLag, type SealerHealth } from "./consensus.js";
 import { unconnectedSealers } from "./sealer.js";
 
 /** The next membership change, or the conditions that it waits for. Both are absent when the membership is as desired. */
@@ -74,4 +81,60 @@ function whyNotReady({ name, id, from, to }: Change, consensus: Consensus): stri
   return to.role === "sealer" && behind
     ? `is catching up: height ${node.state.height} of ${highest}`
     : undefined;
+}
+
+/** The predicted membership changes of an update. */
+export interface Simulation {
+  readonly changes: readonly Change[];
+  /** Why they cannot be applied. */
+  readonly obstacle: string | undefined;
+  /** The nodes that are neither active nor started by the update. */
+  readonly inactive: readonly string[];
+}
+
+/**
+ * Predicts the membership changes of an update. It assumes that the update starts the nodes that are new, have no
+ * container or are in a crash loop.
+ * @param deployed the nodes that exist before the update
+ * @param moving a node that leaves consensus first and rejoins after its move
+ * @returns undefined if no node reports its ledger
+ */
+export function simulateChanges(
+  deployed: Quorum,
+  health: SealerHealth,
+  desired: readonly DesiredMember[],
+  moving: string | undefined,
+): Simulation | undefined {
+  const consensus = consensusOf(deployed, health);
+  const { newest, active, responding, tolerance } = consensus;
+  if (!newest) return undefined;
+  const halted = !hasQuorum(consensus);
+  const starts = ({ name, role }: DesiredMember) =>
+    role !== "free" &&
+    (name === moving ||
+      ["absent", "restarting"].includes(health.members[name]?.container.status ?? "absent"));
+  // On a halted chain, the responding sealers are idle only until enough others have started.
+  const waits = ({ name }: DesiredMember) =>
+    responding.some((one) => one.name === name && (one.role !== "sealer" || halted));
+  const live = new Set([
+    ...active,
+    ...desired.filter((one) => starts(one) || waits(one)).map(({ id }) => id),
+  ]);
+  const mover = desired.find(({ name, id }) => name === moving && id in newest.sealers);
+  const leaving =
+    mover && !halted && tolerance.sealers > 1 ? planChanges(newest, [{ ...mover, ...observer }], live) : [];
+  const others = Object.entries(newest.sealers).filter(([id]) => leaving.every((change) => change.id !== id));
+  const afterLeaving = {
+    sealers: Object.fromEntries(others),
+    observers: [...newest.observers, ...leaving.map(({ id }) => id)],
+  };
+  const changes = [...leaving, ...planChanges(afterLeaving, desired, live)];
+  const inactive = desired.filter(
+    ({ id, role }) => !live.has(id) && (id in newest.sealers || role !== "free"),
+  );
+  return {
+    changes,
+    obstacle: quorumObstacle(newest, changes, live),
+    inactive: inactive.map(({ name }) => name),
+  };
 }
