@@ -1,11 +1,17 @@
-import { mkdir, rm, stat } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { z } from "zod";
 import { computeChecksum } from "../../../dev/tools/checksum.js";
 import { fetchJars } from "../../../dev/tools/jars.js";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { type ProcessResult, run, tryRun } from "../../../src/runtime/process.js";
 
-const folder = checkoutPath("dev", "tools", "fisco-sdk");
+/** Returns the directory with the pom and the test programs of an SDK version. */
+const toolsOf = (version: string) =>
+  checkoutPath("dev", "tools", version.startsWith("2.") ? "fisco-sdk" : "fisco3-sdk");
+
+/** The 3.x release that is tested. It supports the nodes 3.2 and 3.7. */
+export const airSdkVersion = "3.8.0";
 
 /**
  * JVM options by SDK certificate type. RSA needs none. Java 16 removed secp256k1, so Bouncy Castle reads those
@@ -14,7 +20,7 @@ const folder = checkoutPath("dev", "tools", "fisco-sdk");
 const javaOptions: Readonly<Record<"rsa" | "ec", readonly string[]>> = {
   rsa: [],
   ec: [
-    `-Djava.security.properties=${join(folder, "secp256k1.security")}`,
+    `-Djava.security.properties=${join(toolsOf("2.x"), "secp256k1.security")}`,
     "-Dfisco.netty.enable.openssl.provider=true",
   ],
 };
@@ -22,7 +28,34 @@ const javaOptions: Readonly<Record<"rsa" | "ec", readonly string[]>> = {
 /** Reduces JIT and GC overhead for a short-lived process. */
 const shortLived = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 
-/** One version of the FISCO BCOS Java SDK, with a test program that queries a chain. */
+/** A call of a system contract, and the other fields of its transaction. */
+export interface SignRequest {
+  /** A method of the consensus or the committee contract, or `keccak256Hash`. */
+  readonly method: string;
+  /** The arguments. Bytes are given in hex. */
+  readonly values: readonly (string | number | boolean)[];
+  readonly chainId: string | number;
+  readonly groupId: string | number;
+  readonly blockLimit: number;
+  /** A decimal number. */
+  readonly nonce: string;
+  /** Gas price and gas limit. Only 2.x has them. */
+  readonly gas: number;
+  /** 64 hex digits. */
+  readonly privateKey: string;
+}
+
+/** The ABI-encoded call, the signed transaction, its hash and its sender, in hex with `0x`. */
+const signed = z.object({ input: z.string(), data: z.string(), hash: z.string(), from: z.string() });
+/** HelloWorld's address, the results of `get` before and after `set`, and the block that holds `set`. */
+const greeting = z.object({
+  address: z.string(),
+  before: z.string(),
+  after: z.string(),
+  blockNumber: z.int(),
+});
+
+/** One version of the FISCO BCOS Java SDK, with its test programs. */
 export class FiscoSdk {
   readonly #classPath: string;
 
@@ -30,9 +63,10 @@ export class FiscoSdk {
     this.#classPath = classPath;
   }
 
-  /** Downloads the SDK and compiles the test program. The result is cached by version and source checksum. */
+  /** Downloads the SDK and compiles the test programs. The result is cached by version and source checksum. */
   static async build(version: string): Promise<FiscoSdk> {
     await requireJava();
+    const folder = toolsOf(version);
     const created = cachePath("fisco-sdk", `${version}-${(await computeChecksum([folder])).slice(0, 12)}`);
     const [jars, classes] = [join(created, "jars"), join(created, "classes")];
     await mkdir(created, { recursive: true });
@@ -42,28 +76,67 @@ export class FiscoSdk {
       await rm(partial, { recursive: true, force: true });
       // The SDK depends on Lombok, whose annotation processor fails on newer compilers.
       const options = ["-proc:none", "-d", partial, "-cp", `${jars}/*`];
-      await run(["javac", ...options, join(folder, "AskChain.java")], { timeoutSeconds: 120 });
+      const sources = (await readdir(folder)).filter((name) => name.endsWith(".java"));
+      await run(["javac", ...options, ...sources.map((name) => join(folder, name))], { timeoutSeconds: 120 });
       await run(["mv", partial, classes]);
     }
     return new FiscoSdk(`${classes}:${jars}/*`);
   }
 
   /**
-   * Queries group 1 from a console directory, which holds `conf/config.toml` and the certificates it references.
+   * 2.x only. Queries group 1 from a console directory, which holds `conf/config.toml` and the certificates it references.
    * @param contract the contract to look up in the Contract Name Service (CNS)
    */
   query(place: string, sdkCertificate: "rsa" | "ec", contract: string): Promise<ProcessResult> {
-    return tryRun(
-      [
-        "java",
-        ...shortLived,
-        ...javaOptions[sdkCertificate],
-        "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-        ...["-cp", this.#classPath, "AskChain", "conf/config.toml", "1", contract],
-      ],
-      { cwd: place, timeoutSeconds: 300 },
-    );
+    const command = this.#java(javaOptions[sdkCertificate], "AskChain", "conf/config.toml", "1", contract);
+    return tryRun(command, { cwd: place, timeoutSeconds: 300 });
   }
+
+  /**
+   * 3.x only. Deploys HelloWorld in the default group, and calls `get`, `set(text)` and `get`.
+   * @param place a directory with `config.toml` and the certificates it references
+   * @throws Error with the SDK's output if it cannot connect or a transaction fails
+   */
+  async useContract(place: string, text: string): Promise<z.infer<typeof greeting>> {
+    const { abi, bytecode } = await compileHelloWorld();
+    const command = this.#java([], "UseContract", "config.toml", abi, bytecode, text);
+    return greeting.parse(lastLine(await run(command, { cwd: place, timeoutSeconds: 300 })));
+  }
+
+  /** Encodes and signs transactions without a chain. */
+  async sign(requests: readonly SignRequest[]): Promise<z.infer<typeof signed>[]> {
+    const output = await run(this.#java([], "Sign"), {
+      stdin: JSON.stringify(requests),
+      timeoutSeconds: 300,
+    });
+    return z.array(signed).parse(lastLine(output));
+  }
+
+  #java(options: readonly string[], ...program: readonly string[]) {
+    const quiet = "-Dorg.slf4j.simpleLogger.defaultLogLevel=error";
+    return ["java", ...shortLived, ...options, quiet, "-cp", this.#classPath, ...program] as const;
+  }
+}
+
+/** Parses a program's result. The SDK's native library may print lines before it. */
+function lastLine(output: string): unknown {
+  return JSON.parse(output.trimEnd().split("\n").at(-1) ?? "");
+}
+
+async function compileHelloWorld(): Promise<{ readonly abi: string; readonly bytecode: string }> {
+  const { default: solc } = await import("solc");
+  const content = await readFile(join(toolsOf(airSdkVersion), "HelloWorld.sol"), "utf8");
+  // The EVM of FISCO BCOS 3.2 lacks the instructions of later Ethereum releases.
+  const settings = {
+    evmVersion: "london",
+    outputSelection: { "*": { "*": ["abi", "evm.bytecode.object"] } },
+  };
+  const { contracts, errors } = JSON.parse(
+    solc.compile(JSON.stringify({ language: "Solidity", sources: { source: { content } }, settings })),
+  );
+  if (!contracts) throw new Error(`HelloWorld.sol does not compile: ${JSON.stringify(errors)}`);
+  const { abi, evm } = contracts.source.HelloWorld;
+  return { abi: JSON.stringify(abi), bytecode: evm.bytecode.object };
 }
 
 async function requireJava(): Promise<void> {
