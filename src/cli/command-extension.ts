@@ -1,7 +1,9 @@
-/** The interfaces through which a network type implements `verify` and `sdk`. `networks.ts` lists the implementations. */
+/** The interfaces through which a network type implements `init`, `verify` and `sdk`. See `networks.ts`. */
 import type { Command, Option } from "commander";
 import { readStackFile } from "../config/load.js";
 import type { NetworkKey } from "../config/networks.js";
+import type { CommonAnswers } from "../topology/starter/answers.js";
+import type { Starter } from "../topology/starter/text.js";
 import { UsageError } from "./cli-command.js";
 import type { EventArguments } from "./operations/event-file.js";
 import { loadPlan, type StackRef } from "./operations/stack-ref.js";
@@ -17,6 +19,30 @@ export interface CommandExtension {
   readonly examples: readonly string[];
   /** Options that apply only to this type. They must not have a default value. */
   readonly options: readonly Option[];
+}
+
+/** One question of `init`. */
+export interface Question<T> {
+  readonly text: string;
+  /** The default for empty input and non-interactive use. Omitted if the answer is required. */
+  readonly assumed?: string;
+  /** Parses an answer. @throws AnswerError if the answer is invalid */
+  read(response: string): T;
+}
+
+/**
+ * Reads the `given` value of an option. Without one, prompts on a terminal or uses the default.
+ * @throws UsageError for an invalid or missing value
+ */
+export type Ask = <T>(option: string, given: string | undefined, question: Question<T>) => Promise<T>;
+
+/** A network type's part of `init`. */
+export interface Initializer<Options = never> extends CommandExtension {
+  /**
+   * Asks the type's own questions. Returns the function that places the network once the servers are known, and that
+   * throws AnswerError if they do not suit it.
+   */
+  prepare(options: Options, ask: Ask): Promise<(common: CommonAnswers) => Promise<Starter>>;
 }
 
 /** The options of `verify` for every network type. */

@@ -8,6 +8,7 @@ import { firewall } from "./commands/firewall.js";
 import { forget } from "./commands/forget.js";
 import { hibernate } from "./commands/hibernate.js";
 import { images } from "./commands/images.js";
+import { init } from "./commands/init.js";
 import { logs } from "./commands/logs.js";
 import { plan } from "./commands/plan.js";
 import { ps } from "./commands/ps.js";
@@ -27,7 +28,7 @@ import { authoringCommands, networkChangeCommands } from "./networks.js";
 
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
-  Configure: [...authoringCommands, validate, check, plan, firewall],
+  Configure: [init, ...authoringCommands, validate, check, plan, firewall],
   Inspect: [status, ps, logs, stats, images, drift, events],
   Connect: [verify, sdk, exec, env],
   Operate: [restart, stop, start, hibernate, wake],

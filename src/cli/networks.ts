@@ -1,22 +1,31 @@
 import type { Plan } from "../topology/model/plan.js";
 import type { AnyCommand } from "./command.js";
-import type { BundleExporter, Verifier } from "./command-extension.js";
+import type { BundleExporter, Initializer, Verifier } from "./command-extension.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { certs } from "./fabric/certs.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
-import { init } from "./fabric/init.js";
+import { fabricInitializer } from "./fabric/init.js";
 import { migrate } from "./fabric/migrate.js";
 import { recoverQuorum } from "./fabric/recover-quorum.js";
 import { fabricBundleExporter } from "./fabric/sdk.js";
 import { fabricVerifier } from "./fabric/verify.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
+import { fiscoInitializer } from "./fisco/init.js";
 import { fiscoBundleExporter } from "./fisco/sdk.js";
 import { fiscoVerifier } from "./fisco/verify.js";
 import type { StackRef } from "./operations/stack-ref.js";
+import { wefeInitializer } from "./wefe/init.js";
 import { wefePackage } from "./wefe/wefe-package.js";
 
 /** Each network type's hooks for the generic commands. Network-specific commands are listed below. */
 export const commandHooks: readonly CommandHooks[] = [fabricCommandHooks, fiscoCommandHooks];
+
+/** Each network type's part of `init`. The first is the default. */
+export const initializers: readonly [Initializer, ...Initializer[]] = [
+  fabricInitializer,
+  fiscoInitializer,
+  wefeInitializer,
+];
 
 /** Each network type's part of `verify`. */
 export const verifiers: readonly Verifier[] = [fabricVerifier, fiscoVerifier];
@@ -24,8 +33,8 @@ export const verifiers: readonly Verifier[] = [fabricVerifier, fiscoVerifier];
 /** Each network type's part of `sdk`. */
 export const bundleExporters: readonly BundleExporter[] = [fabricBundleExporter, fiscoBundleExporter];
 
-/** Network-specific commands that create or complete a stack file. */
-export const authoringCommands: readonly AnyCommand[] = [init, wefePackage, certs];
+/** Network-specific commands that help to complete a stack file. */
+export const authoringCommands: readonly AnyCommand[] = [wefePackage, certs];
 
 /** Network-specific commands that change the whole network. */
 export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuorum];

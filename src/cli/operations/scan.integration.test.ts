@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../../runtime/ssh/test-server.js";
-import { scanHostKeys } from "../fabric/init.js";
+import { scanHostKeys } from "../commands/init.js";
 
 let agent: TestAgent;
 let server: TestServer;

@@ -1,7 +1,5 @@
-import { isIP } from "node:net";
-import type { ZodType } from "zod";
-import type { Tier } from "../../../config/enums.js";
 import { domain, name } from "../../../config/server-schema.js";
+import { AnswerError, type CommonAnswers, checked, starterLimits, words } from "../../starter/answers.js";
 
 /** An organisation that runs peers. */
 export interface StarterOrganization {
@@ -11,46 +9,18 @@ export interface StarterOrganization {
   readonly peers: number;
 }
 
-/** A server as described in the answers to `init`. */
-export interface StarterServer {
-  readonly address: string;
-  /** Its public host key, if known: `ssh-ed25519 AAAA…`. */
-  readonly hostKey?: string;
-}
-
-/** The servers of a starter stack: listed in the stack file, or in an inventory file. */
-export type StarterServers =
-  | { readonly kind: "listed"; readonly servers: readonly StarterServer[] }
-  | {
-      readonly kind: "inventory";
-      /** Path as in the stack file: relative to the project. */
-      readonly path: string;
-      /** Memory of each server in the file, MiB. */
-      readonly memoryMiB: Readonly<Record<string, number>>;
-    };
-
 /** The consensus types available for a starter stack. */
 export const starterTopologies = ["raft", "kafka"] as const;
 
 /** The inputs of a starter stack. */
-export interface Answers {
+export interface Answers extends CommonAnswers {
   readonly topology: (typeof starterTopologies)[number];
-  readonly tier: Tier;
-  readonly data: "keep" | "delete";
   /** Domain of the orderers. */
   readonly domain: string;
   readonly organizations: readonly StarterOrganization[];
-  readonly servers: StarterServers;
-  /** Login user, if not root. */
-  readonly user?: string;
 }
 
-/** An invalid answer. The message describes the valid ones. */
-export class AnswerError extends Error {
-  override readonly name = "AnswerError";
-}
-
-const starterLimits = { organizations: 20, peers: 20, servers: 200 } as const;
+const maxPeers = 20;
 
 /**
  * Reads the answer about organisations, e.g. `Org1, Org5=org5.example.com:2`. The part after `:` is the number of
@@ -67,8 +37,8 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
       domain: parseDomain(match[2] ?? `${match[1].toLowerCase()}.${base}`),
       peers: Number(match[3] ?? 1),
     };
-    if (organization.peers < 1 || organization.peers > starterLimits.peers)
-      throw new AnswerError(`${word}: ${organization.peers} peers; specify 1 to ${starterLimits.peers}`);
+    if (organization.peers < 1 || organization.peers > maxPeers)
+      throw new AnswerError(`${word}: ${organization.peers} peers; specify 1 to ${maxPeers}`);
     return organization;
   });
   const twice = found.find(
@@ -87,34 +57,4 @@ export function parseOrganizations(text: string, base: string): StarterOrganizat
 /** Reads a domain. @throws AnswerError */
 export function parseDomain(text: string): string {
   return checked(domain, text.trim(), "a lower-case DNS domain, e.g. example.com");
-}
-
-/**
- * Reads the answer about servers: a number (addresses to be filled in), or addresses separated by commas. Returns
- * undefined for anything else, which is then the name of a file.
- * @throws AnswerError for addresses that cannot be used
- */
-export function parseServers(text: string): StarterServer[] | undefined {
-  if (/^\d+$/.test(text.trim())) return placeholders(Number(text));
-  const found = words(text);
-  if (!found.some((word) => isIP(word) > 0)) return undefined;
-  const odd = found.find((address, index) => isIP(address) === 0 || found.indexOf(address) !== index);
-  if (odd !== undefined) throw new AnswerError(`${odd}: give each server's IP address once`);
-  return found.map((address) => ({ address }));
-}
-
-/** Returns addresses from the documentation range (RFC 5737), which cannot reach a real machine by mistake. */
-function placeholders(count: number): StarterServer[] {
-  if (count < 1 || count > starterLimits.servers)
-    throw new AnswerError(`${count} servers; specify 1 to ${starterLimits.servers}`);
-  return Array.from({ length: count }, (_, index) => ({ address: `198.51.100.${index + 11}` }));
-}
-
-function words(text: string): string[] {
-  return text.split(/[\s,]+/).filter((word) => word !== "");
-}
-
-function checked(schema: ZodType, text: string, desired: string): string {
-  if (!schema.safeParse(text).success) throw new AnswerError(`${text}: not ${desired}`);
-  return text;
 }

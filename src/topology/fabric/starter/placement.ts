@@ -1,5 +1,6 @@
 import { limitsFor } from "../../../config/tiers.js";
-import { AnswerError, type Answers } from "./answers.js";
+import { AnswerError, numbered } from "../../starter/answers.js";
+import type { Answers } from "./answers.js";
 
 type OrderingRole = "zookeeper" | "kafka" | "orderer";
 type Role = OrderingRole | "peer";
@@ -89,8 +90,4 @@ function dedicatedPlacement(
 
 function sameRole(roles: readonly Role[], role: Role): number {
   return roles.filter((one) => one === role).length;
-}
-
-function numbered(prefix: string, count: number): string[] {
-  return Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
 }

@@ -1,21 +1,5 @@
-import { loadStack } from "../../../config/load.js";
-import { reserveFor } from "../../../config/tiers.js";
-import type { Plan } from "../../model/plan.js";
-import { planNetwork } from "../../plan.js";
 import type { Answers } from "./answers.js";
 import type { StarterPlacement } from "./placement.js";
-
-/** The minimum hardware that a server needs for its services. */
-export interface Hardware {
-  readonly cpus: number;
-  readonly memoryGiB: number;
-  readonly diskGiB: number;
-  /** Names of its services. */
-  readonly services: readonly string[];
-}
-
-/** Directory of the images that the setup script builds, relative to the project. */
-export const starterImageDirectory = ".cache/images";
 
 /** Returns the `consortium:fabric` value of a starter stack. */
 export function starterFabric({ topology, domain, organizations }: Answers, placement: StarterPlacement) {
@@ -64,39 +48,4 @@ export function starterFabric({ topology, domain, organizations }: Answers, plac
       },
     },
   };
-}
-
-/** Returns each server's hardware requirements, as computed by the planner. */
-export function starterHardware(answers: Answers, placement: StarterPlacement): Record<string, Hardware> {
-  const plan = planOf(answers, placement);
-  const hardware = plan.servers.map(({ name, needs }) => [
-    name,
-    {
-      cpus: Math.ceil(needs.cpus),
-      memoryGiB: Math.ceil((needs.memoryMiB + reserveFor(answers.tier).memoryMiB) / 1024),
-      diskGiB: Math.ceil(needs.diskMiB / 1024 / 10) * 10,
-      services: plan.services.filter(({ server }) => server === name).map((service) => service.name),
-    },
-  ]);
-  return Object.fromEntries(hardware) as Record<string, Hardware>;
-}
-
-/** Plans with placeholder sizes and host keys, which do not affect a server's requirements. */
-function planOf(answers: Answers, placement: StarterPlacement): Plan {
-  const servers = placement.servers.map((name, index) => {
-    const address = `198.18.${Math.floor(index / 250)}.${(index % 250) + 1}`;
-    return [name, { address, cpus: 1, memory: "1GiB", disk: "1GiB" }];
-  });
-  const { settings } = loadStack(
-    {
-      tier: answers.tier,
-      data: answers.data,
-      servers: Object.fromEntries(servers),
-      images: { archives: starterImageDirectory, registry: { server: placement.orderers[0] } },
-      fabric: starterFabric(answers, placement),
-    },
-    { stack: "starter", directory: "." },
-  );
-  if (!settings) throw new Error("a starter stack must load");
-  return planNetwork(settings, { stack: "starter" });
 }

@@ -6,9 +6,9 @@ import { stringify } from "yaml";
 import type { Finding } from "../../config/findings.js";
 import { newKey } from "../../runtime/ssh/test-server.js";
 import { thirteenServers } from "../../topology/testing/stack.js";
-import { validateFile } from "../commands/validate.js";
+import { collectAnswers, type InitOptions } from "../operations/init-answers.js";
 import { buildInitReport, withHostKeys, writeStarter } from "./init.js";
-import { collectAnswers, type InitOptions } from "./init-answers.js";
+import { validateFile } from "./validate.js";
 
 let directory = "";
 let out = "";
@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(async () => rmSync(directory, { recursive: true }));
 
-async function written(options: InitOptions): Promise<string> {
+async function written(options: InitOptions & Record<string, unknown>): Promise<string> {
   const { answers } = await collectAnswers({ out, ...options }, undefined);
   writeStarter(answers, out, "keep");
   return readFileSync(out, "utf8");
@@ -144,12 +144,13 @@ test.each([
 
 test("init prompts for missing options, uses the default for empty input and repeats after invalid input", async () => {
   const requested: string[] = [];
-  const replies = ["production", "", "dlt.example", "Org1:two", "Org1:2", "4"];
+  const replies = ["", "production", "", "dlt.example", "Org1:two", "Org1:2", "4"];
   const { answers } = await collectAnswers({ out }, async (question) => {
     requested.push(question);
     return replies.shift() ?? "";
   });
   expect(requested).toEqual([
+    "Network type (fabric, fisco, wefe) [fabric]: ",
     "Tier (trial, economy, production) [trial]: ",
     "Data on pulumi destroy (keep, delete) [keep]: ",
     "Domain of the ordering service [example.com]: ",
@@ -157,11 +158,47 @@ test("init prompts for missing options, uses the default for empty input and rep
     "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS) [Org1,Org2]: ",
     "Servers (a count, comma-separated addresses or an inventory file): ",
   ]);
-  expect(answers).toMatchObject({
-    tier: "production",
-    data: "keep",
-    domain: "dlt.example",
-    organizations: [{ name: "Org1", domain: "org1.dlt.example", peers: 2 }],
-    servers: { kind: "listed" },
+  expect(answers).toMatchObject({ tier: "production", data: "keep", servers: { kind: "listed" } });
+  expect(answers.starter.lines.join("\n")).toMatch(/Org1:\n +domain: org1.dlt.example\n +peers: .*peer1/);
+});
+
+test.each([
+  { options: { agencies: "a" }, says: "--agencies applies only to FISCO BCOS, not to Fabric" },
+  { options: { network: "wefe", topology: "raft" }, says: "--topology applies only to Fabric, not to WeFe" },
+  { options: { network: "corda" }, says: "--network: corda: choose from fabric, fisco, wefe" },
+  { options: { network: "fisco", fiscoVersion: "3.6.0" }, says: "--fisco-version: 3.6.0: choose from 2.9.0" },
+  { options: { network: "fisco", agencies: "bank,Bank" }, says: "bank: the name is already in use" },
+  { options: { network: "fisco", servers: "3" }, says: "but has 3. Add 1, or use --tier trial --accept-no" },
+  {
+    options: { network: "fisco", servers: "3", tier: "economy", acceptNoFaultTolerance: true },
+    says: "the chain needs 4 servers",
+  },
+  { options: { network: "wefe", members: "Union" }, says: "--members: union: the name is already in use" },
+  { options: { network: "wefe", servers: "2" }, says: "2 servers; give 3 or more" },
+  { options: { network: "wefe", servers: "5", tier: "economy" }, says: "5 servers; give 6 or more" },
+])("init refuses $options", async ({ options, says }) => {
+  await expect(written({ servers: "4", ...options })).rejects.toThrow(says);
+});
+
+test.each([
+  { servers: "2", last: "With fewer than 4 servers", accepts: true },
+  { servers: "4", last: "Servers", accepts: false },
+])("for a trial chain on $servers servers, the last prompt is $last", async ({ servers, last, accepts }) => {
+  const requested: string[] = [];
+  const replies = ["fisco", "", "", "", "bank", servers, "yes"];
+  const { answers } = await collectAnswers({ out }, async (question) => {
+    requested.push(question);
+    return replies.shift() ?? "";
+  });
+  expect(requested.at(-1)).toContain(last);
+  expect(answers.starter.lines.includes("    acceptNoFaultTolerance: true")).toBe(accepts);
+});
+
+test("a missing image digest is a next step, not an error of init", async () => {
+  const { answers } = await collectAnswers({ out, network: "fisco", servers: "4" }, undefined);
+  writeStarter(answers, out, "keep");
+  expect(buildInitReport(out, answers, [], "not asked")).toEqual({
+    complete: true,
+    text: expect.stringContaining("Add the digests of the images: images.references.fisco-bcos-air\n"),
   });
 });

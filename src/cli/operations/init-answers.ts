@@ -5,23 +5,22 @@ import { readStackFile } from "../../config/load.js";
 import { readServers } from "../../config/servers.js";
 import {
   AnswerError,
-  type Answers,
-  parseDomain,
-  parseOrganizations,
+  type CommonAnswers,
+  oneOf,
   parseServers,
   type StarterServers,
-} from "../../topology/fabric/starter/answers.js";
+} from "../../topology/starter/answers.js";
+import type { Starter } from "../../topology/starter/text.js";
 import { UsageError } from "../cli-command.js";
+import { type Ask, type Question, rejectForeignOptions } from "../command-extension.js";
+import { initializers } from "../networks.js";
 import { createPrompt } from "../output/prompt.js";
 
-/** Options of `init`. On a terminal, the command prompts for missing values. */
+/** The options of `init` for every network type. On a terminal, the command prompts for missing values. */
 export interface InitOptions {
-  /** Default: Raft. */
-  readonly topology?: Answers["topology"];
-  readonly tier?: Answers["tier"];
-  readonly data?: Answers["data"];
-  readonly domain?: string;
-  readonly organizations?: string;
+  readonly network?: string;
+  readonly tier?: string;
+  readonly data?: string;
   readonly servers?: string;
   readonly user?: string;
   readonly out?: string;
@@ -33,22 +32,15 @@ export interface InitOptions {
 /** Prompts the user and returns the input. Empty input selects the default. */
 export type Prompt = (question: string) => Promise<string>;
 
-/** The options for which `init` can prompt. */
-type AnswerOption = "out" | "tier" | "data" | "domain" | "organizations" | "servers";
-
-/** One question of `init`. */
-interface Question<T> {
-  readonly text: string;
-  /** The default for empty input and non-interactive use. Omitted if the answer is required. */
-  readonly assumed?: string;
-  /** Parses an answer. @throws AnswerError if the answer is invalid */
-  read(response: string): T;
-}
-
 const tiers = ["trial", "economy", "production"] as const;
 const dataPolicies = ["keep", "delete"] as const;
 
-/** The answers from options and questions, and the file to write. */
+/** The answers from options and questions, with the network that they describe. */
+export interface Answers extends CommonAnswers {
+  readonly starter: Starter;
+}
+
+/** The answers and the file to write. */
 export interface InitAnswers {
   readonly answers: Answers;
   readonly out: string;
@@ -59,42 +51,43 @@ export interface InitAnswers {
  * @throws UsageError for an invalid option, or for a missing one without a terminal
  */
 export async function collectAnswers(options: InitOptions, query: Prompt | undefined): Promise<InitAnswers> {
-  const settle = <T>(name: AnswerOption, question: Question<T>) =>
-    resolveAnswer(`--${name}`, options[name], question, query);
+  const ask: Ask = (option, given, question) => resolveAnswer(option, given, question, query);
   const outQuestion: Question<string> = {
     text: "Output file (Pulumi.<stack>.yaml)",
     read: (response) => requireNewFile(stackFile(response), options.force ? "replace" : "keep"),
   };
   // A dry run writes nothing, so it needs a file name only for the comments in its output.
   const out =
-    options.dryRun && options.out === undefined ? "Pulumi.new.yaml" : await settle("out", outQuestion);
-  const tier = await settle("tier", {
+    options.dryRun && options.out === undefined
+      ? "Pulumi.new.yaml"
+      : await ask("--out", options.out, outQuestion);
+  const types = initializers.map(({ key }) => key);
+  const network = await ask("--network", options.network, {
+    text: `Network type (${types.join(", ")})`,
+    assumed: initializers[0].key,
+    read: oneOf(types),
+  });
+  const initializer = initializers.find(({ key }) => key === network) ?? initializers[0];
+  rejectForeignOptions(options, initializers, [initializer]);
+  const tier = await ask("--tier", options.tier, {
     text: `Tier (${tiers.join(", ")})`,
     assumed: "trial",
     read: oneOf(tiers),
   });
-  const data = await settle("data", {
+  const data = await ask("--data", options.data, {
     text: "Data on pulumi destroy (keep, delete)",
     assumed: tier === "trial" ? "delete" : "keep",
     read: oneOf(dataPolicies),
   });
-  const domain = await settle("domain", {
-    text: "Domain of the ordering service",
-    assumed: "example.com",
-    read: parseDomain,
-  });
-  const organizations = await settle("organizations", {
-    text: "Organisations (comma-separated NAME or NAME=DOMAIN:PEERS)",
-    assumed: "Org1,Org2",
-    read: (response) => parseOrganizations(response, domain),
-  });
-  const servers = await settle("servers", {
+  const place = await initializer.prepare(options as never, ask);
+  const servers = await ask("--servers", options.servers, {
     text: "Servers (a count, comma-separated addresses or an inventory file)",
     read: (response) => readStarterServers(response, out),
   });
-  const { topology = "raft", user } = options;
-  const responses = { topology, tier, data, domain, organizations, servers };
-  return { out, answers: user === undefined || user === "root" ? responses : { ...responses, user } };
+  const { user = "root" } = options;
+  const common = { tier, data, servers, ...(user === "root" ? {} : { user }) };
+  const starter = await place(common).catch((error: unknown) => rethrow(error, ""));
+  return { out, answers: { ...common, starter } };
 }
 
 /** Opens a prompt on the terminal that writes to stderr. The caller must close it. */
@@ -117,7 +110,11 @@ async function resolveAnswer<T>(
   { text, assumed, read }: Question<T>,
   query: Prompt | undefined,
 ): Promise<T> {
-  if (given !== undefined) return asUsageError(() => read(given), `${option}: `);
+  try {
+    if (given !== undefined) return read(given);
+  } catch (error) {
+    rethrow(error, `${option}: `);
+  }
   if (!query) {
     if (assumed === undefined)
       throw new UsageError(`${option} is required in non-interactive mode; see ./consortium init --help`);
@@ -134,13 +131,9 @@ async function resolveAnswer<T>(
   }
 }
 
-/** Runs `work` and rethrows an AnswerError as a UsageError whose message starts with `prefix`. */
-export function asUsageError<T>(work: () => T, prefix = ""): T {
-  try {
-    return work();
-  } catch (error) {
-    throw error instanceof AnswerError ? new UsageError(prefix + error.message) : error;
-  }
+/** Rethrows an AnswerError as a UsageError whose message starts with `prefix`. */
+function rethrow(error: unknown, prefix: string): never {
+  throw error instanceof AnswerError ? new UsageError(prefix + error.message) : error;
 }
 
 function stackFile(response: string): string {
@@ -159,14 +152,6 @@ function requireNewFile(file: string, existing: "keep" | "replace"): string {
   return file;
 }
 
-function oneOf<const T extends string>(allowed: readonly T[]): (response: string) => T {
-  return (response) => {
-    const found = allowed.find((one) => one === response);
-    if (found === undefined) throw new AnswerError(`${response}: choose from ${allowed.join(", ")}`);
-    return found;
-  };
-}
-
 /** Reads the servers from a count, a list of addresses or an inventory file. Rejects an invalid inventory. */
 function readStarterServers(response: string, out: string): StarterServers {
   const listed = parseServers(response);
@@ -178,9 +163,11 @@ function readStarterServers(response: string, out: string): StarterServers {
   const path = relative(directory, resolve(response));
   const { value, findings } = readServers({ inventory: path }, directory);
   if (findings.length > 0) throw new AnswerError(`the inventory has errors\n${renderFindings(findings)}`);
-  const memory = Object.entries(value ?? {}).map(([name, server]) => [
-    name,
-    Math.floor(server.memory / 1024 ** 2),
-  ]);
-  return { kind: "inventory", path, memoryMiB: Object.fromEntries(memory) as Record<string, number> };
+  const all = Object.entries(value ?? {});
+  return {
+    kind: "inventory",
+    path,
+    memoryMiB: Object.fromEntries(all.map(([name, { memory }]) => [name, Math.floor(memory / 1024 ** 2)])),
+    zones: Object.fromEntries(all.flatMap(([name, { zone }]) => (zone === undefined ? [] : [[name, zone]]))),
+  };
 }

@@ -1,0 +1,122 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import fc from "fast-check";
+import { afterAll, expect, test } from "vitest";
+import { stringify } from "yaml";
+import { loadStack, readStackFile } from "../../config/load.js";
+import { checkStack } from "../../topology/check.js";
+import { fixturePackage } from "../../topology/wefe/testing/stack.js";
+import { collectAnswers } from "../operations/init-answers.js";
+import { writeStarter } from "./init.js";
+
+const folder = mkdtempSync(join(tmpdir(), "consortium-init-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
+
+/** Runs `init`, completes the file as its comments instruct, and validates it. */
+async function check(options: Record<string, unknown>) {
+  const out = join(folder, "Pulumi.start.yaml");
+  const { answers } = await collectAnswers({ out, force: true, ...options }, undefined);
+  writeStarter(answers, out, "replace");
+  const text = readFileSync(out, "utf8")
+    .replaceAll(/# hostKey: .*/g, `hostKey: ${hostKey}`)
+    .replaceAll(/^ {2}# (consortium:images:| {2}references:| {4}\S+: registry\.example\.com)/gm, "  $1")
+    .replaceAll("@sha256:…", `@sha256:${"a".repeat(64)}`);
+  writeFileSync(out, text);
+  const { raw, stack, directory } = readStackFile(out);
+  const { findings, good } = checkStack(loadStack(raw, { stack, directory }), {
+    wefe: await fixturePackage(),
+  });
+  expect(
+    findings.filter(({ severity }) => severity === "error"),
+    text,
+  ).toEqual([]);
+  return { warnings: [...new Set(findings.map(({ rule }) => rule))], plan: good?.plan };
+}
+
+/** Writes an inventory of large servers, whose names YAML would read as numbers. */
+function inventory(zones: readonly (string | undefined)[]): string {
+  const size = { cpus: 128, memory: "1TiB", disk: "20TiB" };
+  const servers = zones.map((zone, at) => [
+    `0${at}`,
+    { address: `10.0.0.${at + 1}`, hostKey, zone, ...size },
+  ]);
+  const file = join(folder, "hosts.yaml");
+  writeFileSync(file, stringify(Object.fromEntries(servers)));
+  return file;
+}
+
+const tier = fc.constantFrom("trial", "economy", "production");
+const names = fc
+  .subarray(["bank", "Port-1", "123", "1e3", "null", "On", "a", "b", "c"], { minLength: 1 })
+  .map((list) => list.join(","));
+const fiscoVersion = fc.constantFrom("2.9.1", "3.2.7", "3.7.3");
+const runs = { numRuns: 60 };
+
+test("a chain's file is valid and uses every listed server", { timeout: 120_000 }, () =>
+  fc.assert(
+    fc.asyncProperty(
+      tier,
+      names,
+      fiscoVersion,
+      fc.integer({ min: 1, max: 14 }),
+      async (tier, agencies, fiscoVersion, count) => {
+        fc.pre(tier === "trial" || count >= 4);
+        const options = { tier, agencies, fiscoVersion, acceptNoFaultTolerance: true };
+        const { plan, warnings } = await check({ network: "fisco", servers: String(count), ...options });
+        expect(plan?.servers).toHaveLength(count);
+        expect(plan?.networks.fisco?.sdks.filter(({ peers }) => peers.length === 0)).toEqual([]);
+        expect(warnings).not.toContain("fisco-accepts-nothing");
+      },
+    ),
+    runs,
+  ),
+);
+
+test(
+  "with an inventory, a chain's file is valid unless the servers are in fewer than 4 zones",
+  { timeout: 120_000 },
+  () =>
+    fc.assert(
+      fc.asyncProperty(
+        tier,
+        names,
+        fc.array(fc.constantFrom(..."abcde"), { minLength: 1, maxLength: 12, size: "max" }),
+        async (tier, agencies, zones) => {
+          const checked = check({ network: "fisco", tier, agencies, servers: inventory(zones) });
+          await (new Set(zones).size < 4 ? expect(checked).rejects.toThrow("in different zones") : checked);
+        },
+      ),
+      runs,
+    ),
+);
+
+test(
+  "a federation's file is valid with the vendor's package and uses every listed server",
+  { timeout: 120_000 },
+  () =>
+    fc.assert(
+      fc.asyncProperty(tier, names, fc.nat(4), fc.boolean(), async (tier, members, spare, listed) => {
+        const count = members.split(",").length + (tier === "trial" ? 1 : 4) + spare;
+        const servers = listed ? String(count) : inventory(Array.from({ length: count }));
+        const { plan } = await check({ network: "wefe", tier, members, servers });
+        expect(plan?.networks.wefe?.members).toHaveLength(members.split(",").length);
+        if (listed) expect(plan?.servers).toHaveLength(count);
+      }),
+      { numRuns: 30 },
+    ),
+);
+
+test("4 agencies on 8 servers meet every placement rule, each with its 2 nodes in different zones", async () => {
+  const { plan, warnings } = await check({ network: "fisco", tier: "production", servers: "8" });
+  expect(warnings).toEqual([]);
+  const zoneOf = (server: string) => plan?.servers.find(({ name }) => name === server)?.zone;
+  expect(
+    plan?.networks.fisco?.nodes.map(({ agency, role, server }) => `${agency} ${role} ${zoneOf(server)}`),
+  ).toEqual([
+    ...["agency1 sealer a", "agency2 sealer b", "agency3 sealer c", "agency4 sealer d"],
+    ...["agency1 observer b", "agency2 observer c", "agency3 observer d", "agency4 observer a"],
+  ]);
+});

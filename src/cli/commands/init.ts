@@ -1,0 +1,206 @@
+import { writeFileSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
+import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
+import { loadStack, readStackFile } from "../../config/load.js";
+import { tryRun } from "../../runtime/process.js";
+import { fingerprint, parseHostKey } from "../../runtime/ssh/index.js";
+import { checkStack } from "../../topology/check.js";
+import { starterText } from "../../topology/starter/text.js";
+import { root } from "../checkout.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand } from "../command.js";
+import { addExtensionOptions, extendedHelp } from "../command-extension.js";
+import { initializers } from "../networks.js";
+import {
+  type Answers,
+  collectAnswers,
+  type InitOptions,
+  openTerminalPrompt,
+} from "../operations/init-answers.js";
+import { joinLines } from "../output/output.js";
+import { table } from "../output/table.js";
+
+const introduction = `
+Assigns a network's services to servers, and writes the minimum size of each server into the stack file.
+
+The command prompts for options that you omit. With --yes, or without a terminal, it uses the defaults shown in
+brackets. It does not contact any server unless you pass --scan.
+
+  --servers 4                       4 servers with placeholder IP addresses (RFC 5737)
+  --servers 10.0.1.11,10.0.1.12     servers with these addresses
+  --servers hosts.yaml              an inventory file that lists each server with its host key and size
+
+The stack file is not valid until it contains each server's SSH host key. With --scan, the command fetches the keys
+using ssh-keyscan and prints their fingerprints. To verify a fingerprint, run this on the server:
+
+  ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`;
+
+const exits = `
+  0  the stack file was written
+  1  the stack file was written but has errors (the inventory's servers are too few or too small, or --scan could not
+     fetch a host key)
+  2  nothing was written`;
+
+export const init: CliCommand<InitOptions> = {
+  name: "init",
+  summary: "Create a stack file",
+  description: "Create a commented stack file for a network.",
+  details: extendedHelp(introduction, initializers, exits),
+  needs: "nothing",
+  configure(command) {
+    const types = initializers.map(({ key }) => key);
+    command
+      .option("--network <type>", `network type: ${types.join(", ")} [${types[0]}]`)
+      .option("--out <file>", "output file, named Pulumi.<stack>.yaml")
+      .option("--tier <tier>", "resource sizes: trial, economy or production [trial]")
+      .option("--data <policy>", "keep or delete data on destroy [delete for the trial tier, otherwise keep]")
+      .option("--servers <servers>", "number of servers, comma-separated addresses or an inventory file")
+      .option("--user <name>", "login user [root]")
+      .option("--scan", "fetch the servers' host keys and print their fingerprints")
+      .option("--force", "overwrite an existing file");
+    addExtensionOptions(command, initializers);
+  },
+  dryRun: "print the stack file without writing it; --out is optional",
+  json: "print the result as JSON {file, content, written}",
+  async run({ options, show }) {
+    const input = process.stdin.isTTY && !options.yes ? openTerminalPrompt() : undefined;
+    const { answers, out } = await collectAnswers(options, input?.query).finally(() => input?.close());
+    const observed = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
+    const scanned = withHostKeys(answers, observed);
+    const content = starterFile(scanned, out);
+    const apply = async () => {
+      writeStarter(scanned, out, options.force ? "replace" : "keep");
+      const keys = options.scan ? "asked" : "not asked";
+      const { text, complete } = buildInitReport(out, answers, observed, keys);
+      show(text);
+      return { report: { file: out, content, written: true }, status: complete ? 0 : 1 };
+    };
+    const report = { file: out, content, written: false };
+    return { report, text: content, change: { confirm: false, audit: false, apply } };
+  },
+};
+
+function starterFile(responses: Answers, out: string): string {
+  const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
+  return starterText(responses, responses.starter, {
+    file: basename(out),
+    schema: schema.startsWith(".") ? schema : `./${schema}`,
+  });
+}
+
+/**
+ * Writes a starter stack file.
+ * @param existing whether an existing file is kept or replaced
+ * @throws UsageError when an existing file must be kept
+ */
+export function writeStarter(responses: Answers, out: string, existing: "keep" | "replace"): void {
+  const text = starterFile(responses, out);
+  try {
+    writeFileSync(out, text, { flag: existing === "keep" ? "wx" : "w" });
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
+    throw new UsageError(`${out} already exists; choose another file or overwrite it with --force`);
+  }
+}
+
+/** Adds the scanned host keys to the answers. */
+export function withHostKeys(responses: Answers, observed: readonly ScannedHostKey[]): Answers {
+  if (responses.servers.kind !== "listed") return responses;
+  const servers = responses.servers.servers.map((server) => {
+    const found = observed.find(({ address }) => address === server.address);
+    return found ? { ...server, hostKey: found.hostKey } : server;
+  });
+  return { ...responses, servers: { kind: "listed", servers } };
+}
+
+/** Returns the addresses to scan for host keys. @throws UsageError when there are none */
+function addressesOf({ servers }: Answers): string[] {
+  if (servers.kind === "inventory")
+    throw new UsageError("--scan cannot be used with an inventory, which already contains the host keys");
+  if (servers.servers.some(({ address }) => address.startsWith("198.51.100.")))
+    throw new UsageError("--scan needs the servers' addresses; pass them as --servers 10.0.1.11,10.0.1.12,…");
+  return servers.servers.map(({ address }) => address);
+}
+
+/** Builds the report: the written file, its validation result and the next steps. `complete` is false on errors. */
+export function buildInitReport(
+  out: string,
+  { servers, starter }: Answers,
+  observed: readonly ScannedHostKey[],
+  keys: "asked" | "not asked",
+): { readonly text: string; readonly complete: boolean } {
+  const { stack, directory, raw } = readStackFile(out);
+  const { findings } = checkStack(loadStack(raw, { stack, directory }));
+  const missing = findings.filter(({ path, rule }) => path.endsWith(".hostKey") && rule === "missing");
+  const unpinned = findings.filter(({ rule }) => rule === "image-source");
+  const others = findings.filter((finding) => !missing.includes(finding) && !unpinned.includes(finding));
+  const silent =
+    keys === "asked" && servers.kind === "listed"
+      ? servers.servers.filter(({ address }) => !observed.some((one) => one.address === address))
+      : [];
+  const fingerprints = observed.map(({ address, fingerprint }) => [address, fingerprint]);
+  const text = joinLines(
+    `Created ${out}`,
+    "",
+    observed.length > 0 && [
+      "Compare each fingerprint with the server's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub):",
+      ...table(fingerprints, { indent: "  " }),
+      "",
+    ],
+    silent.map(({ address }) => `${address} returned no host key; add it to the stack file manually`),
+    others.length > 0 && renderFindings(others),
+    missing.length > 0 &&
+      keys === "not asked" &&
+      `Add the host keys of ${missing.length} servers and replace any placeholder addresses`,
+    unpinned.length > 0 && `Add the digests of the images: ${unpinned.map(({ path }) => path).join(", ")}`,
+    starter.todo ?? [],
+    `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (currently ${countFindings(findings)})`}, then follow docs/guides/getting-started.md`,
+  );
+  return { text, complete: silent.length === 0 && !hasErrors(others) };
+}
+
+/** Timeout per server. */
+const answerSeconds = 5;
+
+/** A host key fetched over the network. */
+interface ScannedHostKey {
+  readonly address: string;
+  /** In stack file format: `ssh-ed25519 AAAA…`. */
+  readonly hostKey: string;
+  /** `SHA256:…`, as `ssh-keygen -l` prints it. */
+  readonly fingerprint: string;
+}
+
+/**
+ * Fetches the servers' Ed25519 host keys. The keys are unauthenticated, so their fingerprints must be verified on the
+ * servers' consoles. Unreachable servers are skipped.
+ * @throws UsageError when ssh-keyscan is not installed
+ */
+export async function scanHostKeys(
+  addresses: readonly string[],
+  { port }: { readonly port: number } = { port: 22 },
+): Promise<ScannedHostKey[]> {
+  const { code, stdout, stderr } = await tryRun(
+    ["ssh-keyscan", "-T", String(answerSeconds), "-p", String(port), "-t", "ed25519", "--", ...addresses],
+    { timeoutSeconds: answerSeconds * addresses.length + 30 },
+  );
+  if (code === 127)
+    throw new UsageError(`ssh-keyscan not found (${stderr.trim()}); install openssh-client or omit --scan`);
+  return addresses.flatMap((address) => parseScannedKey(address, port, stdout) ?? []);
+}
+
+/**
+ * Finds a server's line in the output of ssh-keyscan. The format is `<address> ssh-ed25519 AAAA…`, or
+ * `[<address>]:<port> ssh-ed25519 AAAA…` if the port is not 22.
+ */
+function parseScannedKey(address: string, port: number, output: string): ScannedHostKey | undefined {
+  const shown = port === 22 ? address : `[${address}]:${port}`;
+  const [, type, key] =
+    output
+      .split("\n")
+      .map((line) => line.trim().split(/\s+/))
+      .find(([first]) => first === shown) ?? [];
+  if (type === undefined || key === undefined) return undefined;
+  const hostKey = `${type} ${key}`;
+  return { address, hostKey, fingerprint: fingerprint(parseHostKey(hostKey).blob) };
+}

@@ -1,0 +1,59 @@
+import { Option } from "commander";
+import { supportedVersions } from "../../topology/fisco/release.js";
+import { canTolerateFault, fiscoStarter } from "../../topology/fisco/starter.js";
+import { AnswerError, oneOf, parseNames } from "../../topology/starter/answers.js";
+import type { Initializer } from "../command-extension.js";
+
+const help = `
+The chain has 4 sealers on 4 servers, which are divided among the agencies. Further servers get observers. Outside the
+trial tier, the file also suggests 4 zones; for an observer in each of 4 agencies, give 8 servers. Fewer than 4 servers
+are allowed only in the trial tier. The file is not valid until it contains the digest of the node image.`;
+
+interface FiscoInitOptions {
+  readonly fiscoVersion?: string;
+  readonly agencies?: string;
+  readonly acceptNoFaultTolerance?: true;
+}
+
+const defaults = { version: "3.7.3", agencies: "agency1,agency2,agency3,agency4" };
+
+/** `init` for a FISCO BCOS chain. */
+export const fiscoInitializer: Initializer<FiscoInitOptions> = {
+  key: "fisco",
+  title: "FISCO BCOS",
+  help,
+  examples: [
+    "init --network fisco --out Pulumi.chain.yaml --tier production --agencies bank,insurer,port,customs --servers 8",
+  ],
+  options: [
+    // `--version` belongs to the program.
+    new Option("--fisco-version <version>", `${supportedVersions.text} [${defaults.version}]`),
+    new Option("--agencies <list>", `comma-separated names [${defaults.agencies}]`),
+    new Option("--accept-no-fault-tolerance", "in the trial tier, allow fewer than 4 servers or zones"),
+  ],
+  async prepare(options, ask) {
+    const version = await ask("--fisco-version", options.fiscoVersion, {
+      text: `Version (${supportedVersions.text})`,
+      assumed: defaults.version,
+      read(response) {
+        if (supportedVersions.pattern.test(response)) return response;
+        throw new AnswerError(`${response}: choose from ${supportedVersions.text}`);
+      },
+    });
+    const agencies = await ask("--agencies", options.agencies, {
+      text: "Agencies (comma-separated names)",
+      assumed: defaults.agencies,
+      read: (response) => parseNames(response, "agencies"),
+    });
+    const accept = () =>
+      ask("--accept-no-fault-tolerance", options.acceptNoFaultTolerance && "yes", {
+        text: "With fewer than 4 servers or zones, the loss of one can halt the chain. Accept this (yes, no)",
+        assumed: "no",
+        read: oneOf(["yes", "no"]),
+      });
+    return async (common) => {
+      const accepted = common.tier === "trial" && !canTolerateFault(common) && (await accept()) === "yes";
+      return fiscoStarter({ ...common, version, agencies, acceptNoFaultTolerance: accepted });
+    };
+  },
+};

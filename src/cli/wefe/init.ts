@@ -1,0 +1,29 @@
+import { Option } from "commander";
+import { parseNames } from "../../topology/starter/answers.js";
+import { unionName } from "../../topology/wefe/sides.js";
+import { wefeStarter } from "../../topology/wefe/starter.js";
+import type { Initializer } from "../command-extension.js";
+
+const help = `
+The first server runs the union, the next ones run one member each, and the rest run nodes of the union's FISCO BCOS
+2.9 chain. Outside the trial tier, the chain needs 3 such servers. Without any, it has WeFe's default of 2 nodes on the
+union's server. The file is not valid until it contains the images' digests and the path of the vendor's package.`;
+
+const defaultMembers = "member1,member2";
+
+/** `init` for a WeFe federation. */
+export const wefeInitializer: Initializer<{ readonly members?: string }> = {
+  key: "wefe",
+  title: "WeFe",
+  help,
+  examples: ["init --network wefe --out Pulumi.federation.yaml --members alpha,beta --servers 3"],
+  options: [new Option("--members <list>", `comma-separated names [${defaultMembers}]`)],
+  async prepare(options, ask) {
+    const members = await ask("--members", options.members, {
+      text: "Members (comma-separated names)",
+      assumed: defaultMembers,
+      read: (response) => parseNames(response, "members", [unionName]),
+    });
+    return async (common) => wefeStarter(common, members);
+  },
+};
