@@ -46,6 +46,9 @@ const otherReferences = {
   "components/revision.ts": 1,
   // The implementation for servers narrows the type of its argument.
   "src/cli/servers/operations.ts": 1,
+  // So do the steps of FISCO BCOS, which runs only on servers.
+  "src/steps/fisco/move.ts": 3,
+  "src/steps/fisco/prepare.ts": 2,
 };
 
 /** Counts the uses of the functions that tell pods from servers, and the reads of a `cluster` property. */

@@ -39,9 +39,13 @@ function example(file: string): Record<string, unknown> {
   };
 }
 
-const examples = ["Pulumi.prod.yaml", "Pulumi.dev.yaml", "Pulumi.fisco4.yaml", "Pulumi.wefe-prod.yaml"].map(
-  example,
-);
+const examples = [
+  "Pulumi.prod.yaml",
+  "Pulumi.dev.yaml",
+  "Pulumi.fisco3.yaml",
+  "Pulumi.fisco4.yaml",
+  "Pulumi.wefe-prod.yaml",
+].map(example);
 
 /** Returns the paths of all values, including maps and lists. */
 function pathsIn(value: unknown, path: Path = []): Path[] {

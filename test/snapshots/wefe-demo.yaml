@@ -16,7 +16,9 @@ command:local:Command:
   fisco-console-ready: aef7c088394f7277
   fisco-formed: d6e99706473139ba
   fisco-founding: 4dc4345358230c40
+  fisco-membership: c9eedf87624a76ef
   fisco-ready: e5b883a48cdcc77a
+  fisco-record: daa4e82598d09aae
   images-push: b1347f7981bcea3f
   images-registry-ready: aa2b7a7c229b68a3
   m1-wefe-files: 438c4df0a509f18c

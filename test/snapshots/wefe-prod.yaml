@@ -30,7 +30,9 @@ command:local:Command:
   fisco-console-ready: 987b1d7ff5e13834
   fisco-formed: a809633e963d7eae
   fisco-founding: e6766770c19df055
+  fisco-membership: 66848b82e87e8074
   fisco-ready: ebec4d8047b94ce9
+  fisco-record: ee70fb33770261c3
   gamma-clickhouse-ready: b241124579b011b4
   gamma-iam-portal-web-ready: 4deb391be4af1d70
   gamma-iam-web-ready: 371eb16697ca6dec

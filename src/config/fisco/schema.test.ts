@@ -6,19 +6,16 @@ const chain = { version: "2.9.1", agencies: { union: { nodes: { node0: "u1" } } 
 const load = (fisco: Readonly<Record<string, unknown>>) =>
   loadStack({ servers: {}, fisco }, { stack: "test", directory: "/" });
 
-test("defaults are applied to a minimal chain configuration", () => {
+test("the defaults that are common to all releases are applied to a minimal chain", () => {
   const { settings, findings } = load(chain);
   expect(findings).toEqual([]);
   expect(settings?.fisco).toEqual({
     version: "2.9.1",
-    chainId: 1,
-    groupId: 1,
     agencies: { union: { nodes: { node0: { server: "u1" } } } },
     acceptNoFaultTolerance: false,
-    sdkCertificate: "rsa",
     certificates: { validityDays: 3650 },
     logs: { level: "info", keep: 604_800_000, maxFileSize: 209_715_200 },
-    genesis: { maxTransactions: 1000, gasLimit: 300_000_000, timeout: 3000 },
+    genesis: { maxTransactions: 1000, timeout: 3000 },
   });
 });
 
@@ -38,6 +35,17 @@ describe("the schema rejects", () => {
     { change: { agencies: undefined }, path: "fisco.agencies" },
     { change: { agencies: { "a b": { nodes: {} } } }, path: 'fisco.agencies["a b"]' },
     { change: { agencies: { union: { nodes: { node0: 5 } } } }, path: "fisco.agencies.union.nodes.node0" },
+    { change: { chainId: "chain-0" }, path: "fisco.chainId" },
+    ...[
+      { role: "leader" },
+      { weight: 0 },
+      { weight: 1.5 },
+      { dataDirectory: "/mnt/../etc" },
+      { dataDirectory: "/etc" },
+    ].map((wrong) => ({
+      change: { agencies: { union: { nodes: { node0: { server: "u1", ...wrong } } } } },
+      path: `fisco.agencies.union.nodes.node0.${Object.keys(wrong)[0]}`,
+    })),
     { change: { sdkCertificate: "sm2" }, path: "fisco.sdkCertificate" },
     { change: { certificates: { validityDays: 0 } }, path: "fisco.certificates.validityDays" },
     { change: { logs: { level: "verbose" } }, path: "fisco.logs.level" },

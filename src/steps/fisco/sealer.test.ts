@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { dockerSocket } from "../../runtime/docker/container.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Connection } from "../../runtime/ssh/index.js";
+import { madeProgress } from "../../topology/fisco/health/readings.js";
 import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { observe } from "../gates/observe.js";
 import type { GateMember } from "../specs.js";
@@ -27,6 +28,8 @@ function result(method: string, { height, view, peers = sealers.slice(1) }: Node
       return hex(view);
     case "getSealerList":
       return sealers;
+    case "getObserverList":
+      return [];
     case "getPeers":
       return peers.map((NodeID) => ({ NodeID }));
     default:
@@ -110,19 +113,15 @@ test.each<{ what: string; looks: readonly NodeState[]; moving: boolean | undefin
   { what: "a failed probe in between", looks: [at(5, 340), silent, at(5, 350)], moving: false },
   { what: "a stop in between", looks: [at(5, 340), stopped, at(5, 350)], moving: false },
   { what: "a failed last probe", looks: [at(5, 340), silent], moving: undefined },
-])("a sealer reports moving=$moving after $what", async ({ looks, moving }) => {
+])("after $what, a sealer has made progress: $moving", async ({ looks, moving }) => {
   const member = node();
   let last: Awaited<ReturnType<typeof probe>>;
   for (const one of looks) last = await probe(member, one);
-  expect(last?.moving).toBe(moving);
+  expect(last?.readings && madeProgress(last.readings.first, last.readings.last)).toBe(moving);
 });
 
-test.each([
-  { peers: ["b", "c", "d"], connected: 3 },
-  { peers: ["b"], connected: 1 },
-  { peers: ["b", "e"], connected: 1 },
-  { peers: [], connected: 0 },
-])("of the peers $peers, $connected count as connected sealers", async ({ peers, connected }) => {
-  const response = await probe(node(), { says: { height: 5, view: 1, peers: peers.map(idOf) } });
-  expect(response).toMatchObject({ connected, heights: { "group 1": 5 } });
+test("a probe reports a node's height under the name of its group, and its peers", async () => {
+  const peers = ["b", "e"].map(idOf);
+  const response = await probe(node(), { says: { height: 5, view: 1, peers } });
+  expect(response).toMatchObject({ heights: { "group 1": 5 }, readings: { last: { peers } } });
 });

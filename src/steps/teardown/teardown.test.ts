@@ -32,7 +32,7 @@ const filters = "--filter label=consortium.stack=prod --filter label=consortium.
 
 test("teardown removes leftover containers and Docker networks before it removes the volumes", () => {
   const responses =
-    'case "$1 $2" in "ps -aq") echo c1 ;; "network ls") echo n1 ;; "network rm") echo n1 ;; "volume ls") printf "prod-kafka1-data\\nprod-registry-data\\n" ;; "volume rm") echo "$3" ;; esac';
+    'case "$1 $2" in "ps -aq") echo c1 ;; "network ls") echo n1 ;; "network rm") echo n1 ;; "volume ls") printf "prod-kafka1-data\\nprod-registry-data\\n" ;; "volume rm") echo "$4" ;; esac';
   expect(run(responses)).toEqual({
     code: 0,
     out: "prod-kafka1-data\nprod-registry-data\n",
@@ -42,8 +42,10 @@ test("teardown removes leftover containers and Docker networks before it removes
       `network ls -q ${filters}`,
       "network rm n1",
       `volume ls -q ${filters}`,
-      "volume rm prod-kafka1-data",
-      "volume rm prod-registry-data",
+      expect.stringMatching(/^volume inspect .* prod-kafka1-data$/),
+      "volume rm -f prod-kafka1-data",
+      expect.stringMatching(/^volume inspect .* prod-registry-data$/),
+      "volume rm -f prod-registry-data",
     ],
   });
 });
@@ -62,8 +64,9 @@ test("teardown fails if a volume cannot be removed", () => {
 
 test("a user other than root uses sudo for every call", () => {
   const command = removeVolumesCommand("prod", "3f9a", "deploy");
-  expect(command.match(/docker (ps|rm|network|volume)/g)).toHaveLength(6);
-  expect(command.match(/sudo -n docker (ps|rm|network|volume)/g)).toHaveLength(6);
+  expect(command.match(/docker (ps|rm|network|volume)/g)).toHaveLength(7);
+  expect(command.match(/sudo -n docker (ps|rm|network|volume)/g)).toHaveLength(7);
+  expect(command).toContain('sudo -n rm -rf "$at"');
 });
 
 test("no server is contacted when the data is retained", async () => {

@@ -1,13 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { compareFiscoGenesis } from "./genesis-changes.js";
-import { desiredFiscoGenesis, withNodeIds } from "./genesis-record.js";
-import { nodeIds } from "./material.js";
-import { type FiscoInput, fourNodes, keySources, planOf, settingsOf } from "./testing/chain.js";
+import { desiredFiscoGenesis } from "./genesis-record.js";
+import { type FiscoInput, fourNodes, genesisRecordOf, planOf, settingsOf } from "./testing/chain.js";
 
-function recordOf(input: FiscoInput) {
-  const { fisco } = planOf(settingsOf(input));
-  return withNodeIds(desiredFiscoGenesis(fisco), nodeIds(fisco, keySources(fisco)));
-}
+const recordOf = (input: FiscoInput) => genesisRecordOf(planOf(settingsOf(input)).fisco);
 
 const founded = recordOf(fourNodes);
 const union = { node0: "u1", node1: "u2" };
@@ -47,6 +43,7 @@ describe("changes to a running chain", () => {
       refused: [],
     },
     { change: "another version", to: { version: "2.9.0" }, refused: ["fisco.version"] },
+    { change: "an upgrade to 3.x", to: { version: "3.7.3" }, refused: ["fisco.version"] },
     { change: "another chain id", to: { chainId: 2 }, refused: ["fisco.chainId"] },
     { change: "another group id", to: { groupId: 2 }, refused: ["fisco.groupId"] },
     {
@@ -57,31 +54,24 @@ describe("changes to a running chain", () => {
     {
       change: "an added node",
       to: { agencies: { ...fourNodes.agencies, bank: { nodes: { ...bank, node4: "b3" } } } },
-      refused: ["fisco.agencies.bank.nodes.node4"],
+      refused: [],
     },
     {
       change: "a removed node",
       to: { agencies: { ...fourNodes.agencies, bank: { nodes: { node2: "b1" } } } },
-      refused: ["fisco.agencies.bank.nodes.node3"],
-    },
-    {
-      change: "a node moved to another agency",
-      to: {
-        agencies: { union: { nodes: { ...union, node2: "b1" } }, bank: { nodes: { node3: "b2" } } },
-      },
-      refused: ["fisco.agencies.union.nodes.node2"],
+      refused: [],
     },
     {
       change: "a node moved to another server",
       to: { agencies: { ...fourNodes.agencies, bank: { nodes: { node2: "b9", node3: "b2" } } } },
-      refused: ["fisco.agencies.bank.nodes.node2.server"],
+      refused: [],
     },
   ])("with $change, the refused settings are $refused", ({ to, refused }) => {
     const findings = compareFiscoGenesis(founded, recordOf({ ...fourNodes, ...to }));
     expect(findings.map(({ path }) => path)).toEqual(refused);
     for (const { remedy, rule } of findings) {
       expect(rule).toBe("fisco-founded");
-      expect(remedy).toMatch(/revert to|restore the node|remove the node/);
+      expect(remedy).toMatch(/^revert to: /);
     }
   });
 
@@ -95,7 +85,6 @@ describe("changes to a running chain", () => {
     );
     expect(compareFiscoGenesis(founded, desiredFiscoGenesis(fisco)).map(({ path }) => path)).toEqual([
       "fisco.chainId",
-      "fisco.agencies.bank.nodes.node4",
     ]);
   });
 
@@ -105,8 +94,44 @@ describe("changes to a running chain", () => {
     expect(compareFiscoGenesis(founded, desired).map(({ path, remedy }) => [path, remedy])).toEqual([
       [
         "fisco.agencies.union.nodes.node0",
-        "restore the state from a backup, because the key exists only in the state and on the node",
+        "restore the state from a backup, because a key cannot be generated again",
       ],
+    ]);
+  });
+});
+
+describe("changes to a running 3.x chain", () => {
+  const air = { ...fourNodes, version: "3.2.0" };
+  const recorded = recordOf(air);
+
+  test.each<{ to: Partial<FiscoInput>; path: string; revert: string }>([
+    { to: { version: "2.9.1" }, path: "version", revert: "3.2.0" },
+    { to: { chainId: "other" }, path: "chainId", revert: "chain0" },
+    { to: { groupId: "other" }, path: "groupId", revert: "group0" },
+    { to: { genesis: { gasLimit: 300_000_000 } }, path: "genesis.gasLimit", revert: "3000000000" },
+    { to: { genesis: { timeout: "5s" } }, path: "genesis.timeout", revert: "3s" },
+    { to: { genesis: { permissionControl: false } }, path: "genesis.permissionControl", revert: "true" },
+  ])("$to gives one error, which names the recorded value", ({ to, path, revert }) => {
+    expect(compareFiscoGenesis(recorded, recordOf({ ...air, ...to }))).toMatchObject([
+      { path: `fisco.${path}`, remedy: expect.stringContaining(`revert to: ${revert};`) },
+    ]);
+  });
+
+  test.each<Partial<FiscoInput>>([
+    { version: "3.7.3" },
+    { chainId: "chain0", groupId: "group0", genesis: { gasLimit: 3_000_000_000, permissionControl: true } },
+    {
+      agencies: {
+        union: { nodes: { node0: { server: "u1", weight: 3 }, node1: { server: "u2", role: "free" } } },
+      },
+    },
+  ])("%j is not a change of the genesis block", (to) => {
+    expect(compareFiscoGenesis(recorded, recordOf({ ...air, ...to }))).toEqual([]);
+  });
+
+  test("an admin key lost from the state is reported", () => {
+    expect(compareFiscoGenesis(recorded, { ...recorded, admin: `0x${"1".repeat(40)}` })).toMatchObject([
+      { message: "the key of the admin account differs from the one in the genesis block" },
     ]);
   });
 });

@@ -5,7 +5,6 @@ import type { PlannedService } from "../model/service.js";
 import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { byName } from "../names.js";
-import { persistentVolumes } from "../rules/data-volume.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
 import { free } from "./membership.js";
 import { networkFiles, sealerQuorum } from "./node.js";
@@ -92,8 +91,7 @@ export function movingNodes({ services }: Plan, state: State): PlannedService[] 
   return services.filter((service) => {
     const was = applied.get(service.name);
     return (
-      was !== undefined &&
-      (was.server.name !== service.server || was.volumes[0] !== persistentVolumes(service)[0]?.name)
+      was !== undefined && (was.server.name !== service.server || was.volumes[0] !== service.volumes[0]?.name)
     );
   });
 }

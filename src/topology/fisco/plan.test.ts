@@ -52,7 +52,7 @@ describe("WeFe's default chain: 2 nodes on one server", () => {
   });
 
   test("the chain tolerates no failure", () => {
-    expect(wefe.fisco.tolerance).toEqual({ sealers: 2, mayFail: 0, needed: 2 });
+    expect(wefe.fisco.tolerance).toEqual({ sealers: 2, weight: 2, mayFail: 0, needed: 2 });
   });
 
   test("contract sources from another network change only the console", () => {

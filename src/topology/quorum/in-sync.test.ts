@@ -44,7 +44,7 @@ describe("a sealer is in sync if it has reached the other sealers' height, is co
   test.each([
     { now: "mmmm", target: 5, says: "yes" },
     { now: "mmmm", target: 6, says: "1: group 1: height 5 of 6" },
-    { now: "ammm", target: 5, says: "1: is connected to 0 of 3 other sealers that are up" },
+    { now: "ammm", target: 5, says: "1: is not connected to 2, 3, 4" },
     { now: "immm", target: 5, says: "1: does not take part in consensus: height and view are stalled" },
     { now: "smmm", target: 5, says: "1: is running but not ready (connection refused)" },
     { now: "xmmm", target: 5, says: "1: its container is absent" },
@@ -59,7 +59,7 @@ describe("a sealer is in sync if it has reached the other sealers' height, is co
 
   test.each([
     { now: "mmmm", says: "yes" },
-    { now: "mmma", says: "1: is connected to 2 of 3 other sealers that are up" },
+    { now: "mmma", says: "1: is not connected to 4" },
     { now: "iiii", says: "1: does not take part in consensus: height and view are stalled" },
     { now: "mmmx", says: "4: its container is absent" },
   ])("in state $now, the bootstrap check returns: $says", ({ now, says }) => {
@@ -175,8 +175,8 @@ describe("on a chain without fault tolerance, the gate after a sealer waits only
   test.each([
     { now: "am", member: "1", says: "yes" },
     { now: "sm", member: "1", says: "1: is running but not ready (connection refused)" },
-    { now: "aa", member: "2", says: "2: is connected to 0 of 1 other sealers that are up" },
-    { now: "ammm", member: "1", says: "1: is connected to 0 of 3 other sealers that are up" },
+    { now: "aa", member: "2", says: "2: is not connected to 1" },
+    { now: "ammm", member: "1", says: "1: is not connected to 2, 3, 4" },
   ])("in state $now, the gate after member $member returns: $says", ({ now, member, says }) => {
     const quorum = quorumOf(now.length);
     const order = { target: {}, after: plannedAfter(quorum, member) };

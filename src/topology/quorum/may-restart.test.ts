@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { lossOfStopping, mayRestart, obstaclesToStopping, unavoidableOutage } from "./may-restart.js";
 import type { Health } from "./rules.js";
-import { brokers, ensemble, ledgers, quorumOf, sealers, withReadings } from "./testing.js";
+import { brokers, ensemble, ledgers, quorumOf, sealers } from "./testing.js";
 
 /** Returns `ok`, `ok, interrupted` or the refusal. Members are restarted in the given order. */
 function verdict(size: number, health: Health, changing: string, minInSync?: number): string {
@@ -79,8 +79,8 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
   });
 
   test.each([
-    { now: "mmma", first: "4 (is connected to 0 other sealers, 2 required)" },
-    { now: "mmmb", first: "4 (has height 9 of 20)" },
+    { now: "mmma", first: "4 (is connected to too few sealers: weight 1 with its own, 3 required)" },
+    { now: "mmmb", first: "4 (is catching up: height 9 of 20)" },
     { now: "mmmx", first: "4" },
   ])("in state $now, the remedy is to restore $first", ({ now, first }) => {
     expect(mayRestart(quorumOf(4), sealers(now, 20), ["1"])).toMatchObject({
@@ -89,14 +89,7 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
   });
 
   test("the quorum size follows the on-chain sealer list, so removing one of four sealers removes fault tolerance", () => {
-    const left = ["1", "2", "3"];
-    const says = Object.fromEntries(
-      ["1", "2", "3", "4"].map((name) => [
-        name,
-        { sealers: left, peers: ["1", "2", "3", "4"].filter((other) => other !== name) },
-      ]),
-    );
-    const health = withReadings(sealers("mmmm"), says);
+    const health = sealers("mmmm", 5, { all: { sealers: { 1: 1, 2: 1, 3: 1 } } });
     expect(mayRestart(quorumOf(4), health, ["1"])).toEqual({
       ok: true,
       warnings: ["3 sealers have no fault tolerance: the service is unavailable while one is down"],
@@ -125,10 +118,13 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
       const all = Object.fromEntries(
         own.map((name) => [
           name,
-          { sealers: ["1", "2", "3", "4", "5"], peers: [...own.filter((other) => other !== name), ...peers] },
+          {
+            sealers: { 1: 1, 2: 1, 3: 1, 4: 1, 5: 1 },
+            peers: [...own.filter((other) => other !== name), ...peers],
+          },
         ]),
       );
-      expect(verdict(4, withReadings(sealers(now), all), "1")).toBe(says);
+      expect(verdict(4, sealers(now, 5, all), "1")).toBe(says);
     },
   );
 });

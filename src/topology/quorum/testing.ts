@@ -8,9 +8,8 @@ import {
   type PeerResponse,
   peerRules,
 } from "../fabric/quorums/ledgers.js";
-import type { FiscoNodeState } from "../fisco/health/readings.js";
-import type { SealerHealth, SealerResponse } from "../fisco/quorum/consensus.js";
-import { sealerRules } from "../fisco/quorum/sealer.js";
+import type { SealerHealth } from "../fisco/quorum/consensus.js";
+import { type Observed, observedChain } from "../fisco/testing/health.js";
 import type { Health, Quorum } from "./rules.js";
 
 /** Builders of healthy and broken quorums for the tests in this directory. */
@@ -104,52 +103,10 @@ export function gossiping(...known: (number | undefined)[]): Health {
   return { rules: peerRules, members: Object.fromEntries(members) };
 }
 
-/**
- * Builds sealers from letters: `m` progresses and is connected to all live sealers; `i` is like `m` but stalled; `a`
- * runs but is disconnected; `b` is connected and 11 blocks behind; `s` is starting; `x` has no container. All others
- * have the given height.
- */
-export function sealers(letters: string, height = 5): SealerHealth {
-  const connected = [...letters].filter((letter) => "mib".includes(letter)).length - 1;
-  const members = [...letters].map((letter, i): [string, SealerResponse] => {
-    const name = String(i + 1);
-    const heights = { "group 1": height };
-    const responses: Record<string, SealerResponse> = {
-      m: { container: running, heights, connected, moving: true },
-      i: { container: running, heights, connected, moving: false },
-      a: { container: running, heights, connected: 0, moving: false },
-      b: { container: running, heights: { "group 1": height - 11 }, connected, moving: true },
-      s: { container: running, heights: {}, problem: "connection refused" },
-      x: { container: absentContainer, heights: {} },
-    };
-    const response = responses[letter];
-    if (response === undefined) throw new Error(`no such letter: ${letter}`);
-    return [name, response];
-  });
-  return { rules: sealerRules, members: Object.fromEntries(members) };
-}
-
-/** Overrides the sealer and peer lists that members of {@link sealers} report. A member's node ID is its name. */
-export function withReadings(
-  health: SealerHealth,
-  says: Readonly<Record<string, Pick<FiscoNodeState, "sealers" | "peers">>>,
-): SealerHealth {
-  const members = Object.entries(health.members).map(([name, response]): [string, SealerResponse] => {
-    const own = says[name];
-    if (!own) return [name, response];
-    const last: FiscoNodeState = {
-      ...own,
-      nodeId: name,
-      version: "2.9.1",
-      supportedVersion: "2.9.1",
-      height: response.heights["group 1"] ?? 0,
-      view: 1,
-      genesisHash: "0",
-    };
-    const connected = own.peers.filter((id) => own.sealers.includes(id)).length;
-    return [name, { ...response, connected, readings: { first: last, last } }];
-  });
-  return { rules: sealerRules, members: Object.fromEntries(members) };
+/** Builds a 2.9 chain with one letter per sealer: `m` if it is healthy, or one of the faults of {@link observedChain}. */
+export function sealers(letters: string, height = 5, but: Observed["but"] = {}): SealerHealth {
+  const words = [...letters].map((letter) => `1${letter.replace("m", "")}`);
+  return observedChain(words.join(" "), { version: "2.9.1", height, but });
 }
 
 function byPosition<T>(letters: string, responses: Readonly<Record<string, T>>): Record<string, T> {

@@ -43,6 +43,7 @@ test.each(schemas)("$file references the schema $schema, which exists", ({ file,
 
 test.each([
   { file: "Pulumi.prod.yaml", hosts: undefined, services: 16, warnings: [] },
+  { file: "Pulumi.fisco3-prod.yaml", hosts: undefined, services: 8, warnings: [] },
   { file: "Pulumi.dev.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "Pulumi.kafka.yaml", hosts: kafkaDemo, services: 17, warnings: [] },
   { file: "test/snapshots/stacks/lab13.yaml", hosts: thirteen, services: 17, warnings: [] },

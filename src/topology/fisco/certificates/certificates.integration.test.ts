@@ -3,7 +3,7 @@ import { chainKey, nodeId } from "../keys.js";
 import { fourNodes, keySources, planOf, settingsOf, testTime } from "../testing/chain.js";
 import { openssl } from "../testing/openssl.js";
 import { type Issued, issueAll } from "./issue.js";
-import { identityIds, planCertificates } from "./planned.js";
+import { planCertificates, planKeys } from "./planned.js";
 
 const term = { notBefore: testTime, validityDays: 3650 };
 
@@ -29,12 +29,17 @@ const runOpensslText = ({ certificate }: Issued) =>
 const extension = (text: string, heading: string) =>
   new RegExp(`X509v3 ${heading}:( critical)?\\s*\\n\\s*(.+)`).exec(text)?.slice(1, 3);
 
-test("SDK keys may be regenerated, but chain, node and signing agency keys may not", () => {
+test.each([
+  { version: "2.9.1", permanent: ["chain", "agency/bank", "node/node2", "node/node3"] },
+  { version: "3.7.3", permanent: ["chain", "agency/bank", "admin", "node/node2", "node/node3"] },
+])("in $version, TLS and SDK keys may be regenerated, but $permanent may not", ({ version, permanent }) => {
   const agencies = [
     { name: "bank", nodes: ["node2", "node3"] },
     { name: "guest", nodes: [] },
   ];
-  expect(identityIds({ agencies })).toEqual(["chain", "agency/bank", "node/node2", "node/node3"]);
+  const certificates = planCertificates({ version, agencies, sdkCertificate: "rsa" });
+  const keys = planKeys({ version, agencies, certificates });
+  expect(keys.filter((key) => key.permanent).map(({ id }) => id)).toEqual(permanent);
 });
 
 describe("each certificate has the expected issuer", () => {
@@ -60,7 +65,11 @@ describe("each certificate has the expected issuer", () => {
       ],
     },
   ])("with $sdkCertificate on the SDK channel", ({ sdkCertificate, expected }) => {
-    const planned = planCertificates({ agencies: [{ name: "bank", nodes: ["node2"] }], sdkCertificate });
+    const planned = planCertificates({
+      version: "2.9.1",
+      agencies: [{ name: "bank", nodes: ["node2"] }],
+      sdkCertificate,
+    });
     expect(planned.map(({ id, issuer, key, use }) => `${id} by ${issuer}, ${key}, ${use}`)).toEqual(expected);
   });
 });
@@ -249,6 +258,6 @@ test.each([
   { what: "missing key material", random: {}, message: "key chain: missing key material" },
   { what: "a short random value", random: { chain: "11" }, message: "key chain: expected 64 hex digits" },
 ])("$what is rejected", ({ random, message }) => {
-  const planned = planCertificates({ agencies: [], sdkCertificate: "ec" });
+  const planned = planCertificates({ version: "2.9.1", agencies: [], sdkCertificate: "ec" });
   expect(() => issueAll(planned, { random, rsa: {} }, term)).toThrow(message);
 });

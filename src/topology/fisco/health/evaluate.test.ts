@@ -1,24 +1,24 @@
 import { describe, expect, test } from "vitest";
+import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
+import { sealerRules } from "../quorum/sealer.js";
+import { observedChain } from "../testing/health.js";
 import { type ChainHealth, evaluateChain } from "./evaluate.js";
-import {
-  type ChainReading,
-  type FiscoNodeState,
-  type NodeReading,
-  progressWindowSeconds,
-} from "./readings.js";
+import { type FiscoNodeState, progressWindowSeconds } from "./readings.js";
 
 const idOf = (index: number) => String(index).repeat(128);
-const block0 = "a".repeat(64);
+const weighing1 = (ids: readonly string[]) => Object.fromEntries(ids.map((id) => [id, 1]));
 
 const declaredOf = (count: number) => ({
   version: "2.9.1",
-  nodes: Object.fromEntries(Array.from({ length: count }, (_, index) => [`node${index}`, idOf(index)])),
+  nodes: Array.from({ length: count }, (_, index) => ({
+    ...({ role: "sealer", weight: 1 } as const),
+    name: `node${index}`,
+    id: idOf(index),
+  })),
 });
 
 interface ChainScenario {
-  /**
-   * One letter per node: `m` progressing, `s` stalled, `x` container absent, `q` RPC not responding, `n` just started.
-   */
+  /** One letter per node: `m` advancing view, `h` advancing height, `s` stalled, `x` no container, `q` no response. */
   readonly nodes: string;
   /** Network partitions. Default: all running nodes are connected. */
   readonly parts?: readonly string[];
@@ -26,46 +26,41 @@ interface ChainScenario {
   readonly but?: Readonly<Record<string, Partial<FiscoNodeState>>>;
 }
 
-function readings({ nodes, parts, but = {} }: ChainScenario): { before: ChainReading; now: ChainReading } {
+function readings({ nodes, parts, but = {} }: ChainScenario): SealerHealth {
   const letters = [...nodes];
-  const runs = (index: number) => "msn".includes(letters[index] ?? "");
+  const runs = (index: number) => "mhs".includes(letters[index] ?? "");
   const peers = (index: number) => {
     const part =
       parts?.find((one) => one.includes(String(index))) ?? letters.map((_, other) => other).join("");
     return [...part].map(Number).filter((other) => other !== index && runs(other));
   };
-  const at = (moment: "before" | "now"): ChainReading =>
-    Object.fromEntries(
-      letters.map((letter, index): [string, NodeReading] => {
-        const name = `node${index}`;
-        if (letter === "x") return [name, { kind: "no container", state: "absent" }];
-        if (letter === "q" || (letter === "n" && moment === "before"))
-          return [name, { kind: "silent", problem: "connection refused" }];
-        return [
-          name,
-          {
-            kind: "answers",
-            answers: {
-              nodeId: idOf(index),
-              version: "2.9.1",
-              supportedVersion: "2.9.1",
-              height: 37,
-              view: letter === "m" && moment === "now" ? 350 : 341,
-              sealers: letters.map((_, other) => idOf(other)),
-              peers: peers(index).map(idOf),
-              genesisHash: block0,
-              ...but[name],
-            },
-          },
-        ];
-      }),
-    );
-  return { before: at("before"), now: at("now") };
+  const members = letters.map((letter, index): [string, SealerResponse] => {
+    const name = `node${index}`;
+    const container = { status: letter === "x" ? "absent" : "running", restarts: 0 };
+    if (!runs(index)) return [name, { container, heights: {}, problem: "connection refused" }];
+    const first: FiscoNodeState = {
+      ...{
+        nodeId: idOf(index),
+        version: "2.9.1",
+        supportedVersion: "2.9.1",
+        group: "1",
+        height: 37,
+        view: 341,
+      },
+      sealers: weighing1(letters.map((_, other) => idOf(other))),
+      observers: [],
+      peers: peers(index).map(idOf),
+      genesisHash: "a".repeat(64),
+      ...but[name],
+    };
+    const last = { ...first, ...{ m: { view: 350 }, h: { height: 40 } }[letter] };
+    return [name, { container, heights: {}, readings: { first, last, seconds: 9 } }];
+  });
+  return { rules: sealerRules, members: Object.fromEntries(members) };
 }
 
-function evaluate(story: ChainScenario): ChainHealth {
-  const { before, now } = readings(story);
-  return evaluateChain(declaredOf(story.nodes.length), before, now);
+function evaluate(scenario: ChainScenario): ChainHealth {
+  return evaluateChain(declaredOf(scenario.nodes.length), readings(scenario));
 }
 
 describe("the health of a chain", () => {
@@ -73,7 +68,7 @@ describe("the health of a chain", () => {
     { what: "idle with an advancing view", nodes: "mmmm", state: "healthy", working: 4 },
     { what: "one of four down", nodes: "mmmx", state: "degraded", working: 3 },
     { what: "one of four unresponsive", nodes: "mmmq", state: "degraded", working: 3 },
-    { what: "one of four just started", nodes: "mmmn", state: "degraded", working: 3 },
+    { what: "an advancing height and a constant view", nodes: "hhhh", state: "healthy", working: 4 },
     { what: "two of four down", nodes: "ssxx", state: "quorum lost", working: 0 },
     { what: "two of four just stopped", nodes: "mmxx", state: "quorum lost", working: 0 },
     { what: "all four stalled", nodes: "ssss", state: "quorum lost", working: 0 },
@@ -108,25 +103,16 @@ describe("the health of a chain", () => {
   });
 
   test("includes no undeclared sealers if an unresponsive node's ID is unknown", () => {
-    const { before, now } = readings({ nodes: "mmmq" });
-    const { nodes } = declaredOf(4);
-    const declared = { version: "2.9.1", nodes: { ...nodes, node3: undefined } };
-    const { state, working, nodes: evaluated } = evaluateChain(declared, before, now);
+    const nodes = declaredOf(4).nodes.map((one) => (one.name === "node3" ? { ...one, id: undefined } : one));
+    const {
+      state,
+      working,
+      nodes: evaluated,
+    } = evaluateChain({ version: "2.9.1", nodes }, readings({ nodes: "mmmq" }));
     expect([state, working]).toEqual(["degraded", 3]);
     expect(Object.values(evaluated).flatMap(({ problems }) => problems)).toEqual([
       "is running, but its RPC does not respond: connection refused",
     ]);
-  });
-
-  test("is healthy if the height advances but the view does not", () => {
-    const { before, now } = readings({ nodes: "ssss" });
-    const higher = Object.fromEntries(
-      Object.entries(now).map(([name, reading]): [string, NodeReading] => [
-        name,
-        reading.kind === "answers" ? { ...reading, answers: { ...reading.answers, height: 40 } } : reading,
-      ]),
-    );
-    expect(evaluateChain(declaredOf(4), before, higher).state).toBe("healthy");
   });
 });
 
@@ -143,12 +129,6 @@ describe("a node", () => {
       problems: ["is running, but its RPC does not respond: connection refused"],
     },
     {
-      what: "just started",
-      nodes: "nmmm",
-      works: false,
-      problems: ["has just started: progress is not known yet"],
-    },
-    {
       what: "stalled while the other nodes progress",
       nodes: "smmm",
       works: false,
@@ -159,7 +139,10 @@ describe("a node", () => {
       nodes: "smmm",
       parts: ["0", "123"],
       works: false,
-      problems: ["is connected to 0 of 3 sealers, 2 required", "is stalled at height 37 and view 341"],
+      problems: [
+        "is connected to too few sealers: weight 1 with its own, 3 required",
+        "is stalled at height 37 and view 341",
+      ],
     },
     {
       what: "missing one connection",
@@ -206,18 +189,20 @@ describe("a node", () => {
   );
 
   test("that was removed from the sealers does not count, and the quorum shrinks", () => {
-    const left = [0, 1, 2, 3].map(idOf);
+    const left = weighing1([0, 1, 2, 3].map(idOf));
     const but = Object.fromEntries(
       ["0", "1", "2", "3", "4"].map((index) => [`node${index}`, { sealers: left }]),
     );
     const health = evaluate({ nodes: "mmmmm", but });
-    expect(health.tolerance).toEqual({ sealers: 4, mayFail: 1, needed: 3 });
+    expect(health.tolerance).toEqual({ sealers: 4, weight: 4, mayFail: 1, needed: 3 });
     expect([health.state, health.working]).toEqual(["degraded", 4]);
-    expect(health.nodes.node4?.problems).toEqual(["is not among the chain's sealers"]);
+    expect(health.nodes.node4?.problems).toEqual([
+      "has the role free, but the stack file specifies sealer; run pulumi up, or see ./consortium drift",
+    ]);
   });
 
   test("that was added externally is reported, and counts while it is connected", () => {
-    const sealers = [...[0, 1, 2, 3].map(idOf), foreign];
+    const sealers = weighing1([...[0, 1, 2, 3].map(idOf), foreign]);
     const seeing = (peers: readonly number[]) => ({ sealers, peers: [...peers.map(idOf), foreign] });
     const but = {
       node0: seeing([1, 2, 3]),
@@ -232,10 +217,54 @@ describe("a node", () => {
 });
 
 test.each([
-  { mayFail: 0, seconds: 4 },
-  { mayFail: 1, seconds: 9 },
-  { mayFail: 2, seconds: 16 },
-  { mayFail: 4, seconds: 41 },
-])("with f = $mayFail, readings $seconds s apart detect progress", ({ mayFail, seconds }) => {
-  expect(progressWindowSeconds(mayFail)).toBe(seconds);
+  { sealers: 3, seconds: 4 },
+  { sealers: 4, seconds: 9 },
+  { sealers: 7, seconds: 16 },
+  { sealers: 13, seconds: 41 },
+])("with $sealers sealers, readings $seconds s apart detect progress", ({ sealers, seconds }) => {
+  expect(progressWindowSeconds(sealers)).toBe(seconds);
+});
+
+describe("a 3.x chain", () => {
+  /** Evaluates a chain whose stack file declares the roles and weights in `declared`. */
+  function evaluateAir(words: string, declared = words, version = "3.2.0") {
+    const nodes = declared.split(" ").map((word, index) => ({
+      ...{ name: String(index + 1), id: String(index + 1), weight: Number.parseInt(word, 10) || 0 },
+      role: ({ o: "observer", f: "free" } as const)[word.charAt(0)] ?? ("sealer" as const),
+    }));
+    return evaluateChain({ version, nodes }, observedChain(words));
+  }
+
+  test.each([
+    ["is idle", "1 1 1 1", "healthy: 4 of 4 sealers active, 3 required"],
+    ["has an observer and a free node", "1 1 1 1 o f", "healthy: 4 of 4 sealers active, 3 required"],
+    ["has lost an observer", "1 1 1 1 ox", "degraded but available: 4 of 4 sealers active, 3 required"],
+    ["has a lagging observer", "1 1 1 1 ob", "degraded but available: 4 of 4 sealers active"],
+    ["has a frozen sealer", "1 1 1 1z", "degraded but available: 3 of 4 sealers active"],
+    ["has two frozen sealers", "1 1 1z 1z", "quorum lost: 2 of 4 sealers active"],
+    ["has lost two sealers while idle", "1 1 1x 1x o o", "quorum lost: 0 of 4 sealers active"],
+    ["has transactions that wait for a view change", "1i 1i 1i 1i", "quorum lost: 0 of 4 sealers active"],
+    ["has a sealer with another genesis block", "1g 1 1 1", "degraded but available: 3 of 4 sealers active"],
+    [
+      "has lost two light sealers",
+      "3 2 1x 1x",
+      "available: 2 of 4 sealers active with weight 5 of 7, 5 required",
+    ],
+    [
+      "has lost a heavy sealer",
+      "3x 2 1 1",
+      "quorum lost: 0 of 4 sealers active with weight 0 of 7, 5 required",
+    ],
+  ])("that %s (%s) is summarised as: %s", (_what, words, summary) => {
+    expect(evaluateAir(words).summary).toContain(summary);
+  });
+
+  test.each([
+    ["2 1 1 1", "1 1 1 1", "3.2.0", "has the role sealer (weight 2), but the stack file specifies sealer;"],
+    ["o 1 1 1", "1 1 1 1", "3.2.0", "has the role observer, but the stack file specifies sealer;"],
+    ["1 1 1 1", "1 1 1 1", "3.7.3", "runs with version 3.2.0, but the stack file specifies 3.7.3"],
+  ])("in state %s differs from the declared %s with version %s", (words, declared, version, problem) => {
+    const { state, nodes } = evaluateAir(words, declared, version);
+    expect([state, nodes[1]?.problems]).toEqual(["degraded", [expect.stringContaining(problem)]]);
+  });
 });

@@ -49,7 +49,9 @@ export function evaluateChain(declared: DeclaredChain, health: SealerHealth): Ch
       const node = consensus.responding.find(({ name }) => name === member.name);
       if (!node) return [member.name, { works: false, problems: [whySilent(health.members[member.name])] }];
       const blocking = blockingProblems(node, member.id, consensus, health);
-      const minor = minorProblems(node, member, declared, consensus);
+      // The role and version of a node with another ID are not those of this member.
+      const isOwn = (member.id ?? node.state.nodeId) === node.state.nodeId;
+      const minor = isOwn ? minorProblems(node, member, declared, consensus) : [];
       return [member.name, { works: blocking.length === 0, problems: [...blocking, ...minor] }];
     }),
   );

@@ -1,13 +1,26 @@
 import { describe, expect, test } from "vitest";
-import { type Method, parseNodeState, parseRpcResult, requestBody } from "./rpc.js";
+import { rpc29, rpcAir } from "./rpc.js";
 
 const id = "ab".repeat(64);
 const other = "cd".repeat(64);
 const hash = "4765a126a9de8d876b87f01119208be507ec28495bef09c1e30a8ab240cf00f2";
 const reply = (result: unknown) => JSON.stringify({ id: 1, jsonrpc: "2.0", result });
 
+const failure = (code: number, message: string) =>
+  JSON.stringify({ id: 1, jsonrpc: "2.0", error: { code, message } });
+
+type Responses = Readonly<Record<string, string>>;
+
+/** Returns a transport that responds by method and records the requests. */
+function responding(byMethod: Responses, requests: string[] = []) {
+  return async (request: string) => {
+    requests.push(request);
+    return byMethod[JSON.parse(request).method] ?? failure(-32_601, "no such method");
+  };
+}
+
 /** Responses of a 2.9.1 node (librpc/Rpc.cpp, libsync/SyncMaster.cpp; docs, api.md). */
-const responses: Readonly<Record<Method, string>> = {
+const responses: Responses = {
   getClientVersion: reply({
     "Build Time": "20210922 10:13:53",
     "Build Type": "Linux/clang/Release",
@@ -20,6 +33,7 @@ const responses: Readonly<Record<Method, string>> = {
   getBlockNumber: reply("0x25"),
   getPbftView: reply("0x155"),
   getSealerList: reply([id, other]),
+  getObserverList: reply([]),
   getPeers: reply([
     { Agency: "union", IPAndPort: "10.0.0.2:30300", Node: "node1", NodeID: other, Topic: [] },
   ]),
@@ -37,41 +51,57 @@ const responses: Readonly<Record<Method, string>> = {
   }),
 };
 
-test("requests match those of the node's own scripts", () => {
-  expect(requestBody("getBlockNumber", 1)).toBe(
-    '{"jsonrpc":"2.0","method":"getBlockNumber","params":[1],"id":1}',
-  );
-  expect(requestBody("getClientVersion", 1)).toBe(
-    '{"jsonrpc":"2.0","method":"getClientVersion","params":[],"id":1}',
-  );
+const stateWith = (changes: Responses, requests: string[] = []) =>
+  rpc29(responding({ ...responses, ...changes }, requests), 1).state();
+
+test("requests match those of the node's own scripts", async () => {
+  const requests: string[] = [];
+  await stateWith({}, requests);
+  expect(requests).toContain('{"jsonrpc":"2.0","method":"getBlockNumber","params":[1],"id":1}');
+  expect(requests).toContain('{"jsonrpc":"2.0","method":"getClientVersion","params":[],"id":1}');
 });
 
-test("responses are parsed into the node's state", () => {
-  expect(parseNodeState(responses)).toEqual({
+test("responses are parsed into the node's state", async () => {
+  expect(await stateWith({})).toEqual({
     nodeId: id,
     version: "2.9.1",
     supportedVersion: "2.9.1",
+    group: "1",
     height: 37,
     view: 341,
-    sealers: [id, other],
+    sealers: { [id]: 1, [other]: 1 },
+    observers: [],
     peers: [other],
     genesisHash: hash,
   });
 });
 
-test("a hash is parsed the same with or without the 0x prefix", () => {
+test("a hash is parsed the same with or without the 0x prefix", async () => {
   const sync = { nodeId: id, genesisHash: `0x${hash}`, isSyncing: true, blockNumber: 0 };
-  expect(parseRpcResult("getSyncStatus", reply(sync)).genesisHash).toBe(hash);
+  expect((await stateWith({ getSyncStatus: reply(sync) })).genesisHash).toBe(hash);
 });
 
-test("the block number 0x0 is parsed as height 0", () => {
-  expect(parseRpcResult("getBlockNumber", reply("0x0"))).toBe(0);
+test("the block number 0x0 is parsed as height 0", async () => {
+  expect((await stateWith({ getBlockNumber: reply("0x0") })).height).toBe(0);
+});
+
+test("a free 2.9 node reports its ID and peers, but no ledger", async () => {
+  const state = await stateWith({
+    getSyncStatus: failure(-40_009, "Don't send request to this node who doesn't belong to the group"),
+    getNodeInfo: reply({ NodeID: id }),
+  });
+  expect(state).toMatchObject({ nodeId: id, height: 0, peers: [other] });
+  expect([state.sealers, state.genesisHash]).toEqual([{}, undefined]);
 });
 
 describe("an invalid response is rejected", () => {
-  test.each<{ method: Method; response: string; says: string }>([
-    { method: "getBlockNumber", response: "", says: "getBlockNumber: not JSON: empty response" },
-    { method: "getBlockNumber", response: "<html>", says: "getBlockNumber: not JSON: <html>" },
+  test.each<{ method: string; response: string; says: string }>([
+    {
+      method: "getBlockNumber",
+      response: "",
+      says: "getBlockNumber: not a JSON-RPC response: empty response",
+    },
+    { method: "getBlockNumber", response: "<html>", says: "getBlockNumber: not a JSON-RPC response: <html>" },
     { method: "getBlockNumber", response: "{}", says: "getBlockNumber: not a JSON-RPC response: {}" },
     { method: "getBlockNumber", response: '"0x1"', says: 'getBlockNumber: not a JSON-RPC response: "0x1"' },
     {
@@ -118,7 +148,98 @@ describe("an invalid response is rejected", () => {
     },
     // 3.x returns a string that contains JSON.
     { method: "getSyncStatus", response: reply("{}"), says: "getSyncStatus: result: Invalid input" },
-  ])("when $method returns $response", ({ method, response, says }) => {
-    expect(() => parseRpcResult(method, response)).toThrow(says);
+  ])("when $method returns $response", async ({ method, response, says }) => {
+    await expect(stateWith({ [method]: response })).rejects.toThrow(says);
+  });
+});
+
+describe("a 3.x node", () => {
+  const embedded = (value: object) => reply(JSON.stringify(value));
+  const consensus = (changes: object = {}) => {
+    const consensusNodeList = [{ index: 0, nodeID: id, weight: 3 }];
+    return embedded({ view: 4, timeout: false, connectedNodeList: 9, consensusNodeList, ...changes });
+  };
+  const sync = (changes: object = {}) =>
+    embedded({ nodeID: id, blockNumber: 8, genesisHash: hash, peers: [{ nodeID: other }], ...changes });
+  const group = { groupID: "group0", nodeList: [{ iniConfig: '{"binaryInfo":{"version":"3.2.0"}}' }] };
+  const third = "ef".repeat(64);
+  /** The relevant fields of a 3.2.0 node's responses. */
+  const healthy: Responses = {
+    getGroupInfoList: reply([group]),
+    getConsensusStatus: consensus(),
+    getSyncStatus: sync(),
+    getObserverList: reply([other]),
+    getGroupPeers: reply([id, other, third]),
+  };
+  const nodeWith = (changes: Responses, requests: string[] = []) =>
+    rpcAir(responding({ ...healthy, ...changes }, requests));
+
+  test("is queried by the name of its group, and reports weights", async () => {
+    const requests: string[] = [];
+    expect(await nodeWith({}, requests).state()).toEqual({
+      ...{ nodeId: id, version: "3.2.0", group: "group0", height: 8, view: 4, viewChange: "none" },
+      ...{ sealers: { [id]: 3 }, observers: [other], peers: [other], genesisHash: hash },
+    });
+    expect(requests).toContain('{"jsonrpc":"2.0","method":"getSyncStatus","params":["group0",""],"id":1}');
+  });
+
+  test.each([
+    { timeout: false, pending: 5, viewChange: "none" },
+    { timeout: true, pending: 0, viewChange: "idle" },
+    { timeout: true, pending: 1, viewChange: "blocking" },
+  ])("with timeout $timeout and $pending pending transactions is in view change $viewChange", async (row) => {
+    const changes = {
+      getConsensusStatus: consensus({ timeout: row.timeout }),
+      getPendingTxSize: reply(row.pending),
+    };
+    expect((await nodeWith(changes).state()).viewChange).toBe(row.viewChange);
+  });
+
+  test("that is free reports the peers of its gateway, because it synchronises with none", async () => {
+    const free = nodeWith({ getSyncStatus: sync({ nodeID: third, peers: [] }) });
+    expect((await free.state()).peers).toEqual([id, other, third]);
+  });
+
+  const listing = (nodeID: string, weight: unknown) => consensus({ consensusNodeList: [{ nodeID, weight }] });
+  test.each([
+    ["getGroupInfoList", reply([]), "result"],
+    ["getGroupInfoList", reply([group, group]), "result"],
+    ["getGroupInfoList", reply([{ ...group, groupID: "a\n::error::" }]), "result.0.groupID: not a group id"],
+    [
+      "getGroupInfoList",
+      reply([{ ...group, nodeList: [{ iniConfig: "{" }] }]),
+      "result.0.nodeList.0.iniConfig",
+    ],
+    ["getConsensusStatus", reply("{"), "result"],
+    ["getConsensusStatus", reply(null), "result"],
+    ["getConsensusStatus", reply({ toString: 1 }), "result"],
+    ["getConsensusStatus", consensus({ view: -1 }), "result.view"],
+    ["getConsensusStatus", listing("__proto__", 1), "result.consensusNodeList.0.nodeID: not a node id"],
+    ["getConsensusStatus", listing(id, 0), "result.consensusNodeList.0.weight"],
+    ["getConsensusStatus", listing(id, -5), "result.consensusNodeList.0.weight"],
+    ["getConsensusStatus", listing(id, "1"), "result.consensusNodeList.0.weight"],
+    ["getConsensusStatus", listing(id, 2 ** 64), "result.consensusNodeList.0.weight"],
+    ["getSyncStatus", sync({ blockNumber: 2 ** 64 }), "result.blockNumber"],
+    ["getSyncStatus", sync({ genesisHash: "" }), "result.genesisHash: not a hash"],
+    ["getSyncStatus", sync({ nodeID: id.toUpperCase() }), "result.nodeID: not a node id"],
+    ["getSyncStatus", sync({ peers: 4 }), "result.peers"],
+    ["getSyncStatus", failure(-32_000, "no such group"), "no such group (-32000)"],
+    ["getObserverList", reply(["$(reboot)"]), "result.0: not a node id"],
+    ["getObserverList", JSON.stringify({ result: [] }), "not a JSON-RPC response"],
+  ])("is rejected if %s returns %s", async (method, response, says) => {
+    await expect(nodeWith({ [method]: response }).state()).rejects.toThrow(`${method}: ${says}`);
+  });
+
+  test("returns a receipt only for a committed transaction, and rejects a malformed one", async () => {
+    const receiptOf = (response: string) => nodeWith({ getTransactionReceipt: response }).receipt(hash);
+    const receipt = { blockNumber: 9, status: 0, output: "0x01", logEntries: [{ data: "0x02" }] };
+    expect(await receiptOf(reply(receipt))).toEqual({
+      block: 9,
+      status: 0,
+      output: "0x01",
+      events: ["0x02"],
+    });
+    expect(await receiptOf(failure(3008, "GetTransactionReceiptByHash"))).toBeUndefined();
+    await expect(receiptOf(reply({ ...receipt, output: "0xzz" }))).rejects.toThrow("not hexadecimal data");
   });
 });

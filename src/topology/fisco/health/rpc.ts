@@ -54,7 +54,7 @@ const events = z.array(z.object({ data })).transform((logs) => logs.map((log) =>
 
 /** 3.x returns some objects as a string that contains JSON. */
 function embedded<Schema extends z.ZodType>(schema: Schema) {
-  return z.preprocess((text) => parseJson(String(text)), schema);
+  return z.preprocess((text) => (typeof text === "string" ? parseJson(text) : undefined), schema);
 }
 
 const envelope = z.union([
@@ -166,9 +166,9 @@ const syncStatus = embedded(
 export function rpcAir(transport: Transport): NodeRpc {
   let known: z.output<typeof groups> | undefined;
   const group = async () => {
- known ??= await call(transport, "getGroupInfoList", [], groups);
- return known[0];
-};
+    known ??= await call(transport, "getGroupInfoList", [], groups);
+    return known[0];
+  };
   // The second parameter selects a node of the group. An Air node is the only one behind its RPC port.
   const query = async <Schema extends z.ZodType>(method: string, schema: Schema, ...params: unknown[]) =>
     call(transport, method, [(await group()).groupID, "", ...params], schema);

@@ -2,19 +2,32 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { planStart, type StoredHeight } from "./start.js";
 
-/** `5`: stopped at height 5; `r5`: running; `-`: an empty volume; `?`: unreadable. */
-function nodes(states: string): StoredHeight[] {
-  return states.split(" ").map((state, index) => ({
-    name: `node${index}`,
-    container: `demo-node${index}`,
-    server: `f${index}`,
-    running: state.startsWith("r"),
-    ...(state === "?"
-      ? { problem: "unreachable" }
-      : state === "-"
-        ? { height: 0, empty: true }
-        : { height: Number(state.replace("r", "")) }),
-  }));
+/** Returns a sealer list from one weight per node, e.g. `3 1 0`. */
+const listOf = (weights: string) =>
+  Object.fromEntries(
+    weights.split(" ").flatMap((one, index) => (one === "0" ? [] : [[`id${index}`, Number(one)]])),
+  );
+
+/**
+ * `5`: stopped at height 5; `r5`: running; `-`: an empty volume; `?`: unreadable.
+ * @param weights the sealer list at a height. Default: every node has weight 1
+ */
+function nodes(states: string, weights = (_height: number) => states.replace(/\S+/g, "1")): StoredHeight[] {
+  return states.split(" ").map((state, index) => {
+    const node = { name: `node${index}`, container: `demo-node${index}`, server: `f${index}` };
+    if (state === "?") return { ...node, running: false, problem: "unreachable" };
+    const height = Number(state.replace(/^\D/, ""));
+    return {
+      ...{
+        ...node,
+        running: state.startsWith("r"),
+        id: `id${index}`,
+        height,
+        sealers: listOf(weights(height)),
+      },
+      ...(state === "-" ? { empty: true } : {}),
+    };
+  });
 }
 
 test.each([
@@ -50,41 +63,57 @@ test("the start is rejected unless at least one node has reached the height reco
   expect(planStart(nodes("5 9"), "demo", recorded).refused).toBeUndefined();
 });
 
-test("the quorum size is computed from the sealer count in the nodes' ledgers", () => {
-  const fewer = nodes("5 5 5 9 9 9 9").map((node) => ({ ...node, sealers: 4 }));
-  expect(planStart(fewer, "demo").sync?.targets).toEqual(["node0"]);
+test.each([
+  // Observers do not count.
+  { states: "5 5 5 9 9 9 9", weights: "1 1 1 1 0 0 0", targets: ["node0"] },
+  { states: "5 5 9", weights: "1 1 0", targets: ["node0"] },
+  { states: "5 5 5 9", weights: "0 1 1 0", targets: ["node1"] },
+  { states: "5 5 ?", weights: "1 1 0", refused: "may have newer blocks" },
+  { states: "5 9", weights: "1 0", refused: "copy the data volume of node1" },
+  { states: "9 9", weights: "1 0" },
+  { states: "- - - 9 9", weights: "0 0 1 1 1" },
+  // Of weight 7, 5 is a quorum.
+  { states: "5 5 9 9", weights: "3 2 1 1", targets: ["node0"] },
+  { states: "9 5 5 5", weights: "3 2 1 1" },
+  { states: "- - 9 9", weights: "3 2 1 1", refused: "too many nodes have no data" },
+  { states: "? 9 9 9", weights: "3 2 1 1" },
+  // Block 9 changed the sealers. A node that is behind still uses the old list.
+  { states: "5 5 5 9 9 9 9", before: "1 1 1 1 0 0 0", weights: "1 1 1 1 1 1 1", targets: ["node0"] },
+  { states: "- - - 9 9 9 9", before: "1 1 1 1 0 0 0", weights: "1 1 1 1 1 1 1", refused: "have no data" },
+  { states: "5 5 5 9 9 9", before: "1 1 1 1 0 0", weights: "0 0 1 1 1 1", targets: ["node2"] },
+  { states: "5 9 9 9", before: "9 1 1 1", weights: "1 1 1 1", refused: "copy the data volume of node1" },
+])("a start at heights $states counts the weights $weights (before: $before)", (row) => {
+  const { states, weights, before = weights, targets, refused } = row;
+  const plan = planStart(
+    nodes(states, (height) => (height < 9 ? before : weights)),
+    "demo",
+  );
+  expect(plan.sync?.targets).toEqual(targets);
+  expect(plan.refused).toEqual(refused && expect.stringContaining(refused));
 });
 
-test.each([
-  { states: "5 5 9", sealers: 2, targets: ["node0"], refused: undefined },
-  { states: "5 5 ?", sealers: 2, targets: undefined, refused: "may have newer blocks" },
-  { states: "5 9", sealers: 1, targets: undefined, refused: "copy the data volume of node1" },
-  { states: "9 9", sealers: 1, targets: undefined, refused: undefined },
-])(
-  "a start at heights $states counts only the $sealers sealers, not the observer",
-  ({ states, sealers, targets, refused }) => {
-    const plan = planStart(
-      nodes(states).map((node) => (node.problem ? node : { ...node, sealers })),
-      "demo",
-    );
-    expect(plan.sync?.targets).toEqual(targets);
-    expect(plan.refused).toEqual(refused && expect.stringContaining(refused));
-  },
-);
-
-test("nodes without the newest block never form a quorum, during or after synchronisation", () => {
-  const state = fc.constantFrom("-", "1", "2", "3", "r1", "r2", "r3");
-  const sizes = fc.constantFrom({ size: 4, needed: 3 }, { size: 6, needed: 5 }, { size: 7, needed: 5 });
+test("nodes without the newest block are never a quorum of any node's list, during or after synchronisation", () => {
+  const chains = fc.integer({ min: 2, max: 7 }).chain((size) => {
+    const each = <T>(one: fc.Arbitrary<T>) => fc.array(one, { minLength: size, maxLength: size });
+    const list = fc.oneof(each(fc.constant(1)), each(fc.constantFrom(0, 1, 1, 2, 3)));
+    return fc.tuple(each(fc.constantFrom("-", "1", "2", "3", "r1", "r2", "r3")), list, list);
+  });
   fc.assert(
-    fc.property(sizes, fc.array(state, { minLength: 7, maxLength: 7 }), ({ size, needed }, states) => {
-      const all = nodes(states.slice(0, size).join(" "));
-      fc.pre(all.filter(({ running }) => running).length < needed);
+    fc.property(chains, ([states, before, after]) => {
+      const all = nodes(states.join(" "), (height) => (height < 2 ? before : after).join(" "));
+      const isQuorum = (group: readonly StoredHeight[]) =>
+        all.some(({ sealers = {} }) => {
+          const weightOf = (some: readonly StoredHeight[]) =>
+            some.reduce((sum, { id = "" }) => sum + (sealers[id] ?? 0), 0);
+          return 3 * weightOf(group) > 2 * weightOf(all);
+        });
+      fc.pre(!isQuorum(all.filter(({ running }) => running)));
       const { refused, sync } = planStart(all, "demo");
-      if (refused) return;
       const behind = all.filter(({ height = 0 }) => all.some((other) => (other.height ?? 0) > height));
+      if (refused) return void expect(isQuorum(behind)).toBe(true);
       const synced = ({ name }: StoredHeight) => sync?.targets.includes(name);
-      expect(behind.filter((node) => node.running || synced(node)).length).toBeLessThan(needed);
-      expect(behind.filter((node) => !synced(node)).length).toBeLessThan(needed);
+      expect(isQuorum(behind.filter((node) => node.running || synced(node)))).toBe(false);
+      expect(isQuorum(behind.filter((node) => !synced(node)))).toBe(false);
     }),
     { numRuns: 1000 },
   );

@@ -18,7 +18,10 @@ test.each([
   { sealers: 10, mayFail: 3, needed: 7 },
   { sealers: 13, mayFail: 4, needed: 9 },
 ])("a chain of $sealers nodes tolerates $mayFail failures and requires $needed nodes", (tolerance) => {
-  expect(faultTolerance(tolerance.sealers)).toEqual(tolerance);
+  expect(faultTolerance(Array(tolerance.sealers).fill(1))).toEqual({
+    ...tolerance,
+    weight: tolerance.sealers,
+  });
 });
 
 /** `count` nodes, each on a server of its own. */
@@ -61,7 +64,7 @@ describe("the number of nodes per server or zone is limited", () => {
 
   test.each([
     { servers: ["u1", "u2", "b1", "b2"], accept: false, found: [] },
-    { servers: ["u1", "u1", "b1", "b2"], accept: false, found: ["2 of 4 nodes: node0, node1"] },
+    { servers: ["u1", "u1", "b1", "b2"], accept: false, found: ["2 of 4 sealers: node0, node1"] },
     { servers: ["u1", "u1", "b1", "b2"], accept: true, found: [] },
     // Another rule covers fewer than 4 nodes.
     { servers: ["u1", "u1"], accept: false, found: [] },
@@ -69,7 +72,7 @@ describe("the number of nodes per server or zone is limited", () => {
     {
       servers: ["u1", "u1", "u1", "u2", "b1", "b1", "b2"],
       accept: false,
-      found: ["3 of 7 nodes: node0, node1, node2"],
+      found: ["3 of 7 sealers: node0, node1, node2"],
     },
   ])(
     "reports $found for servers $servers with acceptNoFaultTolerance=$accept",
@@ -82,9 +85,9 @@ describe("the number of nodes per server or zone is limited", () => {
   test.each([
     { zones: {}, found: [] },
     { zones: { u1: "a", u2: "b", b1: "c", b2: "d" }, found: [] },
-    { zones, found: ["2 of 4 nodes: node0, node3"] },
+    { zones, found: ["2 of 4 sealers: node0, node3"] },
     { zones: { u1: "a", u2: undefined, b1: undefined, b2: undefined }, found: [] },
-    { zones: { u1: "a", u2: "a", b1: "a", b2: "a" }, found: ["4 of 4 nodes: node0, node1, node2, node3"] },
+    { zones: { u1: "a", u2: "a", b1: "a", b2: "a" }, found: ["4 of 4 sealers: node0, node1, node2, node3"] },
   ])("reports $found for zones $zones", ({ zones: given, found }) => {
     const all = { u1: undefined, u2: undefined, b1: undefined, b2: undefined, ...given };
     expect(
@@ -153,26 +156,26 @@ function survives(on: readonly number[], lost: (server: number) => boolean): boo
   return left >= on.length - mayFail;
 }
 
-test("a server is reported if and only if its loss stops the chain", () => {
+test("a server without a zone is reported if and only if its loss stops the chain", () => {
   fc.assert(
-    fc.property(placements, (placement) => {
-      const complained = runRules([serverFaults], stackOf(placement)).length;
-      const stopping = [...new Set(placement.on)].filter(
-        (lost) => !survives(placement.on, (one) => one === lost),
-      );
+    fc.property(placements, ({ on, zones }) => {
+      const complained = runRules([serverFaults], stackOf({ on, zones: zones.map(() => undefined) })).length;
+      const stopping = [...new Set(on)].filter((lost) => !survives(on, (one) => one === lost));
       expect(complained).toBe(stopping.length);
     }),
     { numRuns: 200 },
   );
 });
 
-test("a zone is reported if and only if its loss stops the chain", () => {
+test("each zone, or server without a zone, is reported once if its loss stops the chain, and otherwise not", () => {
   fc.assert(
     fc.property(placements, (placement) => {
       const { on, zones } = placement;
-      const complained = runRules([zoneFaults], stackOf(placement)).length;
-      const named = [...new Set(on.map((server) => zones[server]).filter((zone) => zone !== undefined))];
-      const stopping = named.filter((zone) => !survives(on, (server) => zones[server] === zone));
+      const complained = runRules([serverFaults, zoneFaults], stackOf(placement)).length;
+      const domainOf = (server: number) => zones[server] ?? server;
+      const stopping = [...new Set(on.map(domainOf))].filter(
+        (lost) => !survives(on, (server) => domainOf(server) === lost),
+      );
       expect(complained).toBe(stopping.length);
     }),
     { numRuns: 200 },

@@ -2,14 +2,8 @@ import { describe, expect, test } from "vitest";
 import { repeated, runRules } from "../../rules/rule.js";
 import { serversOf } from "../testing/chain.js";
 import { agencyName, agencyNodes, consoleAgency, uniqueNodeNames } from "./agencies.js";
-import {
-  fiscoStackRules,
-  imageVersion,
-  logLevel,
-  portRange,
-  supportedFiscoVersion,
-  uniqueNodePorts,
-} from "./index.js";
+import { fiscoStackRules, imageVersion, logLevel, portRange, uniqueNodePorts } from "./index.js";
+import { supportedFiscoVersion } from "./release.js";
 import { stackWith } from "./testing/stack.js";
 
 test("a fault-tolerant chain on separate servers has no findings", () => {
@@ -28,8 +22,12 @@ test("every rule has a unique ID, a description and a source", () => {
 test.each([
   { version: "2.9.0", refused: [] },
   { version: "2.9.1", refused: [] },
-  { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not supported yet"] },
-  { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported yet"] },
+  { version: "3.2.0", refused: [] },
+  { version: "3.2.7", refused: [] },
+  { version: "3.7.3", refused: [] },
+  { version: "3.6.0", refused: ["FISCO BCOS 3.6.0 is not supported"] },
+  { version: "3.16.4", refused: ["FISCO BCOS 3.16.4 is not supported"] },
+  { version: "2.8.0", refused: ["FISCO BCOS 2.8.0 is not supported"] },
 ])("version $version is validated (rejected: $refused)", ({ version, refused }) => {
   expect(runRules([supportedFiscoVersion], stackWith({ version })).map(({ message }) => message)).toEqual(
     refused,

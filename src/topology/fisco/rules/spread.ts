@@ -38,32 +38,34 @@ function spreadFindings(stack: FiscoStack, kind: "server" | "zone", at: At): rea
   const mayFail = faultsTolerated(all.length);
   // The rule fisco-quorum reports chains of fewer than 4 sealers.
   if (stack.fisco.acceptNoFaultTolerance || mayFail === 0) return [];
-  // A zone that has only the sealers of one server is reported as that server.
-  const onOneServer = ({ sealers }: Overloaded) =>
-    new Set(sealers.map(({ settings }) => settings.server)).size === 1;
-  return overloaded(stack, kind)
-    .filter((one) => kind === "server" || !onOneServer(one))
-    .map(({ place, sealers, by }) => {
-      const names = sealers.map(({ name }) => name).join(", ");
-      const [held, total] = [weightOf(sealers), weightOf(all)];
-      const halts = held > faultsTolerated(total);
-      const message = halts
-        ? `the chain stops when ${kind} ${place} is lost`
-        : `${kind} ${place} has a third or more of the sealers`;
-      return by === "count"
-        ? at(path, {
-            message,
-            found: `${sealers.length} of ${all.length} sealers: ${names}`,
-            allowed: `at most ${mayFail} per ${kind}, which requires ${Math.ceil(all.length / mayFail)} ${kind}s`,
-            remedy: `spread the sealers over more ${kind}s, or set acceptNoFaultTolerance: true`,
-          })
-        : at(path, {
-            message,
-            found: `weight ${held} of ${total}: ${names}`,
-            allowed: `less than a third of the total weight per ${kind}`,
-            remedy: `lower the weight of ${names}, raise the other sealers' weights to a sum of ${2 * held + 1} or more, or set acceptNoFaultTolerance: true`,
-          });
-    });
+  // Each mistake is reported once: as the zone, unless all of the zone's sealers are on one server.
+  const zones = overloaded(stack, "zone").filter(
+    ({ sealers }) => new Set(sealers.map(({ settings }) => settings.server)).size > 1,
+  );
+  const servers = overloaded(stack, "server").filter(({ place }) =>
+    zones.every((zone) => zone.place !== stack.servers[place]?.zone),
+  );
+  return (kind === "zone" ? zones : servers).map(({ place, sealers, by }) => {
+    const names = sealers.map(({ name }) => name).join(", ");
+    const [held, total] = [weightOf(sealers), weightOf(all)];
+    const halts = held > faultsTolerated(total);
+    const message = halts
+      ? `the chain stops when ${kind} ${place} is lost`
+      : `${kind} ${place} has a third or more of the sealers`;
+    return by === "count"
+      ? at(path, {
+          message,
+          found: `${sealers.length} of ${all.length} sealers: ${names}`,
+          allowed: `at most ${mayFail} per ${kind}, which requires ${Math.ceil(all.length / mayFail)} ${kind}s`,
+          remedy: `spread the sealers over more ${kind}s, or set acceptNoFaultTolerance: true`,
+        })
+      : at(path, {
+          message,
+          found: `weight ${held} of ${total}: ${names}`,
+          allowed: `less than a third of the total weight per ${kind}`,
+          remedy: `lower the weight of ${names}, raise the other sealers' weights to a sum of ${2 * held + 1} or more, or set acceptNoFaultTolerance: true`,
+        });
+  });
 }
 
 /** The chain must tolerate the loss of any one server. */

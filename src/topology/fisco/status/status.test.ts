@@ -1,16 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { faultTolerance } from "../fault-tolerance.js";
 import type { FiscoNodeState } from "../health/readings.js";
 import type { SealerResponse } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
-import type { FiscoPlan } from "../types.js";
+import { fourNodes, planOf, settingsOf } from "../testing/chain.js";
 import { chainFindings, evaluateChainStatus } from "./status.js";
 
 describe("chain", () => {
   const names = ["node0", "node1", "node2", "node3"];
   const idOf = (name: string) => name.slice(-1).repeat(128);
   const nodeIds = Object.fromEntries(names.map((name) => [name, idOf(name)]));
-  const fisco = { version: "2.9.1", tolerance: faultTolerance(4) } as FiscoPlan;
+  const { fisco } = planOf(settingsOf(fourNodes));
 
   /** One letter per sealer: `m` progressing, `s` stalled, `q` unresponsive, `x` container absent, `u` server down. */
   function seen(letters: string) {
@@ -21,7 +20,9 @@ describe("chain", () => {
       supportedVersion: "2.9.1",
       height: 7,
       view,
-      sealers: names.map(idOf),
+      group: "1",
+      sealers: Object.fromEntries(names.map((one) => [idOf(one), 1])),
+      observers: [],
       peers: up.filter((other) => other !== name).map(idOf),
       genesisHash: "a".repeat(64),
     });
@@ -35,14 +36,12 @@ describe("chain", () => {
         case "u":
           return { container: { status: "unknown", restarts: 0 }, heights: {}, problem: "no route to host" };
         default: {
-          const readings = { first: responses(name, 40), last: responses(name, letter === "m" ? 49 : 40) };
-          return {
-            container: running,
-            heights: { "group 1": 7 },
-            connected: up.length - 1,
-            moving: letter === "m",
-            readings,
+          const readings = {
+            first: responses(name, 40),
+            last: responses(name, letter === "m" ? 49 : 40),
+            seconds: 9,
           };
+          return { container: running, heights: { "group 1": 7 }, readings };
         }
       }
     };
@@ -64,9 +63,9 @@ describe("chain", () => {
         state: "quorum lost",
         says: [
           "bad chain: quorum lost: 0 of 4 sealers active, 3 required; transactions cannot commit",
-          "bad node0: is connected to 1 of 3 sealers, 2 required",
+          "bad node0: is connected to too few sealers: weight 2 with its own, 3 required",
           "bad node0: is stalled at height 7 and view 40",
-          "bad node1: is connected to 1 of 3 sealers, 2 required",
+          "bad node1: is connected to too few sealers: weight 2 with its own, 3 required",
           "bad node1: is stalled at height 7 and view 40",
         ],
       },

@@ -5,7 +5,7 @@ import { PortPlan } from "../../ports.js";
 import { sha256 } from "../../sha256.js";
 import { type KeySources, keyFrom } from "../certificates/issue.js";
 import { certificateId, planKeys } from "../certificates/planned.js";
-import { desiredFiscoGenesis, withNodeIds } from "../genesis-record.js";
+import { desiredFiscoGenesis, type FiscoGenesisSettings, withNodeIds } from "../genesis-record.js";
 import { nodeId } from "../keys.js";
 import { fiscoMaterial, genesisFile, planMaterial } from "../material.js";
 import { claimPorts, planFisco } from "../plan.js";
@@ -126,16 +126,20 @@ export interface FiscoSources {
   readonly timestampMs: number;
 }
 
+/** Returns the genesis record of a new chain, as the component does. */
+export function genesisRecordOf(plan: FiscoPlan, keys = keySources(plan)): FiscoGenesisSettings {
+  const ids = plan.nodes.map(({ name }) => [name, nodeId(keyFrom(keys, certificateId.node(name)))]);
+  const admin = isAir(plan) ? { admin: accountAddress(keyFrom(keys, certificateId.admin)) } : {};
+  return withNodeIds({ ...desiredFiscoGenesis(plan), ...admin }, Object.fromEntries(ids));
+}
+
 /** Generates the material of a new chain by name, as the component does. */
 export function generateFiscoMaterial(
   plan: FiscoPlan,
   { keys, notBefore, timestampMs }: FiscoSources,
 ): ReadonlyMap<string, string> {
-  const ids = plan.nodes.map(({ name }) => [name, nodeId(keyFrom(keys, certificateId.node(name)))]);
-  const admin = isAir(plan) ? { admin: accountAddress(keyFrom(keys, certificateId.admin)) } : {};
-  const record = withNodeIds({ ...desiredFiscoGenesis(plan), ...admin }, Object.fromEntries(ids));
   return new Map([
     ...planMaterial(plan).map(({ name, generate }) => [name, generate(keys, notBefore)] as const),
-    [fiscoMaterial.genesis, genesisFile(record, timestampMs)],
+    [fiscoMaterial.genesis, genesisFile(genesisRecordOf(plan, keys), timestampMs)],
   ]);
 }
