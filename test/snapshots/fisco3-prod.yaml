@@ -1,0 +1,109 @@
+command:local:Command:
+  auditor0-in-sync: a6356302c4d79e96
+  auditor0-quorum-check: 28fe3387ef77a33d
+  auditor1-in-sync: 58d997dae3a42fe7
+  auditor1-quorum-check: fdc05fd7e1294294
+  bank0-in-sync: 96329e7974318f62
+  bank0-quorum-check: 2e552629e081f683
+  bank1-in-sync: 8cb3ea48be259074
+  bank1-quorum-check: 3416c237dcdadc9c
+  exchange0-in-sync: 08c337c7c845458a
+  exchange0-quorum-check: 6d79970f121e2d6f
+  exchange1-in-sync: e07bcdb442679abe
+  exchange1-quorum-check: a875d6172f70c81c
+  fisco-formed: 5f1099e23e1c916c
+  fisco-founding: a6bf2ed4ce62b96e
+  fisco-membership: 89bfb3845f1de7c3
+  fisco-ready: d45a9129647d920e
+  fisco-record: e04579201c603bb3
+  insurer0-in-sync: 75a92214bc40793d
+  insurer0-quorum-check: 7b4e0ae253af21ed
+  insurer1-in-sync: 888677916f02d6db
+  insurer1-quorum-check: 348ee11582ed0668
+  network-teardown: 07aa59142056c600
+  preflight: 87596201680a9ff2
+  revision: 2d017f38087a628c
+  revision-publish: e0c2db940fbffdee
+command:remote:Command:
+  a1-prepare: 6f0b14e16a5ecb2f
+  a2-prepare: 0ba3024fd3d18412
+  b1-prepare: 2d5e494961e22342
+  b2-prepare: 683cac87190a4228
+  c1-prepare: 85f05c422e9bc3f2
+  c2-prepare: ff2f3ffba95b1c3c
+  d1-prepare: a4b4654e13715025
+  d2-prepare: 7deab3d376313306
+docker:index/container:Container:
+  fisco3-prod-auditor0: 0f7f036d74a52747 spec 5ab6cc75530089c2
+  fisco3-prod-auditor1: 787120aee83f248b spec 4bf28670ebd96fe0
+  fisco3-prod-bank0: 40e54206c5e1d086 spec f6b83efb954f9175
+  fisco3-prod-bank1: a33dfcfab7148aa8 spec e2a0bd552e181866
+  fisco3-prod-exchange0: fce7a3a8123f2c8d spec 2184d27599a16850
+  fisco3-prod-exchange1: e5acfbd4832b3d23 spec bc6d128b3d34608e
+  fisco3-prod-insurer0: 72d2beea79aa1876 spec 528c4e0d26dc5352
+  fisco3-prod-insurer1: 12f40c9c4d5d1f0c spec bff86aa90aa5efec
+docker:index/remoteImage:RemoteImage:
+  fiscobcos-821e6d3d-on-a1: 6ce38e2a23516033
+  fiscobcos-821e6d3d-on-a2: 6ce38e2a23516033
+  fiscobcos-821e6d3d-on-b1: 6ce38e2a23516033
+  fiscobcos-821e6d3d-on-b2: 6ce38e2a23516033
+  fiscobcos-821e6d3d-on-c1: 6ce38e2a23516033
+  fiscobcos-821e6d3d-on-c2: 6ce38e2a23516033
+  fiscobcos-821e6d3d-on-d1: 6ce38e2a23516033
+  fiscobcos-821e6d3d-on-d2: 6ce38e2a23516033
+docker:index/volume:Volume:
+  fisco3-prod-auditor0-data: 0b42686cc506bae9
+  fisco3-prod-auditor0-log: 4b901f90ba6938d9
+  fisco3-prod-auditor1-data: c7fe40e052272b68
+  fisco3-prod-auditor1-log: 832ef15955773e6b
+  fisco3-prod-bank0-data: 5e3407776d4c9666
+  fisco3-prod-bank0-log: a5488f8733a05b67
+  fisco3-prod-bank1-data: c1941bcac254c954
+  fisco3-prod-bank1-log: b5cba3d296d0757d
+  fisco3-prod-exchange0-data: ed4d799892e53c45
+  fisco3-prod-exchange0-log: 60e7b58d6b95873e
+  fisco3-prod-exchange1-data: 5b3c03ea4f20be80
+  fisco3-prod-exchange1-log: 7801440ef3abf10e
+  fisco3-prod-insurer0-data: 9d9d3006015c7ba8
+  fisco3-prod-insurer0-log: 81bc790af04ea307
+  fisco3-prod-insurer1-data: 0e62b75eefe3bea0
+  fisco3-prod-insurer1-log: 289d7cecc4dab1df
+pulumi:providers:docker:
+  a1-docker: b34b1adbf331442e
+  a2-docker: 62c5bfdedb3d528e
+  b1-docker: 8adb90eb6773dc1b
+  b2-docker: ac57d6ef6afe7232
+  c1-docker: 8aa45be2c10e712c
+  c2-docker: e88479f28e277de8
+  d1-docker: da96e1675fe09d0b
+  d2-docker: f85180eed0b7c4f9
+random:index/randomBytes:RandomBytes:
+  fisco-keys-admin: 93d750715791a4a6
+  fisco-keys-node-auditor0: 93d750715791a4a6
+  fisco-keys-node-auditor1: 93d750715791a4a6
+  fisco-keys-node-bank0: 93d750715791a4a6
+  fisco-keys-node-bank1: 93d750715791a4a6
+  fisco-keys-node-exchange0: 93d750715791a4a6
+  fisco-keys-node-exchange1: 93d750715791a4a6
+  fisco-keys-node-insurer0: 93d750715791a4a6
+  fisco-keys-node-insurer1: 93d750715791a4a6
+random:index/randomId:RandomId:
+  network-id: f81e1c90af57c961
+tls:index/privateKey:PrivateKey:
+  fisco-keys-agency-auditor: bb9d2595923fb7c9
+  fisco-keys-agency-bank: bb9d2595923fb7c9
+  fisco-keys-agency-exchange: bb9d2595923fb7c9
+  fisco-keys-agency-insurer: bb9d2595923fb7c9
+  fisco-keys-chain: bb9d2595923fb7c9
+  fisco-keys-sdk-auditor: bb9d2595923fb7c9
+  fisco-keys-sdk-bank: bb9d2595923fb7c9
+  fisco-keys-sdk-exchange: bb9d2595923fb7c9
+  fisco-keys-sdk-insurer: bb9d2595923fb7c9
+  fisco-keys-tls-auditor0: bb9d2595923fb7c9
+  fisco-keys-tls-auditor1: bb9d2595923fb7c9
+  fisco-keys-tls-bank0: bb9d2595923fb7c9
+  fisco-keys-tls-bank1: bb9d2595923fb7c9
+  fisco-keys-tls-exchange0: bb9d2595923fb7c9
+  fisco-keys-tls-exchange1: bb9d2595923fb7c9
+  fisco-keys-tls-insurer0: bb9d2595923fb7c9
+  fisco-keys-tls-insurer1: bb9d2595923fb7c9
