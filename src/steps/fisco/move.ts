@@ -13,7 +13,7 @@ import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js
 import type { FiscoNode } from "../../topology/fisco/types.js";
 import { acceptScript } from "../gates/bootstrap-marker.js";
 import { runContainerAction } from "../gates/container-action.js";
-import { confirmationMs } from "../gates/observe.js";
+import { confirmationMs } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 import {
   applyMembership,

@@ -6,6 +6,9 @@ import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import type { Health, MemberProbeResult, QuorumRules } from "../../topology/quorum/rules.js";
 import type { GateMember } from "../specs.js";
 
+/** How long a member must fail its probes before it counts as down. This is four times the timeout of one probe. */
+export const confirmationMs = 20_000;
+
 /** A member's response, without the state of its container. */
 export type MemberResponse<A extends MemberProbeResult> = Omit<A, "container">;
 

@@ -4,7 +4,7 @@ import { unconfirmedFailure } from "../../topology/quorum/may-restart.js";
 import type { Health, Quorum } from "../../topology/quorum/rules.js";
 import { loadQuorumProbe } from "../networks.js";
 import type { WatchedQuorum } from "../specs.js";
-import { observeMembers } from "./observe-members.js";
+import { confirmationMs, observeMembers } from "./observe-members.js";
 
 /** Calls {@link observeMembers} with the probe for the quorum's type. */
 export async function observe(
@@ -13,9 +13,6 @@ export async function observe(
 ): Promise<Health> {
   return observeMembers(await loadQuorumProbe(kind), members, runtime);
 }
-
-/** How long a member must fail its probes before it counts as down. This is four times the timeout of one probe. */
-export const confirmationMs = 20_000;
 
 /**
  * Probes a quorum to decide whether these members can be stopped. A member that is down may always be stopped, so a
