@@ -115,5 +115,9 @@ export interface DeploymentTarget {
     type: string,
     quorum: PlannedQuorum,
     options: QuorumOptions,
-  ): { readonly formed: pulumi.Resource; readonly refilled: RebuildDates; readonly isNew: Promise<boolean> };
+  ): {
+    readonly formed: command.local.Command;
+    readonly refilled: RebuildDates;
+    readonly isNew: Promise<boolean>;
+  };
 }

@@ -1,15 +1,15 @@
 import * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember } from "../../src/steps/gates/member.js";
 import type { GateMember } from "../../src/steps/specs.js";
-import { appliedNodes, movingNodes, nextRecord } from "../../src/topology/fisco/history.js";
+import { appliedNodes, completedUpdate, movingNodes, nextRecord } from "../../src/topology/fisco/history.js";
 import { free } from "../../src/topology/fisco/membership.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
-import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { stepOutput } from "../quorum/run-step.js";
+import { runStep, stepOutput } from "../quorum/run-step.js";
+import { onlyAfter } from "../revision.js";
 import type { Material } from "../service/material.js";
 import { contentOf } from "../service/service.js";
 import { step } from "../step.js";
@@ -46,6 +46,10 @@ export function chainNodes(
   const [moving] = movingNodes(plan, previous);
   const record = nextRecord(fisco, previous);
   const secrets = { admin: keys.admin?.source };
+  const completed = completedUpdate(previous);
+  const changed = Object.fromEntries(
+    Object.entries(record.nodes).map(([name, node]) => [name, node.changed]),
+  );
   const membershipWith = (idOf: (name: string) => pulumi.Input<string>) => ({
     chain: { version, chainId, groupId, permissionControl: genesis.permissionControl },
     quorum: {
@@ -61,23 +65,37 @@ export function chainNodes(
     ],
   });
   const spec = membershipWith((name) => keys.nodeIds.apply((ids) => ids[name] ?? ""));
-  const exists = applied.size > 0;
+  const forHook = (all: typeof spec) => ({
+    ...all,
+    leaving,
+    nodes: all.nodes.map((node) => ({
+      ...node,
+      settled: (changed[node.name] ?? 0) <= (completed?.revision ?? 0),
+    })),
+  });
+  const bootstrapped =
+    completed !== undefined || previous.some(({ name }) => name === `${quorum.name}-formed`);
   // The key of a new node is unknown during preview, so its name serves as its ID.
-  const simulated = membershipWith((name) => keys.storedIds[name] ?? name);
+  const known = membershipWith((name) => keys.storedIds[name] ?? name);
   // A planned server may have a new host key, so only the nodes that move or leave are probed as last applied.
   const deployed = [...applied.values()].map(
     (was) => members.find(({ name }) => name === was.name && name !== moving?.name) ?? was,
   );
-  const hooks = exists
-    ? simulation({ ...simulated, quorum: { ...simulated.quorum, members: deployed }, moving: moving?.name })
-    : {};
+  const simulated = { ...known, quorum: { ...known.quorum, members: deployed } };
+  const pending =
+    bootstrapped && Object.values(changed).some((revision) => revision > (completed?.revision ?? 0));
+  let simulation: Promise<void> | undefined;
+  const simulateOnce = () =>
+    (simulation ??= simulate({ ...forHook(simulated), leaving: [], moving: moving?.name }));
+  const check = pending
+    ? [new pulumi.ResourceHook("fisco-simulation", simulateOnce, { onDryRun: true })]
+    : [];
+  const protect = plan.data === "keep";
   const recorded = step(
     "fisco-record",
     { step: "fisco-record", spec: record },
-    { parent, dependsOn: [target.end], protect: plan.data === "keep", hooks },
+    { parent, dependsOn: [target.end], protect, hooks: { beforeCreate: check, beforeUpdate: check } },
   );
-  const [completed] = storedSteps<{ readonly revision: number }>(previous, "fisco-membership");
-  const pending = exists && completed?.spec.revision !== record.revision;
   // The start check receives each node's image and files, because a node may have data but no container.
   const sources = quorum.members.map((service) => {
     const files = service.files.map((file) => [file.path, contentOf(file, material)]);
@@ -92,7 +110,7 @@ export function chainNodes(
       step: "fisco-prepare",
       spec: {
         chain: { version, chainId, groupId, sdkCertificate, nodes },
-        membership: { ...spec, leaving },
+        membership: forHook(spec),
         directories: Object.fromEntries(
           quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),
         ),
@@ -105,30 +123,40 @@ export function chainNodes(
       secrets: { ...secrets, sources: Object.fromEntries(sources) },
     },
     beforeStop: pending
-      ? (before) => ({ step: "fisco-membership", spec: { ...spec, leaving, before }, secrets })
+      ? (before) => ({ step: "fisco-membership", spec: { ...forHook(spec), before }, secrets })
       : undefined,
   });
+  // `pulumi up --replace` on the step below also reconciles the nodes that were changed only on the chain.
+  const reset = async () => {
+    await simulate(simulated);
+    if (!pulumi.runtime.isDryRun()) await runStep({ step: "fisco-membership", spec, secrets });
+  };
   const membership = step(
     "fisco-membership",
     {
       step: "fisco-membership",
-      spec: { ...spec, revision: record.revision },
+      spec: { ...spec, revision: record.revision, changed },
       ...(keys.admin ? { secrets } : {}),
+      previousResult: "in PULUMI_COMMAND_STDOUT",
     },
-    { parent, dependsOn: [formed, recorded], hooks },
+    {
+      parent,
+      protect,
+      // Without a recorded dependency, the step and its result stay in the state when a server or all workloads are removed.
+      dependsOn: onlyAfter(formed.stdout),
+      hooks: {
+        beforeCreate: completed ? [new pulumi.ResourceHook("fisco-reset", reset, { onDryRun: true })] : check,
+        beforeUpdate: check,
+      },
+    },
   );
   return { formed, membership };
 }
 
-/** Returns hooks that list the membership changes once, and fail if one would break the quorum. They run in previews. */
-function simulation(spec: object): pulumi.ResourceHookBinding {
-  let done: Promise<void> | undefined;
-  const simulate = async () => {
-    const printed = await stepOutput({ step: "fisco-simulate", spec });
-    const { changes } = JSON.parse(printed) as { readonly changes?: readonly string[] };
-    if (!changes) await pulumi.log.warn("fisco: no node responds, so changes of membership cannot be listed");
-    for (const change of changes ?? []) await pulumi.log.info(`fisco: ${change}`);
-  };
-  const hook = new pulumi.ResourceHook("fisco-simulation", () => (done ??= simulate()), { onDryRun: true });
-  return { beforeCreate: [hook], beforeUpdate: [hook] };
+/** Lists the membership changes. @throws Error if one would break the quorum */
+async function simulate(spec: object): Promise<void> {
+  const printed = await stepOutput({ step: "fisco-simulate", spec });
+  const { changes } = JSON.parse(printed) as { readonly changes?: readonly string[] };
+  if (!changes) await pulumi.log.warn("fisco: no node responds, so changes of membership cannot be listed");
+  for (const change of changes ?? []) await pulumi.log.info(`fisco: ${change}`);
 }

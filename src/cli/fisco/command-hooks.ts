@@ -50,14 +50,15 @@ export const fiscoCommandHooks: CommandHooks = {
     const { newest } = consensusOf(quorum, health as SealerHealth);
     if (!newest)
       return { drift: [], notAsked: [{ what: "the chain", reason: "no node responds" }], notShown: [] };
-    const urn = resourcesOf(state).find((one) => nameIn(one.urn) === applied.name)?.urn;
+    const resource = resourcesOf(state).find((one) => nameIn(one.urn) === applied.name);
+    const unprotect = resource?.protect ? `pulumi state unprotect '${resource.urn}' && ` : "";
     const drift = nodes.map((node) => ({
       server: quorum.members.find(({ name }) => name === node.name)?.server.name ?? "-",
       kind: "membership" as const,
       name: node.name,
       expected: standingText(node),
       found: standingText(standingOf(newest, node.id)),
-      remedy: `pulumi up --replace '${urn}'`,
+      remedy: `set this role in the stack file, or undo the change: ${unprotect}pulumi up --replace '${resource?.urn}'`,
     }));
     return { drift: drift.filter(({ expected, found }) => expected !== found), notAsked: [], notShown: [] };
   },

@@ -5,12 +5,13 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Receipt } from "../../topology/fisco/health/rpc.js";
 import { chainKey } from "../../topology/fisco/keys.js";
-import { type Change, changeText, type DesiredMember, planChanges } from "../../topology/fisco/membership.js";
-import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
+import { type Change, changeText, type DesiredMember } from "../../topology/fisco/membership.js";
+import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { nextChange, simulateChanges } from "../../topology/fisco/quorum/next-change.js";
 import { type ChainIdentity, membershipCall } from "../../topology/fisco/transactions.js";
 import { isBroken } from "../../topology/quorum/health.js";
 import { createUpLease, requireLease, withLease } from "../gates/lease.js";
+import { parseJsonFields } from "../gates/lease-scripts.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
@@ -34,25 +35,40 @@ export interface MembershipSecrets {
   readonly admin?: string;
 }
 
+/** The input of `fisco-membership`. */
+interface ReconcileSpec extends MembershipSpec {
+  /** The revision of the chain's record. Only the resource passes it; a hook sets `settled` on the nodes instead. */
+  readonly revision?: number;
+  /** The revision that last changed each node. */
+  readonly changed?: Readonly<Record<string, number>>;
+  /** The member that is about to be stopped. */
+  readonly before?: string;
+}
+
 /**
- * `fisco-membership`: sends the transactions that give every node its desired role and weight. With `before`, it runs
- * immediately before that member is stopped, so that a rolling update has the fault tolerance of the new membership.
+ * `fisco-membership`: sends the transactions that give the changed nodes their desired roles and weights. It also runs
+ * before a member is stopped, so that a rolling update has the fault tolerance of the new membership.
  */
-export const fiscoMembership: Step<MembershipSpec & { readonly before?: string }, MembershipSecrets> = {
-  run: ({ before, ...spec }, secrets) =>
+export const fiscoMembership: Step<ReconcileSpec, MembershipSecrets> = {
+  run: ({ before, revision, changed, ...spec }, secrets) =>
     ConnectionPool.during(async (connections) => {
-      const health = await observeChain(spec, createRuntime(connections));
+      const runtime = createRuntime(connections);
+      const completed = Number(parseJsonFields(process.env.PULUMI_COMMAND_STDOUT ?? "").revision ?? 0);
+      const nodes = spec.nodes
+        .map((node) => (changed ? { ...node, settled: (changed[node.name] ?? 0) <= completed } : node))
+        // The member may need its update before it can join.
+        .filter(({ name, role, settled }) => !settled && (name !== before || role === "free"));
+      if (nodes.length === 0) return { revision };
+      const health = await observeChain(spec, runtime);
       // A broken member is replaced first, because the changes may need it.
       if (before !== undefined && isBroken(withLeaving(spec), before, health)) return {};
-      const nodes = spec.nodes.filter(({ name, role }) => name !== before || role === "free");
-      const { newest, active } = consensusOf(withLeaving(spec), health);
-      if (newest && active.size > 0 && planChanges(newest, nodes, active).length === 0)
-        return { applied: [] };
       refuseHibernated(spec.quorum, await readStoredState(spec.quorum, connections));
-      const applied = await withLease(createUpLease(spec.quorum), connections, "give back", () =>
-        applyMembership({ ...spec, nodes }, secrets, createRuntime(connections)),
-      );
-      return { applied };
+      const { change, unmet } = nextChange(withLeaving(spec), health, nodes, 0);
+      if (change || unmet.length > 0)
+        await withLease(createUpLease(spec.quorum), connections, "give back", () =>
+          applyMembership({ ...spec, nodes }, secrets, runtime),
+        );
+      return { revision };
     }),
 };
 
@@ -96,14 +112,13 @@ export async function observeChain(spec: MembershipSpec, runtime: Runtime): Prom
 /**
  * Applies the changes one at a time. Before each, waits until it keeps the quorum and the node is ready for its role.
  * Requires the lease.
- * @returns a description of each applied change
  * @throws Error with the unmet conditions, or the chain's reason for rejecting a change
  */
 export async function applyMembership(
   spec: MembershipSpec,
   { admin }: MembershipSecrets,
   runtime: Runtime,
-): Promise<string[]> {
+): Promise<void> {
   const quorum = withLeaving(spec);
   const applied: string[] = [];
   for (let height = 0; ; ) {
@@ -122,7 +137,7 @@ export async function applyMembership(
       runtime,
     );
     const sender = quorum.members.find(({ name }) => name === next?.sender);
-    if (!next?.change || !sender) return applied;
+    if (!next?.change || !sender) return;
     const text = changeText(next.change);
     // Never repeat a change: a node that misreports the membership could otherwise obtain any number of signatures.
     if (applied.includes(text)) throw new Error(`"${text}" was committed, but the nodes do not report it`);

@@ -120,7 +120,7 @@ async function leaveConsensus(
   if (!node || !hasQuorum(consensus)) return false;
   if (standingOf(consensus.chain, node.id).role !== "sealer") return true;
   if (consensus.tolerance.sealers === 1) return false;
-  await applyMembership({ ...spec, nodes: [{ ...node, ...observer }] }, secrets, runtime);
+  await applyMembership({ ...spec, nodes: [{ ...node, ...observer, settled: false }] }, secrets, runtime);
   return true;
 }
 

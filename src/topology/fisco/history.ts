@@ -23,8 +23,12 @@ export interface ChainRecord {
 export interface RecordedNode extends Standing {
   readonly agency: string;
   readonly server: string;
-  /** The revision in which it was added or last changed servers. 0 for the initial nodes. */
+  /** The revision in which it was added or last changed servers. */
   readonly joined: number;
+  /** The last revision that changed its role, weight, server or disk. 0 for the nodes of a chain without a record. */
+  readonly changed: number;
+  /** The directory of its ledger, if it has its own. */
+  readonly directory?: string;
   /** Set if it is no longer in the stack file. */
   readonly removed?: true;
 }
@@ -54,7 +58,7 @@ function storedRecord(state: State): ChainRecord | undefined {
   const { version, nodes } = genesis.spec.founding;
   const recorded = Object.entries(nodes).map(([name, { agency, server, weight = 1 }]) => [
     name,
-    { agency, server, joined: 0, role: weight > 0 ? "sealer" : "free", weight },
+    { agency, server, joined: 0, changed: 0, role: weight > 0 ? "sealer" : "free", weight },
   ]);
   return { revision: 0, version, nodes: Object.fromEntries(recorded) };
 }
@@ -62,17 +66,28 @@ function storedRecord(state: State): ChainRecord | undefined {
 /** Returns the record that an update with this plan stores. */
 export function nextRecord({ version, nodes }: FiscoPlan, state: State): ChainRecord {
   const last = storedRecord(state);
-  const revision = last ? last.revision + 1 : 0;
-  const current = nodes.map(({ name, agency, server, role, weight }) => {
+  const revision = (last?.revision ?? 0) + 1;
+  const withChanged = (name: string, node: Omit<RecordedNode, "changed">): [string, RecordedNode] => {
+    const { changed = revision, ...was } = last?.nodes[name] ?? {};
+    return [name, { ...node, changed: isDeepStrictEqual(was, node) ? changed : revision }];
+  };
+  const current = nodes.map(({ name, agency, server, role, weight, dataDirectory: directory }) => {
     const was = last?.nodes[name];
     const joined = was && !was.removed && was.server === server ? was.joined : revision;
-    return [name, { agency, server, joined, role, weight }] as const;
+    return withChanged(name, { agency, server, joined, role, weight, ...(directory ? { directory } : {}) });
   });
   const former = Object.entries(last?.nodes ?? {})
     .filter(([name]) => nodes.every((node) => node.name !== name))
-    .map(([name, was]) => [name, { ...was, ...free, removed: true }] as const);
+    .map(([name, { changed: _, ...was }]) => withChanged(name, { ...was, ...free, removed: true }));
   const next = { version, nodes: Object.fromEntries<RecordedNode>([...current, ...former]) };
   return last && isDeepStrictEqual(last, { ...next, revision: last.revision }) ? last : { revision, ...next };
+}
+
+/** Returns the revision and version of the last update that completed all membership changes. */
+export function completedUpdate(state: State): Pick<ChainRecord, "revision" | "version"> | undefined {
+  type Spec = { readonly revision: number; readonly chain: { readonly version: string } };
+  const [step] = storedSteps<Spec>(state, "fisco-membership");
+  return step && { revision: step.spec.revision, version: step.spec.chain.version };
 }
 
 /** Returns the nodes as they were last applied, by name. A node is listed until its container is deleted. */
@@ -134,11 +149,7 @@ export function unsupportedChanges(plan: Plan, fisco: FiscoPlan, state: State): 
   const { id: rule, severity } = fiscoChangeRule;
   const findings: Omit<Finding, "rule" | "severity">[] = [];
   // The membership step runs after all nodes were updated, so an upgrade that failed can still be reverted.
-  const [completed] = storedSteps<{ readonly chain: { readonly version: string } }>(
-    state,
-    "fisco-membership",
-  );
-  const running = completed?.spec.chain.version ?? last.version;
+  const running = (completedUpdate(state) ?? last).version;
   if (isAir(fisco) && isOlder(fisco.version, running))
     findings.push({
       path: "fisco.version",

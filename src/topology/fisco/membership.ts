@@ -6,6 +6,11 @@ import type { Standing } from "./types.js";
 export interface DesiredMember extends Standing {
   readonly name: string;
   readonly id: string;
+  /**
+   * Set if the stack file has not changed the node since the last completed update. Its role on the chain is then left
+   * as it is, so that an unrelated update never undoes a removal in the console.
+   */
+  readonly settled?: boolean;
 }
 
 /** One transaction that changes a node's role or weight. */
@@ -51,6 +56,7 @@ export function planChanges(
 ): Change[] {
   const gain = ({ id, from, to }: Change) => (to.weight - from.weight) * (active.has(id) ? 1 : -2);
   return desired
+    .filter(({ settled }) => !settled)
     .map(({ name, id, role, weight }) => ({ name, id, from: standingOf(chain, id), to: { role, weight } }))
     .filter(({ from, to }) => from.role !== to.role || from.weight !== to.weight)
     .sort((a, b) => gain(b) - gain(a))

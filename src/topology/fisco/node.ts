@@ -45,7 +45,6 @@ export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNod
     agency: node.agency,
     node: node.name,
   });
-  const directory = fisco.agencies[node.agency]?.nodes[node.name]?.dataDirectory;
   return {
     name: node.name,
     container: containerOf(context, node.name),
@@ -59,7 +58,7 @@ export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNod
     env: {},
     hosts: {},
     volumes: [
-      directory === undefined ? ledger : inDirectory(ledger, directory),
+      node.dataDirectory === undefined ? ledger : inDirectory(ledger, node.dataDirectory),
       dataVolume(context, node.name, "log", `${nodeDirectory}/log`),
     ],
     files: [

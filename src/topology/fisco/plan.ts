@@ -87,7 +87,7 @@ export function claimPorts({ fisco, ports }: Pick<FiscoContext, "fisco" | "ports
 function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNode[] {
   const placements = placementsOf(fisco);
   return placements.map(({ name, agency, role, weight, settings }, index) => {
-    const { server, logLevel = fisco.logs.level, onMove = "copy" } = settings;
+    const { server, logLevel = fisco.logs.level, onMove = "copy", dataDirectory } = settings;
     const address = placement.addressOf(server);
     const allocateSecondary = (other: number) =>
       ports.allocate(server, secondaryPort(settings.p2pPort, nodePorts.p2p, other));
@@ -99,6 +99,7 @@ function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNo
       : { rpcAddress: placement.ownAddress(), rpcPort: settings.rpcPort ?? allocateSecondary(nodePorts.rpc) };
     return {
       ...{ name, agency, role, weight, server, address, p2pPort, channelPort, ...rpc, onMove },
+      ...(dataDirectory === undefined ? {} : { dataDirectory }),
       dials: placements.slice(0, index).map((earlier) => earlier.name),
       log: { level: logLevel, maxFileMiB: fisco.logs.maxFileSize / 1024 ** 2 },
     };

@@ -44,6 +44,8 @@ export interface FiscoNode extends Standing {
   readonly dials: readonly string[];
   /** `maxFileMiB` is the size at which a log file is rotated. */
   readonly log: { readonly level: string; readonly maxFileMiB: number };
+  /** The directory below which its ledger is stored. Default: Docker's data-root. */
+  readonly dataDirectory?: string;
   /** How it gets its ledger when it moves to another server or disk. */
   readonly onMove: "copy" | "resync";
 }

@@ -122,7 +122,9 @@ export function simulateChanges(
   ]);
   const mover = desired.find(({ name, id }) => name === moving && id in newest.sealers);
   const leaving =
-    mover && !halted && tolerance.sealers > 1 ? planChanges(newest, [{ ...mover, ...observer }], live) : [];
+    mover && !halted && tolerance.sealers > 1
+      ? planChanges(newest, [{ ...mover, ...observer, settled: false }], live)
+      : [];
   const others = Object.entries(newest.sealers).filter(([id]) => leaving.every((change) => change.id !== id));
   const afterLeaving = {
     sealers: Object.fromEntries(others),
