@@ -164,6 +164,8 @@ export interface PreflightService {
   readonly ports: readonly { readonly name: string; readonly address: string; readonly port: number }[];
   /** The service's data volumes, with the immutable settings recorded for each. */
   readonly volumes: readonly { readonly name: string; readonly frozen: Readonly<Record<string, string>> }[];
+  /** The directories outside Docker's data-root that must exist, because its volumes are created in them. */
+  readonly directories?: readonly string[];
 }
 
 /** Everything that preflight checks on one server before any server is changed. */

@@ -25,6 +25,11 @@ export const checks = {
       "the disk has the free space that the tier requires. On servers that run a vendor package or already hold the stack's data, the threshold is 15 % of the disk instead",
     warns: "less than 15 % is free on a disk with the stack's data (fails below 5 %)",
   },
+  "data directory": {
+    passes:
+      "each configured directory for data outside Docker's data-root exists, and 15 % of its file system is free",
+    warns: "less than 15 % is free (fails below 5 %)",
+  },
   clock: {
     passes:
       "the server's clock is within 1 s of the local clock (a server whose clock is behind rejects new certificates as not yet valid)",

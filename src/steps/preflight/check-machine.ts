@@ -27,6 +27,7 @@ export function checkMachine(spec: PreflightSpec, facts: Facts, connection: Conn
     checkCpus(spec, facts),
     checkMemory(spec, facts),
     ...checkDisk(spec, facts),
+    ...checkDirectories(spec, facts),
     ...runNetworkPreflights(spec, facts),
     checkClock(connection),
   ];
@@ -80,6 +81,22 @@ function checkDisk(spec: PreflightSpec, { disk, volumes }: Facts): PreflightRow[
   // A vendor package specifies the total disk size, not the free space.
   const usesFraction = spec.vendorPackage !== undefined || holdsStackData(spec, volumes);
   return [size, usesFraction ? checkFreeFraction(totalMiB, freeMiB) : checkFreeSpace(spec, freeMiB)];
+}
+
+/** Checks the data directories outside Docker's data-root. The mount point shows whether a disk is mounted there. */
+function checkDirectories({ services }: PreflightSpec, facts: Facts): PreflightRow[] {
+  return [...new Set(services.flatMap(({ directories = [] }) => directories))].map((path) => {
+    const found = facts.directories?.find((one) => one.path === path);
+    if (!found)
+      return fail(
+        "data directory",
+        `${path} is not a directory`,
+        "an existing directory",
+        "mount the disk there or correct the path",
+      );
+    const row = checkFreeFraction(found.totalMiB, found.freeMiB);
+    return { ...row, check: "data directory", found: `${path} on ${found.mountPoint}: ${row.found} free` };
+  });
 }
 
 function holdsStackData({ network }: PreflightSpec, volumes: Facts["volumes"]): boolean {

@@ -34,6 +34,11 @@ function bridgeFacts(stack: string): string {
 `;
 }
 
+/** Returns a script that prints the size, free space and mount point of a directory's file system, if it exists. */
+function directoryFacts(path: string): string {
+  return `[ -d ${quote(path)} ] && df -Pk ${quote(path)} | awk -v at=${quote(path)} 'NR == 2 { print "directory-kib", $2, $4, $6, at }'\n`;
+}
+
 /** Prints the kernel's IPv4 routing table, without relying on tools that a server may lack. */
 const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
 `;
@@ -63,7 +68,7 @@ data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || data=
 [ -n "$data" ] || data=${quote(spec.dataRoot ?? "/var/lib/docker")}
 ${spec.vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
 df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
-
+${spec.services.flatMap(({ directories = [] }) => directories.map(directoryFacts)).join("")}
 if command -v ss >/dev/null; then
   echo "listeners known"
   ss -Hltnp | while read -r state received sent local peer users; do

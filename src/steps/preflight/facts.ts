@@ -15,6 +15,13 @@ export interface Facts {
   /** The features of each CPU type, from `/proc/cpuinfo`. Read only if the stack declares an Arm version. */
   readonly features: readonly (readonly string[])[];
   readonly disk?: { readonly totalMiB: number; readonly freeMiB: number; readonly path: string };
+  /** The planned data directories that exist, with their file systems. */
+  readonly directories?: readonly {
+    readonly path: string;
+    readonly mountPoint: string;
+    readonly totalMiB: number;
+    readonly freeMiB: number;
+  }[];
   /** Docker's data-root and its path with symbolic links resolved; read if a vendor's package is planned. */
   readonly dataRoot?: { readonly named: string; readonly real: string };
   /** Version of the installed Docker engine. */
@@ -104,6 +111,10 @@ export function parseFacts(printed: string): Facts {
     return value === undefined ? {} : ({ [key]: value } as Record<Key, string>);
   };
   const disk = /^(\d+) (\d+) (.+)$/.exec(one("disk-kib"));
+  const directories = all("directory-kib").map((line) => {
+    const [total, free, mountPoint = "", ...path] = line.split(" ");
+    return { path: path.join(" "), mountPoint, totalMiB: Number(total) / 1024, freeMiB: Number(free) / 1024 };
+  });
   return {
     user: one("user"),
     root: one("root") === "yes",
@@ -122,6 +133,7 @@ export function parseFacts(printed: string): Facts {
           },
         }
       : {}),
+    ...(directories.length === 0 ? {} : { directories }),
     ...(one("data-root") === "" ? {} : { dataRoot: { named: one("data-root"), real: one("data-real") } }),
     ...optional("engine", "engine"),
     ...optional("candidate", "candidate"),

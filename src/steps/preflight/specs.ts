@@ -1,3 +1,4 @@
+import { dirname } from "node:path/posix";
 import { plannedV1 } from "../../topology/container-spec.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
@@ -42,10 +43,12 @@ export function preflightSpec(
 }
 
 function preflightService({ name, container, ports, volumes }: PlannedService) {
+  const directories = volumes.flatMap(({ directory }) => (directory === undefined ? [] : dirname(directory)));
   return {
     name,
     container,
     ports: ports.map(({ name: what, address, port }) => ({ name: what, address, port })),
     volumes: volumes.map(({ name: volume, frozen }) => ({ name: volume, frozen })),
+    ...(directories.length === 0 ? {} : { directories }),
   };
 }

@@ -1,6 +1,7 @@
 import { cpusText } from "../docker-format.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
+import { traitsOf } from "../networks.js";
 import { sha256 } from "../sha256.js";
 import { bindText } from "./bind-text.js";
 import type { Desired, DesiredContainer } from "./types.js";
@@ -40,6 +41,7 @@ function connectionOf({ bridge, ports, binds = [] }: PlannedService) {
 
 function containerByPlan(service: PlannedService): DesiredContainer {
   const { server, container, command, env, hosts, volumes, limits, files, secrets } = service;
+  const { stateDependent = [] } = traitsOf(service.role);
   return {
     server,
     name: container,
@@ -56,7 +58,9 @@ function containerByPlan(service: PlannedService): DesiredContainer {
       restart: "unless-stopped",
     },
     files: Object.fromEntries(
-      files.flatMap(({ path, source }) => (source.kind === "text" ? [[path, sha256(source.text)]] : [])),
+      files.flatMap(({ path, source }) =>
+        source.kind === "text" && !stateDependent.includes(path) ? [[path, sha256(source.text)]] : [],
+      ),
     ),
   };
 }

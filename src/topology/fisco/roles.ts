@@ -11,17 +11,26 @@ export function nodeKind(chain: { readonly version: string }) {
     : ({ role: "fisco-node", image: "fisco-bcos" } as const);
 }
 
-/** The roles of a chain. Nodes connect by IP address, so they need no host entries. */
+const logFiles = "/data/log/log_*";
+
+/**
+ * The roles of a chain. Nodes connect by IP address, so they need no host entries. The nodes that one dials depend on the
+ * order in which they joined, which is recorded in the state.
+ */
 export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
   "fisco-node": {
     title: "FISCO BCOS nodes",
     callers: { p2p: ["fisco-node"], channel: ["fisco-console", "clients"] },
     hostOnly: ["rpc"],
+    stateDependent: ["/data/config.ini"],
+    logFiles,
     dataPaths: () => ["/data/data"],
   },
   "fisco-air-node": {
     title: "FISCO BCOS nodes",
     callers: { p2p: ["fisco-air-node"], rpc: ["clients"] },
+    stateDependent: ["/data/nodes.json"],
+    logFiles,
     dataPaths: () => ["/data/data"],
   },
   "fisco-console": { title: "FISCO BCOS console", dataPaths: () => ["/console/account"] },

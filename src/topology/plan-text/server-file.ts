@@ -168,9 +168,10 @@ function readyText(check: ReadyCheck): string {
 }
 
 function mountsText(volume: PlannedService["volumes"][number]): string {
-  return [volume, ...(volume.alsoAt ?? [])]
-    .map(({ path, access }) => bindText(path, access ?? "write"))
-    .join(", ");
+  const mounts = [volume, ...(volume.alsoAt ?? [])].map(({ path, access }) =>
+    bindText(path, access ?? "write"),
+  );
+  return [...mounts, ...(volume.directory === undefined ? [] : [`stored in ${volume.directory}`])].join(", ");
 }
 
 function portText({ address, port, exposure, target }: PlannedPort): string {

@@ -1,0 +1,118 @@
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, assert, expect, test } from "vitest";
+import { gateMember, serverOf } from "../../steps/gates/member.js";
+import { checkMachine } from "../../steps/preflight/check-machine.js";
+import { parseFacts } from "../../steps/preflight/facts.js";
+import { factsScript } from "../../steps/preflight/facts-script.js";
+import { preflightSpec } from "../../steps/preflight/specs.js";
+import { link } from "../../steps/preflight/testing.js";
+import { desiredByPlan } from "../../topology/drift/from-plan.js";
+import { firewallsOf } from "../../topology/firewall/openings.js";
+import { settingsOf } from "../../topology/fisco/testing/chain.js";
+import { planNetwork } from "../../topology/plan.js";
+import { serverFile } from "../../topology/plan-text/server-file.js";
+import { wavesOf } from "../../topology/waves.js";
+import { logFilesNotice } from "../commands/logs.js";
+import { ledgersOf } from "../operations/hibernation.js";
+import { selectServices } from "../operations/selection.js";
+import { inspectionScript } from "../operations/server-inspection.js";
+
+/* The generic commands on a 3.x chain whose observer has its ledger on another disk. */
+
+const disk = mkdtempSync(join(tmpdir(), "disk-"));
+afterAll(() => rmSync(disk, { recursive: true }));
+
+const nodes = {
+  node0: "a",
+  node1: "b",
+  node2: "c",
+  node3: "d",
+  node4: { server: "e", role: "observer", dataDirectory: "/mnt/disk2" },
+};
+const settings = settingsOf({ version: "3.7.3", agencies: { bank: { nodes } } });
+const plan = planNetwork(settings, { stack: "prod" });
+const [observer, server] = [plan.services.at(-1), plan.servers.at(-1)];
+assert(observer && server);
+const all = ["node0", "node1", "node2", "node3", "node4"];
+const namesOf = (services: readonly { name: string }[]) => services.map(({ name }) => name);
+const ledger = /prod-node4-data-[0-9a-f]{8}/;
+
+test("selection, hibernate and wake cover every sealer and observer", () => {
+  expect(namesOf(selectServices(plan, ["role:fisco-air-node"]))).toEqual(all);
+  expect(ledgersOf(plan).map(({ members }) => namesOf(members))).toEqual([all]);
+  expect(wavesOf(plan, plan.services).map(({ quorums }) => quorums.map(({ members }) => members))).toEqual([
+    [all],
+  ]);
+});
+
+test("status measures, and replace deletes, the volume on the other disk", () => {
+  expect(inspectionScript("prod", server, [observer], ["disks"])).toMatch(
+    new RegExp(`Options "device".* '?${ledger.source}`),
+  );
+  expect(gateMember(observer, serverOf(plan, observer)).volumes).toEqual([expect.stringMatching(ledger)]);
+});
+
+test("the plan shows the directory of a volume", () => {
+  expect(serverFile({ plan, images: settings.images, files: [] }, server)).toMatch(
+    new RegExp(`/data/data, stored in /mnt/disk2/${ledger.source}`),
+  );
+});
+
+test("the firewall opens P2P to the other nodes and RPC to the clients", () => {
+  const firewall = firewallsOf(plan, { operator: [], clients: ["192.0.2.0/24"] }).find(
+    (one) => one.server === "e",
+  );
+  expect(firewall?.services.map(({ port, from }) => [port, from.map(({ network }) => network)])).toEqual([
+    [20_200, ["192.0.2.0/24"]],
+    [30_300, ["10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4"]],
+  ]);
+});
+
+test("without the state, drift does not compare the peer list, which depends on the order of joining", () => {
+  expect(Object.keys(desiredByPlan(plan).containers.at(-1)?.files ?? {})).toEqual([
+    "/data/config.ini",
+    "/data/run.sh",
+  ]);
+});
+
+test.each([
+  { state: "present", parent: disk, found: /^\S+ on \/\S*: .* free$/ },
+  {
+    state: "missing",
+    parent: join(disk, "unmounted"),
+    found: /unmounted is not a directory$/,
+    verdict: "fail",
+  },
+])("check reports a data directory that is $state", ({ state: _, parent, ...row }) => {
+  const spec = JSON.parse(
+    JSON.stringify(preflightSpec(plan, server, undefined)).replace("/mnt/disk2", parent),
+  );
+  const own = factsScript(spec)
+    .split("\n")
+    .filter((line) => line.includes(parent));
+  const printed = execFileSync("sh", ["-c", [...own, "echo complete"].join("\n")], { encoding: "utf8" });
+  const rows = checkMachine(spec, parseFacts(printed), link);
+  expect(rows.filter(({ check }) => check === "data directory")).toMatchObject([
+    { ...row, found: expect.stringMatching(row.found) },
+  ]);
+});
+
+test("logs prints a command that reads the latest log file", () => {
+  const [title, command = ""] = logFilesNotice({ stack: "prod" }, plan.services).split("\n");
+  expect(title).toContain(`${all.join(", ")}: the full log is in /data/log/log_*`);
+  mkdirSync(join(disk, "log"));
+  for (const [name, time] of [
+    ["log_a", 2],
+    ["log_b", 1],
+  ] as const) {
+    writeFileSync(join(disk, "log", name), `${name}\n`);
+    utimesSync(join(disk, "log", name), time, time);
+  }
+  const inContainer = command
+    .replace("  ./consortium exec --stack prod node0 -- ", "")
+    .replace("/data", disk);
+  expect(execFileSync("sh", ["-c", inContainer], { encoding: "utf8" })).toBe("log_a\n");
+});
