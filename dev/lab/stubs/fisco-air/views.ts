@@ -19,6 +19,8 @@ export class AirGroup extends Group {
   /** Upstream's PBFT messages carry no genesis hash, so these include nodes of another genesis block. */
   readonly #heard = new Map<string, Status & { readonly at: number }>();
   #wasSealer: boolean;
+  /** The height at which this node last changed the view in order to propose. */
+  #changedAt = -1;
   /** A node that becomes a sealer keeps its initial timeout until the next view change. This is the view until then. */
   #promotedIn: number | undefined;
 
@@ -50,6 +52,30 @@ export class AirGroup extends Group {
     super.tick();
   }
 
+  /** Waits for a timeout and changes the view first, if the leader or part of the quorum is silent or has no view. */
+  override seal(): void {
+    if (this.waiting === 0 || this.proposer !== this.context.nodeId) return;
+    const { members, tip } = this.ledger;
+    const view = Math.max(this.view, this.#othersView());
+    const voting = (id: string) => {
+      const heard = this.#heard.get(id);
+      if (id === this.context.nodeId) return this.view > 0;
+      return heard !== undefined && heard.view > 0 && this.context.now() - heard.at <= timeoutMs;
+    };
+    const sealers = sealersOf(members);
+    const leader = sealers[this.#leaderOf(tip.number + 1, view)] ?? "";
+    const connected = leader === this.context.nodeId || this.peers.has(leader);
+    if (
+      this.#changedAt !== tip.number &&
+      ((connected && !voting(leader)) || !isQuorum(members, sealers.filter(voting)))
+    ) {
+      if (this.stalledMs <= timeoutMs) return;
+      this.#changedAt = tip.number;
+      this.#enter(view + 1);
+    }
+    super.seal();
+  }
+
   protected onStatus(from: string, reported: Status): void {
     this.#heard.set(from, { ...reported, at: this.context.now() });
     if (this.index === -1) return;
@@ -68,9 +94,7 @@ export class AirGroup extends Group {
     const synchronised = number < this.highest.number || timestamp < this.#startedAt;
     if (!this.#wasSealer || synchronised) return;
     if (!wasSealer) this.#promotedIn = this.timedOut ? this.#othersView() : undefined;
-    else if (this.#promotedIn !== undefined) {
-      if (this.#leaderOf(number, this.#promotedIn) === this.index) this.#enter(this.#promotedIn + 1);
-    } else if (!this.timedOut) {
+    else if (!this.timedOut) {
       const leader = sealers[this.#leaderOf(number, this.view)] ?? "";
       if (leader !== this.context.nodeId && !this.peers.has(leader)) this.#enter(this.view + 1);
     }

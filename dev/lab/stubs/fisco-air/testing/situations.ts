@@ -45,9 +45,11 @@ class Recorder {
     this.answers[label] = JSON.parse(named);
   }
 
-  /** Records nodes' answers after the time that their status messages need. */
+  /** Records nodes' answers, once their heights and peers no longer change. */
   async status(situation: string, ...nodes: readonly number[]): Promise<void> {
-    await sleep(1500);
+    const sample = async () =>
+      JSON.stringify(await Promise.all(nodes.map((node) => this.chain.rpc(node, "getSyncStatus"))));
+    await until(situation, async () => (await sample()) === (await sleep(1500).then(sample)));
     for (const node of nodes)
       for (const name of ["getConsensusStatus", "getSyncStatus", "getObserverList", "getPendingTxSize"])
         await this.note(`${situation}: ${name} of node${node}`, this.chain.rpc(node, name));
@@ -157,6 +159,8 @@ async function membership(recorder: Recorder): Promise<void> {
   await recorder.note("transaction through an observer", chain.send(4, harmless));
   await send("setWeight of an observer", setWeight(id, 2));
   await send("addSealer with weight 0", addSealer(id, 0));
+  await recorder.untilInSync(1, 2, 3, 4);
+  await sleep(1500);
   await send("remove of an observer", remove(id));
   await chain.send(0, harmless);
   await recorder.status("removed observer", 0, 4);
@@ -168,6 +172,7 @@ async function membership(recorder: Recorder): Promise<void> {
   for (let block = 0; block < 6; block++) await chain.send(0, harmless);
   await send("setWeight", setWeight(id, 3));
   await recorder.status("weight 3", 0, 4);
+  await recorder.untilInSync(1, 2, 3, 4);
   await send("remove of a sealer", remove(id));
   await chain.send(0, harmless);
   await recorder.status("removed sealer", 0, 4);
