@@ -147,6 +147,28 @@ test("a block that only its proposer stored is committed again after all other n
   expect(network.at(3).ledger.tip).toEqual(network.at(0).ledger.tip);
 });
 
+test("a delayed proposal is not signed after the sealers have answered a later proposer", () => {
+  const network = new Network();
+  const holdProposal = (running: readonly number[]) => {
+    const proposed = () => network.mail.some(({ message }) => message.type === "propose");
+    for (let second = 0; second < 9 && !proposed(); second++) {
+      network.tick(running);
+      while (network.mail.length > 0 && !proposed()) network.deliver(1);
+    }
+    expect(proposed()).toBe(true);
+    return network.mail.splice(0);
+  };
+  network.run(2);
+  network.submit(0);
+  const delayed = holdProposal(all);
+  network.cut.add(0);
+  holdProposal([1, 2, 3]);
+  network.cut.clear();
+  network.mail = delayed;
+  network.deliver();
+  expect(network.heights).toEqual([0, 0, 0, 0, 0]);
+});
+
 const node = fc.constantFrom(...all);
 const methods = fc.constantFrom(undefined, undefined, "addObserver", "addSealer", "remove");
 const step = fc.oneof(
