@@ -2,17 +2,23 @@ import { existsSync } from "node:fs";
 import { buildFabricImageSet } from "../../dev/lab/images/build.js";
 import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
 import { referenceHostNames } from "../../dev/lab/names.js";
+import type { SimulatedCapacity } from "../../dev/lab/simulated-capacity.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
 import { cachePath } from "../../src/cli/checkout.js";
 import { importOnAllNodes } from "./cluster.js";
 import { type Edit, mychannelOf, organizationOf, redefineChaincode, useArchives } from "./edits.js";
 import type { EnvironmentName } from "./environments.js";
+import { chainHosts, prepareChain } from "./fisco/environment.js";
 
 /** The specification of a test environment. */
 export interface EnvironmentSpec {
   readonly stack: string;
   readonly file: string;
   readonly hosts: readonly string[];
+  /** The network type. Default: Fabric. */
+  readonly network?: "fisco";
+  /** The capacity that the hosts report. Default: this machine's. */
+  readonly capacity?: SimulatedCapacity;
   /** Number of lab cluster nodes, if the stack runs on the cluster instead of hosts. */
   readonly nodes?: number;
   /** Hosts with a dedicated disk, for the disk-full fault. Default: none. */
@@ -109,6 +115,14 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     },
   },
   kafka13: { stack: "faults13", file: "test/snapshots/stacks/lab13.yaml", hosts: referenceHostNames },
+  fisco: {
+    stack: "faults-fisco",
+    file: "Pulumi.fisco3.yaml",
+    network: "fisco",
+    hosts: chainHosts,
+    capacity: { cpus: 8, memory: "12GiB", disk: "200GiB" },
+    prepare: prepareChain,
+  },
   kubernetes: {
     ...onCluster,
     stack: "faults-k8s",

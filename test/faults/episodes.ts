@@ -10,6 +10,8 @@ export interface Episode {
   readonly title: string;
   /** Allows calls to fail, e.g. because a leader stops. By default, each failed call is a problem. */
   readonly interrupts?: true;
+  /** The longest gap between commits that is not a problem. Default: no limit. */
+  readonly maxGapSeconds?: number;
   /** Runs the episode. An exception aborts the scenario. */
   run(stage: ScenarioContext, load: Load): Promise<void>;
 }
@@ -41,21 +43,23 @@ export async function runEpisodes(
       await load.waitForCommits(8, 180);
     }
   });
-  const rows = done.map(({ title, interrupts, begun, ended }) => {
+  const rows = done.map(({ title, interrupts, maxGapSeconds = Infinity, begun, ended }) => {
     const part = between(record, begun, ended);
     const failed = part.transactions.filter(({ outcome }) => outcome !== "committed");
     findings.expect(
       interrupts ?? failed.length === 0,
       `${title}: ${failed.length} calls failed; the first error was: ${failed[0]?.reason}`,
     );
-    const sentAgain = part.transactions.filter(({ overtaken }) => overtaken).length;
+    const gap = longestGap(part) / 1000;
+    findings.expect(gap <= maxGapSeconds, `${title}: no commit for ${gap} s; ${maxGapSeconds} s are allowed`);
+    const sentAgain = part.transactions.filter(({ resends }) => resends).length;
     const figures = [
       Math.round((ended - begun) / 1000),
       countOutcomes(part.transactions).committed,
       failed.length,
       sentAgain,
     ];
-    return [title, ...figures.map(String), (longestGap(part) / 1000).toFixed(1)];
+    return [title, ...figures.map(String), gap.toFixed(1)];
   });
   const header = ["episode", "seconds", "committed", "failed", "resent", "longest gap, s"];
   for (const row of [header, ...rows]) findings.logProgress(row.join(" | "));

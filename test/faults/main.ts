@@ -7,6 +7,7 @@ import { checkoutPath } from "../../src/cli/checkout.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { environmentSpecs } from "./environment-specs.js";
 import { environmentDescriptions } from "./environments.js";
+import { labNode } from "./fisco/environment.js";
 import { merge, renderReport } from "./report.js";
 import { Findings, type ScenarioResult } from "./result.js";
 import type { Scenario } from "./scenario.js";
@@ -19,9 +20,12 @@ const rawFile = checkoutPath("test", "faults", "results.json");
 const reportFile = checkoutPath("test", "faults", "RESULTS.md");
 
 const details = `
-Requires the lab (npm run setup). Recreates the lab hosts b1 to b5, s1 to s4 and zk1 to p3, or the lab cluster, and fails
-if another stack runs on them. The Kafka scenarios take about 65 minutes on 2 CPUs. Results are merged by name into
-test/faults/results.json and test/faults/RESULTS.md; with --no-record they are only printed.
+Requires the lab (npm run setup). Recreates the lab hosts b1 to b5, f1 to f6, s1 to s4 and zk1 to p3, or the lab cluster,
+and fails if another stack runs on them. The Kafka scenarios take about 65 minutes on 2 CPUs. Results are merged by
+name into test/faults/results.json and test/faults/RESULTS.md; with --no-record they are only printed.
+
+The FISCO BCOS scenarios run on a stub, unless CONSORTIUM_FISCO3_IMAGE names the archive of a node image.
+CONSORTIUM_FISCO3_UPGRADE_IMAGE may name that of a newer version.
 
 Examples:
   npm run faults -- --list
@@ -37,7 +41,7 @@ interface Options {
   readonly only: readonly string[];
   readonly few?: number;
   readonly seed: number;
-  readonly steps: number;
+  readonly steps?: number;
   readonly record: boolean;
   readonly keep?: true;
 }
@@ -62,7 +66,11 @@ const program = new Command("faults")
     parseInteger,
     Date.now() % 100_000,
   )
-  .option("--steps <count>", "number of steps in a randomised scenario", parseInteger, 20)
+  .option(
+    "--steps <count>",
+    "number of steps in a randomised scenario (default: 20, or 30 on FISCO BCOS)",
+    parseInteger,
+  )
   .option("--no-record", "do not update the result files")
   .option("--keep", "keep the hosts and the network afterwards")
   .addHelpText("after", details)
@@ -116,6 +124,7 @@ async function runScenario(
   logProgress(`== ${scenario.name}: ${scenario.title}`);
   const findings = new Findings((line) => logProgress(`   ${line}`));
   try {
+    if (environmentSpecs[scenario.testEnv].network === "fisco") findings.note((await labNode()).description);
     if (scenario.starts === "network") await testEnv.ensureNetwork();
     // Each scenario gets its own random number generator, so that it behaves the same when run alone.
     await scenario.run({ testEnv, findings, seed, steps, chance: seededRandom(seed) });

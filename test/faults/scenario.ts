@@ -8,8 +8,8 @@ export interface ScenarioContext {
   readonly testEnv: TestEnvironment;
   readonly chance: Random;
   readonly seed: number;
-  /** Number of steps in a randomised scenario. */
-  readonly steps: number;
+  /** Number of steps in a randomised scenario. Undefined selects the scenario's default. */
+  readonly steps: number | undefined;
   readonly findings: Findings;
 }
 

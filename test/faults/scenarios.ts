@@ -1,4 +1,8 @@
-import { randomisedScenarios } from "./random/run.js";
+import { fiscoMembership } from "./fisco/membership.js";
+import { fiscoNodeKilled } from "./fisco/node-killed.js";
+import { fiscoUpgraded } from "./fisco/upgraded.js";
+import { randomFabric } from "./random/fabric.js";
+import { randomFisco } from "./random/fisco.js";
 import type { Scenario } from "./scenario.js";
 import { bftChanged } from "./scenarios/bft.js";
 import { raftChanged } from "./scenarios/changed.js";
@@ -20,6 +24,7 @@ import {
 import { hostDown } from "./scenarios/host-down.js";
 import { hostLostInFirstUp } from "./scenarios/host-lost-in-first-up.js";
 import {
+  fiscoHostsPowerCut,
   hostPartitioned,
   hostsPowerCut,
   hostsRestarted,
@@ -71,7 +76,7 @@ export const scenarios: readonly Scenario[] = [
   raftMachineLost,
   raftChanged,
   raftChangesInterrupted,
-  ...randomisedScenarios,
+  ...randomFabric,
   channelChangedManually,
   raftQuorumLost,
   raftRestored,
@@ -103,4 +108,9 @@ export const scenarios: readonly Scenario[] = [
   kafkaInPods,
   ...revertScenarios,
   ...stateScenarios,
+  fiscoNodeKilled,
+  fiscoHostsPowerCut,
+  fiscoMembership,
+  fiscoUpgraded,
+  randomFisco,
 ];

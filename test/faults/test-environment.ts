@@ -24,6 +24,9 @@ import {
   onHosts,
 } from "../e2e/support/hosts.js";
 import { LabStack, parseUpdateSummary } from "../e2e/support/stack.js";
+import { FabricTarget } from "../support/load/fabric.js";
+import { type FiscoClientSettings, FiscoTarget } from "../support/load/fisco.js";
+import type { LoadTarget } from "../support/load/load.js";
 import { healCluster, recreateCluster, waitUntilClusterEmpty, withExternalAddresses } from "./cluster.js";
 import type { Edit } from "./edits.js";
 import { type EnvironmentSpec, environmentSpecs } from "./environment-specs.js";
@@ -40,6 +43,8 @@ export class TestEnvironment {
   readonly lab: Lab;
   readonly stack: LabStack;
   readonly hosts: readonly string[];
+  /** Set if the stack is a FISCO BCOS chain. */
+  readonly #isFisco: boolean;
   /** Deployment state of the hosts. `unsure`: a scenario failed unexpectedly. */
   #deploymentState: "nothing" | "network" | "unsure" = "nothing";
   /** Base overrides that this environment applies to the committed stack file. */
@@ -52,6 +57,7 @@ export class TestEnvironment {
     this.lab = lab;
     this.stack = stack;
     this.hosts = spec.hosts;
+    this.#isFisco = spec.network === "fisco";
   }
 
   /**
@@ -121,12 +127,31 @@ export class TestEnvironment {
     ).length;
   }
 
-  /** Returns the secret output that applications and day-2 commands use. */
-  async operations(): Promise<Operations> {
+  async #outputs(): Promise<unknown> {
     const { stdout } = await this.stack.pulumiUnlogged(
       ...["stack", "output", "--json", "--show-secrets", "--stack", this.stack.name],
     );
-    const { operations, outside } = JSON.parse(stdout) as {
+    return JSON.parse(stdout);
+  }
+
+  /** Returns the network as applications use it. */
+  loadTarget(): LoadTarget {
+    return this.#isFisco ? new FiscoTarget(() => this.chain()) : new FabricTarget(() => this.operations());
+  }
+
+  /** Returns the FISCO BCOS chain of the current stack file, with the stack's outputs. */
+  async chain(): Promise<FiscoClientSettings & { readonly nodeIds: Readonly<Record<string, string>> }> {
+    const [{ networks }, outputs] = await Promise.all([this.plan(), this.#outputs()]);
+    if (!networks.fisco) throw new Error("the stack has no FISCO BCOS chain");
+    return {
+      ...(outputs as Pick<FiscoClientSettings, "sdks"> & { nodeIds: Record<string, string> }),
+      plan: networks.fisco,
+    };
+  }
+
+  /** Returns the secret output that applications and day-2 commands use. */
+  async operations(): Promise<Operations> {
+    const { operations, outside } = (await this.#outputs()) as {
       operations: Operations;
       outside?: Record<string, string>;
     };
@@ -153,10 +178,9 @@ export class TestEnvironment {
   /** Removes a service's container and its volumes. */
   async loseDisk(name: string): Promise<void> {
     const { server, container, volumes } = await this.service(name);
-    await onHost(
-      server,
-      `docker rm -fv ${container} && docker volume rm ${volumes.map((volume) => volume.name).join(" ")}`,
-    );
+    const names = volumes.map((volume) => volume.name).join(" ");
+    const directories = volumes.flatMap(({ directory }) => directory ?? []).join(" ");
+    await onHost(server, `docker rm -fv ${container}; docker volume rm ${names}; rm -rf ${directories}`);
   }
 
   /** Runs a `pulumi` command. @returns its output if it fails, otherwise an empty string */
@@ -298,7 +322,7 @@ async function recreateHosts(
       logProgress,
     );
   const shared = spec.hosts.filter((name) => !ownDisk.includes(name));
-  await labUp(lab, { names: shared, disk: undefined, promise: undefined, logProgress });
+  await labUp(lab, { names: shared, disk: undefined, promise: spec.capacity, logProgress });
   if (ownDisk.length > 0)
     await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, logProgress });
 }

@@ -9,12 +9,12 @@ import { artifactDirectory } from "./test-environment.js";
 const commits = 4;
 /** Timeout for those commits. */
 const commitSeconds = 180;
-/** Timeout for peers to catch up with the committed transactions. */
+/** Timeout for nodes to catch up with the committed transactions. */
 const catchUpSeconds = 180;
 
 /**
  * Runs `work` while applications use the network. The applications must commit transactions before and after `work`.
- * Every peer's ledger is then compared with their records, even if `work` throws, which is recorded as a problem.
+ * Every ledger is then compared with their records, even if `work` throws, which is recorded as a problem.
  * @param name the scenario name, used as the record's file name
  * @returns the applications' records
  */
@@ -23,7 +23,7 @@ export async function underLoad(
   { testEnv, findings }: ScenarioContext,
   work: (load: Load) => Promise<void>,
 ): Promise<LoadRecord> {
-  const load = new Load(`${name}-${Date.now().toString(36)}`, await testEnv.operations());
+  const load = await Load.start(`${name}-${Date.now().toString(36)}`, testEnv.loadTarget());
   try {
     await load.waitForCommits(commits, commitSeconds);
     try {
@@ -34,8 +34,8 @@ export async function underLoad(
     }
     const record = await load.stop();
     await writeFile(join(artifactDirectory, `${name}.csv`), csvOf(record));
-    const audit = await load.audit(record, await testEnv.operations(), catchUpSeconds);
-    for (const account of audit.differing) findings.problem(`the peers disagree on account ${account}`);
+    const audit = await load.audit(record, catchUpSeconds);
+    for (const account of audit.differing) findings.problem(`the ledgers disagree on account ${account}`);
     for (const account of audit.unexplained)
       findings.problem(`account ${account} is in a ledger although its transaction was rejected`);
     const { committed, refused, invalid } = countOutcomes(record.transactions);

@@ -1,11 +1,10 @@
 import type { Operations } from "../../../src/steps/fabric/specs.js";
 import { readBlock } from "../../../src/topology/fabric/blocks/index.js";
 import type { Plan } from "../../../src/topology/model/plan.js";
-import { onHosts } from "../../e2e/support/hosts.js";
 import { GatewayPeer, peersOf, type UserCredentials } from "../../support/load/gateway-peer.js";
 import { queryEachOrderer, requireBlock } from "../orderers.js";
 import type { TestEnvironment } from "../test-environment.js";
-import { quorumLosses, type RequiredMembers } from "./quorum-history.js";
+import type { RequiredMembers } from "./quorum-history.js";
 
 /** Returns the minimum number of running members for each quorum that tolerates at least one failure. */
 export function requiredMembers({ quorums }: Plan): RequiredMembers[] {
@@ -16,36 +15,6 @@ export function requiredMembers({ quorums }: Plan): RequiredMembers[] {
       needed: minInSync ?? (["peer", "orderer"].includes(kind) ? 1 : Math.floor(members.length / 2) + 1),
     }))
     .filter(({ members, needed }) => members.length > needed);
-}
-
-/** Runs CLI or Pulumi commands. @throws Error if they made a working quorum unavailable, even briefly */
-export async function assertQuorumsPreserved(
-  testEnv: TestEnvironment,
-  quorums: readonly RequiredMembers[],
-  commands: () => Promise<void>,
-): Promise<void> {
-  const since = Date.now() / 1000;
-  const running = Object.entries(await testEnv.containers()).flatMap(([name, { status }]) =>
-    status === "running" ? [name] : [],
-  );
-  await commands();
-  const filters = ["start", "kill", "die"].map((event) => `--filter event=${event}`).join(" ");
-  const format = "{{.TimeNano}} {{.Action}} {{.Actor.Attributes.name}}";
-  const printed = await onHosts(
-    `docker events --since ${since} --until ${Date.now() / 1000} ${filters} --format '${format}'`,
-    testEnv.hosts,
-  );
-  const events = [
-    ...Object.values(printed)
-      .join("\n")
-      .matchAll(/^(\d+) (\w+) (\S+)$/gm),
-  ].map(([, time, action = "", container = ""]) => ({
-    timeMs: Number(time) / 1e6,
-    action,
-    member: container.replace(`${testEnv.stack.name}-`, ""),
-  }));
-  const losses = quorumLosses(quorums, running, events);
-  if (losses.length > 0) throw new Error(`a working quorum was taken down: ${losses.join("; ")}`);
 }
 
 /** Returns an organisation's user with its current key. */

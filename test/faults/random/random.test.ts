@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { seededRandom } from "../seeded-random.js";
-import { quorumLosses } from "./quorum-history.js";
+import { drawFiscoSteps, operationNames } from "./fisco-schedule.js";
+import { duplicateMembers, quorumLosses } from "./quorum-history.js";
 import { drawSteps } from "./schedule.js";
 
 const choices = {
@@ -45,10 +46,45 @@ test.each([
   ({ before, events, losses }) => {
     const history = events.split(", ").map((event, timeMs) => {
       const [action = "", member = ""] = event.split(" ");
-      return { timeMs, action, member };
+      return { timeMs, action, member, host: "s1" };
     });
-    expect(quorumLosses([{ name: "q", members: [..."abc"], needed: 2 }], [...before], history)).toHaveLength(
-      losses,
-    );
+    const quorums = () => [{ name: "q", members: [..."abc"], needed: 2 }];
+    const running = [...before].map((member) => ({ member, host: "s1" }));
+    expect(quorumLosses(quorums, running, history)).toHaveLength(losses);
   },
 );
+
+test.each([
+  { member: "a", losses: 1 },
+  { member: "b", losses: 0 },
+])("with weights, stopping $member causes $losses quorum losses", ({ member, losses }) => {
+  const quorums = () => [{ name: "q", members: [..."abc"], weights: { a: 2 }, needed: 3 }];
+  const running = [..."abc"].map((one) => ({ member: one, host: "s1" }));
+  expect(quorumLosses(quorums, running, [{ timeMs: 0, action: "kill", member, host: "s1" }])).toHaveLength(
+    losses,
+  );
+});
+
+test.each([
+  { events: "kill s1, die s1, start s2", duplicates: 0 },
+  { events: "die s1, start s1", duplicates: 0 },
+  { events: "kill s1, start s2, die s1", duplicates: 1 },
+  { events: "die s1, start s2, start s1", duplicates: 1 },
+])("a member that runs on s1 is duplicated $duplicates times by $events", ({ events, duplicates }) => {
+  const history = events.split(", ").map((event, timeMs) => {
+    const [action = "", host = ""] = event.split(" ");
+    return { timeMs, action, host, member: "a" };
+  });
+  expect(duplicateMembers([{ member: "a", host: "s1" }], history)).toHaveLength(duplicates);
+});
+
+test("on FISCO BCOS, a shorter run is a prefix of a longer one, and a long run applies every operation", () => {
+  fc.assert(
+    fc.property(fc.nat(), (seed) => {
+      const long = drawFiscoSteps(seededRandom(seed), 80);
+      expect(drawFiscoSteps(seededRandom(seed), 10)).toEqual([...long.slice(0, 9), { op: "heal" }]);
+      const applied = long.flatMap((step) => (step.op === "apply" ? step.edit.split(":", 1) : []));
+      expect(new Set(applied)).toEqual(new Set(operationNames));
+    }),
+  );
+});

@@ -8,8 +8,8 @@ export interface Interruption {
   readonly delayMs: number;
 }
 
-const faults = ["stop", "stop", "pause", "crash", "remove container", "lose disk"] as const;
-const commands = ["restart", "stop", "up --replace"] as const;
+export const faults = ["stop", "stop", "pause", "crash", "remove container", "lose disk"] as const;
+export const commands = ["restart", "stop", "up --replace"] as const;
 
 /** One step of a randomised run. Every step that edits the stack file also runs `pulumi up`. */
 export type Step =
@@ -52,12 +52,7 @@ export function drawSteps(chance: Random, count: number, choices: Choices): Step
     focus = rolls ?? focus;
     interrupted = chance() < 0.6;
     if (!interrupted) return { op, edit: name };
-    const how = pickRandom(chance, ["kill", "ctrl-c", "ctrl-c"] as const);
-    const moment =
-      rolls && chance() < 0.5
-        ? { at: "first member" as const, delayMs: 0 }
-        : { at: 1 + Math.floor(chance() * 12), delayMs: Math.floor(chance() * 1500) };
-    return { op, edit: name, interruption: { how, ...moment } };
+    return { op, edit: name, interruption: drawInterruption(chance, rolls) };
   };
   const member = () => pickRandom(chance, quorums[focus] ?? []);
   const fault = (): Step => {
@@ -102,6 +97,14 @@ export function drawSteps(chance: Random, count: number, choices: Choices): Step
     )();
   };
   return [...Array.from({ length: count - 1 }, next), { op: "heal" }];
+}
+
+/** @param rolls the quorum whose members the update replaces */
+export function drawInterruption(chance: Random, rolls: string | undefined): Interruption {
+  const how = pickRandom(chance, ["kill", "ctrl-c", "ctrl-c"] as const);
+  return rolls && chance() < 0.5
+    ? { how, at: "first member", delayMs: 0 }
+    : { how, at: 1 + Math.floor(chance() * 12), delayMs: Math.floor(chance() * 1500) };
 }
 
 /** Formats a step as one line. */

@@ -74,10 +74,7 @@ function expired(name: string, on: EnvironmentName, duration: string): Scenario 
         await sleepUntil(last + 2000);
         await restartOneOfEach(testEnv);
         findings.expectOutput((await testEnv.stack.tryConsortium("status")).stdout, "run pulumi up to renew");
-        await load.interrupt(async () => {
-          await renew(stage);
-          return testEnv.operations();
-        });
+        await load.interrupt(() => renew(stage));
       });
     },
   };
@@ -103,7 +100,6 @@ export const expiredInHibernation: Scenario = {
         await sleepUntil(last + 2000);
         await testEnv.stack.tryConsortium("wake", "--force");
         await renew(stage, "--refresh");
-        return testEnv.operations();
       }),
     );
   },
@@ -124,7 +120,6 @@ export const expiredWithLostDisk: Scenario = {
         await testEnv.loseDisk("orderer1.example.com");
         await testEnv.configure();
         await testEnv.stack.consortium("replace", "orderer1.example.com", "--yes");
-        return testEnv.operations();
       }),
     );
   },

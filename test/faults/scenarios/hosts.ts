@@ -90,6 +90,13 @@ export const raftHostsPowerCut: Scenario = allHosts(
   "all hosts of a Raft network lose power at the same time",
 );
 
+export const fiscoHostsPowerCut: Scenario = allHosts(
+  "fisco-power-cut",
+  "fisco",
+  "power-cut",
+  "all hosts of a FISCO BCOS chain lose power at the same time",
+);
+
 function seconds(since: number): string {
   return ((Date.now() - since) / 1000).toFixed(0);
 }

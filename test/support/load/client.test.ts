@@ -75,7 +75,7 @@ test.each([
       return codes.shift() ?? 0;
     },
   });
-  expect(await firstTransaction(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
+  expect(await firstTransaction(peer)).toMatchObject({ account: "a-1", outcome: "committed", resends: 1 });
 });
 
 test("a transaction whose chaincode was redefined during endorsement is resent", async () => {
@@ -86,7 +86,7 @@ test("a transaction whose chaincode was redefined during endorsement is resent",
     },
     status: 0,
   });
-  expect(await firstTransaction(peer)).toMatchObject({ account: "a-1", outcome: "committed", overtaken: 1 });
+  expect(await firstTransaction(peer)).toMatchObject({ account: "a-1", outcome: "committed", resends: 1 });
 });
 
 test("a transaction that fails validation is not committed", async () => {
@@ -127,8 +127,8 @@ test("a transaction whose status cannot be read is recorded as unknown, never as
 });
 
 test.each([
-  { refusals: 2, outcome: "committed", overtaken: 2 },
-  { refusals: 99, outcome: "refused", overtaken: 16 },
+  { refusals: 2, outcome: "committed", resends: 2 },
+  { refusals: 99, outcome: "refused", resends: 16 },
 ])(
   "a transaction that is rejected $refusals times while a new chaincode definition propagates has the outcome $outcome",
   async ({ refusals, ...end }) => {

@@ -155,7 +155,7 @@ export class LoadClient {
       if (
         id === undefined &&
         definitionNotPropagated.test(reason) &&
-        (sent.overtaken ?? 0) < propagationRetries
+        (sent.resends ?? 0) < propagationRetries
       ) {
         await pause(this.#timing.restMs);
         return this.#submit(forResend(sent));
@@ -187,7 +187,7 @@ export class LoadClient {
       try {
         const code = await through.commitStatus(this.#destination.channel, sent.id);
         // A transaction endorsed under the old policy can fail validation under the new one, so resend it once.
-        if (code === conflict || (code === unmet && !sent.overtaken)) {
+        if (code === conflict || (code === unmet && !sent.resends)) {
           const next = await this.#submit(forResend(sent));
           if (next !== "not taken") await next.known;
           return;
@@ -215,14 +215,8 @@ export class LoadClient {
 }
 
 /** Returns a copy of the transaction that can be endorsed again, with its resend count incremented. */
-function forResend({
-  client,
-  account,
-  amount,
-  begun,
-  overtaken = 0,
-}: PendingTransaction): PendingTransaction {
-  return { client, account, amount, begun, overtaken: overtaken + 1 };
+function forResend({ client, account, amount, begun, resends = 0 }: PendingTransaction): PendingTransaction {
+  return { client, account, amount, begun, resends: resends + 1 };
 }
 
 /** Formats a gateway error, including the errors that individual peers and orderers returned. */

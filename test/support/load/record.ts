@@ -20,9 +20,9 @@ export interface Transaction {
   /** Time at which the outcome was known. */
   readonly ended: number;
   readonly outcome: Outcome;
-  /** Number of resends caused by a new chaincode definition. */
-  readonly overtaken?: number;
-  /** Fabric's error, if it was not committed. */
+  /** Number of resends, caused by a new chaincode definition on Fabric and by a missing receipt on FISCO BCOS. */
+  readonly resends?: number;
+  /** The network's error, if it was not committed. */
   readonly reason?: string;
 }
 

@@ -1,0 +1,96 @@
+import { onHost } from "../../e2e/support/hosts.js";
+import { type Episode, episodeScenario } from "../episodes.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
+import type { TestEnvironment } from "../test-environment.js";
+import { initialNodes, type Nodes, useNodes } from "./environment.js";
+import { maxGapSeconds } from "./episode.js";
+import { requireDeclaredChain } from "./invariants.js";
+import { watchChain } from "./watch.js";
+
+/** Sends SIGKILL through Docker, so that the node is not restarted. */
+async function keepDown(testEnv: TestEnvironment, name: string): Promise<void> {
+  const { server, container } = await testEnv.service(name);
+  await onHost(server, `docker kill ${container}`);
+}
+
+/** Runs a command that must fail with these words. */
+async function expectFailure(
+  { testEnv, findings }: ScenarioContext,
+  words: string,
+  ...args: string[]
+): Promise<void> {
+  const { code, stdout, stderr } = await testEnv.stack.consortiumRaw(...args, ...testEnv.stack.stackOptions);
+  findings.expect(code === 1, `${args.join(" ")}: exit status ${code}`);
+  findings.expectOutput(stdout + stderr, words);
+}
+
+/** Previews a change with the placement rules switched off, so that only the simulation can refuse it. */
+async function expectRefusal(
+  { testEnv, findings }: ScenarioContext,
+  nodes: Nodes,
+  words: string,
+): Promise<void> {
+  await testEnv.configure((config) => {
+    useNodes(nodes)(config);
+    config["consortium:fisco"].acceptNoFaultTolerance = true;
+  });
+  findings.expectOutput(await testEnv.pulumiError("preview"), words);
+  await testEnv.configure();
+}
+
+const { node1, ...withoutNode1 } = initialNodes;
+
+const crashed: Episode = {
+  title: "the node that an application uses is killed, and Docker restarts it",
+  maxGapSeconds,
+  async run({ testEnv }) {
+    await testEnv.kill(await testEnv.service("node0"));
+    await testEnv.waitUntilHealthy();
+  },
+};
+
+const oneDown: Episode = {
+  title: "one of four sealers stays down, and a removal and a weight that would break the quorum are refused",
+  maxGapSeconds,
+  async run(stage, load) {
+    await keepDown(stage.testEnv, "node2");
+    await load.waitForCommits(10, 60);
+    await expectFailure(stage, "degraded but available: 3 of 4 sealers active", "status");
+    await expectRefusal(stage, withoutNode1, "an active weight of 2 out of 3, but 3 is required");
+    const heavier = { ...initialNodes, node2: { ...initialNodes.node2, weight: 2 } };
+    await expectRefusal(stage, heavier, "an active weight of 3 out of 5, but 4 is required");
+  },
+};
+
+const twoDown: Episode = {
+  title: "two of four sealers are down, a restart and a change of weight are refused, and both are started",
+  interrupts: true,
+  async run(stage) {
+    const { testEnv, findings } = stage;
+    await keepDown(testEnv, "node3");
+    const { touched } = await watchChain(testEnv, async () => {
+      await expectFailure(stage, "quorum lost", "status");
+      await expectFailure(stage, "must agree on a block", "restart", "node0", "--yes");
+      await expectRefusal(
+        stage,
+        { ...initialNodes, node1: { ...node1, weight: 2 } },
+        "the chain cannot commit",
+      );
+    });
+    findings.expect(touched.length === 0, `a refused command started or stopped ${touched.join(", ")}`);
+    await testEnv.stack.consortium("start", "node2", "node3");
+    await testEnv.waitUntilHealthy();
+    await requireDeclaredChain(testEnv);
+  },
+};
+
+export const fiscoNodeKilled: Scenario = episodeScenario(
+  {
+    name: "fisco-node-killed",
+    title: "one FISCO BCOS sealer is killed, and then two of four stay down",
+    holds:
+      "nothing is lost, status reports the lost quorum, and every command that would break it is refused",
+    testEnv: "fisco",
+  },
+  [crashed, oneDown, twoDown],
+);
