@@ -5,12 +5,14 @@ import type { ContenderOperations } from "./operation.js";
 
 /** Returns the benchmark operations for consortium, which run Pulumi as a user would. */
 export function consortium(target: BenchEnvironment): ContenderOperations {
-  const { stack } = target;
+  const { stack, node } = target;
   return {
     "first up": {
       before: async () => {
-        await loadImages(target);
-        await stack.configure();
+        if (!node) await loadImages(target);
+        await stack.configure((config) => {
+          if (node) config["consortium:fisco"].version = node.version;
+        });
       },
       measured: () => stack.up(),
     },

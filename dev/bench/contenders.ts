@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
 import { lastLines, tryRun } from "../../src/runtime/process.js";
-import { type BenchEnvironment, loadImages, stackOf } from "./environment.js";
+import { type BenchEnvironment, loadImages, nodeArchive, stackOf } from "./environment.js";
 import type { ContenderOperations, TimedOperation } from "./operation.js";
 import type { ContenderName } from "./schedule.js";
 import { programOf } from "./tools.js";
@@ -15,12 +15,18 @@ export const recipe: string = cachePath("bench", "recipe");
 /** Timeout for one command of a contender. */
 const timeoutSeconds = 900;
 
-/** The hand-written parallel shell scripts: one for Kafka, one for Raft. */
+/** The hand-written parallel shell scripts: one each for Kafka, Raft and FISCO BCOS. */
 export function shell(target: BenchEnvironment): ContenderOperations {
   const script = (name: string, ...args: string[]) =>
     program("shell", [checkoutPath("dev", "bench", "shell", name), recipe, ...args], {
       SSH_AUTH_SOCK: target.stack.agentSocket,
     });
+  const { node, servers } = target;
+  if (node)
+    return {
+      "first up": { measured: () => script("up-fisco.sh", stackOf(servers), nodeArchive, node.version) },
+      destroy: { measured: () => script("down.sh", stackOf(servers), "--images") },
+    };
   return {
     "first up": {
       before: () => loadImages(target),

@@ -5,15 +5,15 @@ import { checkStack } from "../../src/topology/check.js";
 import { bigServer } from "../../src/topology/rules/testing/stack.js";
 import { hostNames } from "../lab/names.js";
 import { findOtherStack, imagesByServer, stackOf } from "./environment.js";
-import type { Size } from "./schedule.js";
+import { type Size, serverCount } from "./schedule.js";
 
 /** Validates the stack file for a number of servers against hosts like those that the benchmark creates. */
 function evaluate(servers: Size, capacity: { readonly cpus: number; readonly memory: string }) {
   const { raw, findings } = readStackFile(checkoutPath("dev", "bench", `stack-${servers}.yaml`));
   const { inventory: _inventory, ...rest } = raw;
-  const hosts = hostNames(servers).map((name, index) => [
+  const hosts = hostNames(serverCount(servers)).map((name, index) => [
     name,
-    bigServer(`10.231.0.${11 + index}`, { ...capacity, disk: "20GiB" }),
+    bigServer(`10.231.0.${11 + index}`, { disk: "20GiB", ...capacity }),
   ]);
   const own = { ...rest, servers: Object.fromEntries(hosts) };
   const loaded = loadStack(own, { stack: stackOf(servers), directory: root });
@@ -27,6 +27,7 @@ test.each([
   { servers: 4, capacity: small, services: 16 },
   { servers: 6, capacity: small, services: 9 },
   { servers: 13, capacity: small, services: 16 },
+  { servers: "4-fisco", capacity: { ...small, disk: "60GiB" }, services: 4 },
 ] as const)(
   "the stack file for $servers servers is valid on the hosts that the benchmark creates",
   ({ servers, capacity, services }) => {

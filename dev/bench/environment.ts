@@ -5,19 +5,24 @@ import { loadPlan } from "../../src/cli/operations/stack-ref.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { onHosts } from "../../test/e2e/support/hosts.js";
+import { inspectNodeImage, type NodeImage } from "../../test/e2e/support/node-image.js";
 import { LabStack } from "../../test/e2e/support/stack.js";
 import { docker } from "../lab/docker.js";
 import { downHosts } from "../lab/down.js";
 import { up as labUp, presentHosts } from "../lab/hosts.js";
-import { imageIndex } from "../lab/images/build.js";
+import { ensureImages, imageIndex } from "../lab/images/build.js";
 import type { Inventory } from "../lab/inventory.js";
 import { containerOf, currentLab } from "../lab/lab.js";
 import { hostNames } from "../lab/names.js";
+import type { SimulatedCapacity } from "../lab/simulated-capacity.js";
 import { singleHostCapacity, writeSingleHostInventory } from "./one-server.js";
-import type { Size } from "./schedule.js";
+import { type Size, serverCount } from "./schedule.js";
 import { countSsh } from "./ssh-use.js";
 
 const lab = currentLab();
+
+/** The image archive of the FISCO BCOS node. */
+export const nodeArchive: string = cachePath("images", "fisco-bcos-air.tar");
 
 /** The clean lab hosts for one network size, and an empty stack for them. */
 export interface BenchEnvironment {
@@ -26,6 +31,8 @@ export interface BenchEnvironment {
   readonly inventory: Inventory;
   readonly stack: LabStack;
   readonly plan: Plan;
+  /** The node of a FISCO BCOS chain. Its image is transferred as part of the first deployment. */
+  readonly node?: NodeImage;
 }
 
 /** Returns the name of the stack for a number of servers. The name is the prefix of its containers and volumes. */
@@ -35,7 +42,7 @@ export function stackOf(servers: Size): string {
 
 /** @throws Error if another stack runs on the hosts of these sizes, which are about to be deleted */
 export async function rejectOtherStacks(sizes: readonly Size[]): Promise<void> {
-  const names = sizes.flatMap(hostNames);
+  const names = sizes.map(serverCount).flatMap(hostNames);
   const running = (await presentHosts(lab)).filter(({ name, running }) => running && names.includes(name));
   const found = await onHosts(
     "docker ps -a --format '{{.Label \"consortium.stack\"}}'",
@@ -54,7 +61,7 @@ export function findOtherStack(
 ): { readonly host: string; readonly stack: string } | undefined {
   for (const [host, text] of Object.entries(found))
     for (const stack of text.split("\n"))
-      if (stack !== "" && !/^bench\d*$/.test(stack)) return { host, stack };
+      if (stack !== "" && !/^bench\d*(-fisco)?$/.test(stack)) return { host, stack };
   return undefined;
 }
 
@@ -63,17 +70,19 @@ export async function createBenchEnvironment(
   servers: Size,
   logProgress: (line: string) => void,
 ): Promise<BenchEnvironment> {
-  const hosts = hostNames(servers);
+  const hosts = hostNames(serverCount(servers));
   await removeHosts(hosts, logProgress);
   const inventory = await labUp(lab, {
     names: hosts,
     disk: undefined,
-    promise: servers === 1 ? singleHostCapacity(thisMachine()) : undefined,
+    promise: simulatedCapacity(servers),
     logProgress,
   });
   await inParallel(4, hosts, (host) => countSsh(lab, host));
   const [first] = hosts;
   if (servers === 1 && first !== undefined) await writeSingleHostInventory(first, inventory);
+  if (servers === "4-fisco") await ensureImages("fisco3", logProgress);
+  const node = servers === "4-fisco" ? { node: await inspectNodeImage(nodeArchive, first ?? "") } : {};
   const name = stackOf(servers);
   const file = `dev/bench/stack-${servers}.yaml`;
   const plan = await loadPlan({ stack: name, label: name, file: checkoutPath(file), folder: root });
@@ -83,11 +92,13 @@ export async function createBenchEnvironment(
   await old.pulumi("stack", "rm", "--force", "--yes", name);
   const stack = await LabStack.create(name, file);
   const own = Object.fromEntries(Object.entries(inventory).filter(([host]) => hosts.includes(host)));
-  return { servers, hosts, inventory: own, stack, plan };
+  return { servers, hosts, inventory: own, stack, plan, ...node };
 }
 
-function thisMachine() {
-  return { cpus: availableParallelism(), memoryGiB: Math.floor(totalmem() / 1024 ** 3) };
+function simulatedCapacity(servers: Size): SimulatedCapacity | undefined {
+  if (servers === "4-fisco") return { cpus: undefined, memory: undefined, disk: "60GiB" };
+  if (servers !== 1) return undefined;
+  return singleHostCapacity({ cpus: availableParallelism(), memoryGiB: Math.floor(totalmem() / 1024 ** 3) });
 }
 
 /** Removes the hosts after a network size has been measured, so that they do not affect the next size. */

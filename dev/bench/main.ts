@@ -1,6 +1,5 @@
 /**
- * Benchmarks Fabric deployments on 1, 4, 6 and 13 lab hosts with preloaded images. Other contenders run on 6 and 13.
- * Requires `npm run setup`.
+ * Benchmarks Fabric deployments on 1, 4, 6 and 13 lab hosts, and a FISCO BCOS deployment on 4. Requires `npm run setup`.
  */
 import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
@@ -21,7 +20,7 @@ import type { ContenderOperations } from "./operation.js";
 import { parseContenders, parseRuns, parseSizes } from "./options.js";
 import { plotOf } from "./plot.js";
 import { installPython } from "./python-on-hosts.js";
-import { writeRecipe } from "./recipe.js";
+import { writeHosts, writeRecipe } from "./recipe.js";
 import { reportOf } from "./report.js";
 import { type Results, resumeResults, startResults } from "./results-store.js";
 import {
@@ -38,6 +37,7 @@ import { setUp } from "./tools.js";
 
 const resultsFile = checkoutPath("dev", "bench", "results.csv");
 const reportFile = checkoutPath("dev", "bench", "RESULTS.md");
+const nodeFile = checkoutPath("dev", "bench", "results-node.txt");
 const plotFile = checkoutPath("dev", "bench", "results.svg");
 
 const operationsByContender: Readonly<
@@ -65,7 +65,7 @@ async function bench({ resume, runs, ...requested }: Options): Promise<void> {
   });
   if (all.length === 0)
     throw new InvalidArgumentError(
-      "there is nothing to measure: the shell contender needs --servers 6 or 13, and ansible and pyinfra need --servers 13",
+      "there is nothing to measure: the shell contender needs --servers 6, 13 or 4-fisco, and ansible and pyinfra need --servers 13",
     );
   const results = resume ? await resumeResults(resultsFile) : undefined;
   const rounds = all.filter((round) => !isComplete(round, results?.measured ?? []));
@@ -73,7 +73,8 @@ async function bench({ resume, runs, ...requested }: Options): Promise<void> {
   const open = rounds.length === 0 ? results : await measureAll(rounds, results);
   const measured = open?.measured ?? [];
   await writeFile(plotFile, plotOf(measured));
-  await writeFile(reportFile, reportOf(measured, await machine()));
+  const node = measured.some(({ servers }) => servers === "4-fisco") ? await readFile(nodeFile, "utf8") : "";
+  await writeFile(reportFile, reportOf(measured, `${await machine()} ${node}`.trim()));
   console.log(`\n${await readFile(reportFile, "utf8")}`);
 }
 
@@ -97,7 +98,10 @@ async function measureSize(size: Size, rounds: readonly Round[], results: Result
   const others = rounds.filter(({ contender }) => contender !== "consortium");
   if (others.some(({ contender }) => contender === "ansible"))
     await installPython(currentLab(), target.hosts, console.log);
-  if (others.length > 0) {
+  if (target.node) {
+    await writeFile(nodeFile, `The FISCO BCOS chain ran on ${target.node.description}.\n`);
+    await writeHosts(recipe, target.inventory);
+  } else if (others.length > 0) {
     console.log("deploying once to record the recipe (not measured)");
     await loadImages(target);
     await target.stack.up();
@@ -135,7 +139,8 @@ async function machine(): Promise<string> {
 
 const details = `
 The benchmark creates lab hosts and removes them afterwards. It fails if another stack runs on one of these hosts.
-The shell contender runs on 6 and 13 servers, and ansible and pyinfra on 13. Each measurement is written to dev/bench/results.csv immediately.
+4-fisco is a FISCO BCOS 3.x chain on 4 servers. It runs on a stub, unless CONSORTIUM_FISCO3_IMAGE names an image archive.
+The shell contender runs on 6, 13 and 4-fisco, and ansible and pyinfra on 13. Each measurement is written to dev/bench/results.csv immediately.
 At the end, dev/bench/RESULTS.md and dev/bench/results.svg are generated from that file. Requires: npm run setup.
 
 Examples:

@@ -8,7 +8,7 @@ test("sizes and contenders are returned in table order, without duplicates", () 
 
 test("an unknown value is rejected with the list of valid ones", () => {
   expect(() => parseSizes("7")).toThrow(
-    '"7" is not one of 1, 4, 6, 13; separate multiple values with commas',
+    '"7" is not one of 1, 4, 6, 13, 4-fisco; separate multiple values with commas',
   );
   expect(() => parseContenders("")).toThrow('"" is not one of consortium, shell, ansible, pyinfra');
 });

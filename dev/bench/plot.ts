@@ -1,6 +1,6 @@
 import { type Group, groupsOf } from "./groups.js";
 import type { Measurement } from "./measure.js";
-import { contenders } from "./schedule.js";
+import { contenders, sizeText } from "./schedule.js";
 import { median, spread } from "./statistics.js";
 
 /** Layout dimensions in pixels. */
@@ -35,7 +35,7 @@ export function plotOf(measurements: readonly Measurement[]): string {
   let top = 48;
   for (const servers of new Set(groups.map((group) => group.servers))) {
     const panel = panelOf(
-      servers === 1 ? "1 server" : `${servers} servers`,
+      sizeText(servers),
       groups.filter((group) => group.servers === servers),
       top,
     );

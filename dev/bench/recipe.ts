@@ -73,13 +73,18 @@ export interface Sources {
   readonly inventory: Inventory;
 }
 
-/** Writes the recipe of a stack that is up. */
-export async function writeRecipe(folder: string, { stack, plan, inventory }: Sources): Promise<void> {
+/** Starts a recipe with the hosts and their keys, which is all that the FISCO BCOS script needs. */
+export async function writeHosts(folder: string, inventory: Inventory): Promise<void> {
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true, mode: 0o700 });
   const hosts = Object.entries(inventory);
   await writeFile(join(folder, "hosts"), hosts.map(([name, { address }]) => `${name} ${address}\n`).join(""));
   await copyFile(knownHostsFile, join(folder, "known_hosts"));
+}
+
+/** Writes the recipe of a Fabric stack that is up. */
+export async function writeRecipe(folder: string, { stack, plan, inventory }: Sources): Promise<void> {
+  await writeHosts(folder, inventory);
   await copyFile(cachePath("tools", "bin", "configtxgen"), join(folder, "configtxgen"));
   await chmod(join(folder, "configtxgen"), 0o755);
 

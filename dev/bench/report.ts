@@ -1,6 +1,6 @@
 import { type Group, groupsOf } from "./groups.js";
 import type { Measurement } from "./measure.js";
-import { type ContenderName, contenders, type OperationName, type Size } from "./schedule.js";
+import { type ContenderName, contenders, type OperationName, type Size, sizeText } from "./schedule.js";
 import { median, spread } from "./statistics.js";
 
 /** The operations that the other contenders also perform. */
@@ -25,7 +25,12 @@ export function reportOf(measurements: readonly Measurement[], machine: string):
         groups.filter((group) => group.servers === servers),
       ),
     ),
-    ...sizes.flatMap((servers) => table(groups.filter((group) => group.servers === servers))),
+    ...sizes.flatMap((servers) =>
+      table(
+        servers,
+        groups.filter((group) => group.servers === servers),
+      ),
+    ),
   ].join("\n");
 }
 
@@ -54,7 +59,7 @@ function ratios(servers: Size, groups: readonly Group[]): string[] {
     ]);
   });
   return [
-    `## Ratios on ${servers} servers`,
+    `## Ratios on ${sizeText(servers)}`,
     "",
     "Each ratio is the median wall time of consortium divided by that of the other contender. A ratio below 1 means that consortium is faster.",
     "",
@@ -65,8 +70,7 @@ function ratios(servers: Size, groups: readonly Group[]): string[] {
   ];
 }
 
-function table(groups: readonly Group[]): string[] {
-  const servers = groups[0]?.servers ?? 0;
+function table(servers: Size, groups: readonly Group[]): string[] {
   const headings = [
     "operation",
     "contender",
@@ -80,7 +84,7 @@ function table(groups: readonly Group[]): string[] {
     "SSH bytes, most on one server, median",
   ];
   return [
-    `## ${servers} ${servers === 1 ? "server" : "servers"}`,
+    `## ${sizeText(servers)}`,
     "",
     row(headings),
     row(headings.map(() => "---")),

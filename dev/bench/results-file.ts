@@ -5,7 +5,7 @@ import { contenders, operations, sizes } from "./schedule.js";
 const figure = z.coerce.number().nonnegative();
 const row = z.strictObject({
   contender: z.enum(contenders),
-  servers: z.coerce.number().pipe(z.literal(sizes)),
+  servers: z.preprocess((text) => Number(text) || text, z.literal(sizes)),
   operation: z.enum(operations),
   run: z.coerce.number().int().positive(),
   seconds: figure,

@@ -1,8 +1,18 @@
 /** The benchmark's sizes, contenders and operations, in execution order. */
 
-/** The numbers of servers. Size 6 runs Fabric on Raft, and the others run Fabric on Kafka. */
-export const sizes = [1, 4, 6, 13] as const;
+/** The numbers of servers. `4-fisco` runs FISCO BCOS 3.x, 6 runs Fabric on Raft, and the others run Fabric on Kafka. */
+export const sizes = [1, 4, 6, 13, "4-fisco"] as const;
 export type Size = (typeof sizes)[number];
+
+/** Returns the number of servers of a size. */
+export function serverCount(size: Size): number {
+  return size === "4-fisco" ? 4 : size;
+}
+
+/** Formats a size for a heading. */
+export function sizeText(size: Size): string {
+  return size === "4-fisco" ? "4 servers, FISCO BCOS" : `${size} ${size === 1 ? "server" : "servers"}`;
+}
 
 /** This project, and the tools that create the same containers. */
 export const contenders = ["consortium", "shell", "ansible", "pyinfra"] as const;
@@ -32,14 +42,16 @@ export interface Measured extends Round {
   readonly operation: OperationName;
 }
 
-/** Returns a contender's operations. The other tools need one role per server, and only the script supports Raft. */
+/** Returns a contender's operations. The other tools need one role per server. Ansible and pyinfra need Kafka. */
 export function operationsOf(contender: ContenderName, servers: Size): readonly OperationName[] {
+  if (contender === "consortium" && servers === "4-fisco")
+    return ["first up", "preview", "second run", "destroy"];
   if (contender === "consortium")
     return servers === 1 || servers === 6
       ? operations.filter((name) => name !== "rolling change of all brokers")
       : operations;
   // The script is not idempotent: a second run fails on conflicting container names.
-  if (contender === "shell") return servers === 6 || servers === 13 ? ["first up", "destroy"] : [];
+  if (contender === "shell") return servers === 1 || servers === 4 ? [] : ["first up", "destroy"];
   return servers === 13 ? ["first up", "second run", "destroy"] : [];
 }
 

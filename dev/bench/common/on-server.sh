@@ -66,7 +66,7 @@ channel_state() { # prints the peer's completed stages: joined installed approve
   [ -z "$peer" ] || docker exec "$peer" sh -c '[ ! -f /tmp/admin/admin.sh ] || sh /tmp/admin/admin.sh state'
 }
 
-remove() { # STACK: deletes the benchmark's containers, volumes and networks
+remove() { # STACK [--images]: deletes the benchmark's containers, volumes and networks, and optionally all images
   local found
   found=$(docker ps -aq --filter label=consortium.stack="$1")
   [ -z "$found" ] || docker rm -fv $found > /dev/null
@@ -75,6 +75,7 @@ remove() { # STACK: deletes the benchmark's containers, volumes and networks
   [ -z "${found// /}" ] || docker volume rm -f $found > /dev/null
   found=$(docker network ls --format '{{.Name}}' | grep "^$1-" || true)
   [ -z "$found" ] || docker network rm $found > /dev/null
+  [ "${2:-}" != --images ] || docker image prune -af > /dev/null
   rm -rf /dev/shm/bench.sh /dev/shm/bench
 }
 
