@@ -50,6 +50,12 @@ describe("a chain keeps n - f sealers while one is down, f = (n - 1) / 3 rounded
     },
     { now: "mmmx", changing: "41", says: "ok" },
     { now: "xxxx", changing: "1234", says: "ok" },
+    {
+      now: "mmxx",
+      changing: "1",
+      says: "1 cannot be stopped now: 1 of 4 sealers would be left, but 3 must agree on a block",
+    },
+    { now: "mmxx", changing: "3412", says: "ok" },
     { now: "mmmmmmx", changing: "1", says: "ok" },
     {
       now: "mmmmmxx",

@@ -37,7 +37,11 @@ export const sealerRules: QuorumRules<SealerResponse> = {
   // Empty, because the ledger name `group 1` needs no prefix.
   ledger: "",
   serves: ({ name }, { members }) => members[name]?.readings !== undefined,
-  idle: (quorum, health) => consensusOf(quorum, health).idle,
+  idle(quorum, health) {
+    const consensus = consensusOf(quorum, health);
+    const waiting = waitingForSealers(consensus);
+    return new Map([...consensus.idle].filter(([name]) => !waiting.includes(name)));
+  },
   part({ name }, quorum, health) {
     const node = consensusOf(quorum, health).responding.find((one) => one.name === name);
     return node ? standingText(node) : "serving";
@@ -98,6 +102,19 @@ export const sealerRules: QuorumRules<SealerResponse> = {
   // have been updated, e.g. when their server's address changes.
   verifiedTogether: (quorum: Quorum, health) => consensusOf(quorum, health).tolerance.mayFail === 0,
 };
+
+/**
+ * Returns the intact sealers of a chain that has halted because too many others are down. Restarting one cannot restore
+ * the quorum, so they are not treated as broken.
+ */
+function waitingForSealers(consensus: Consensus): string[] {
+  const { responding, tolerance, newest } = consensus;
+  if (tolerance.mayFail === 0 || sum(responding.map(({ weight }) => weight)) >= tolerance.needed) return [];
+  return responding
+    .filter((node) => node.role === "sealer" && node.state.genesisHash === newest?.genesisHash)
+    .filter((node) => unconnectedSealers(node, consensus).length === 0)
+    .map(({ name }) => name);
+}
 
 /** Checks whether a sealer has made no progress since it was first probed. */
 export function isStalled({ name, role }: RespondingNode, { members }: SealerHealth): boolean {
