@@ -71,7 +71,7 @@ export async function watchChain(
         },
       ];
     };
-    const touched = new Set(events.map(({ member }) => member).filter((name) => name.startsWith("node")));
+    const touched = new Set(events.map(({ member }) => member).filter((name) => /^node\d+$/.test(name)));
     return {
       touched: [...touched].sort(),
       violations: [...quorumLosses(quorumsAt, running, events), ...duplicateMembers(running, events)],

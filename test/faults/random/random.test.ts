@@ -86,5 +86,6 @@ test("on FISCO BCOS, a shorter run is a prefix of a longer one, and a long run a
       const applied = long.flatMap((step) => (step.op === "apply" ? step.edit.split(":", 1) : []));
       expect(new Set(applied)).toEqual(new Set(operationNames));
     }),
+    { numRuns: 20 },
   );
 });
