@@ -37,7 +37,7 @@ async function status(): Promise<{ readonly code: number; readonly report: Chain
 beforeAll(async () => {
   const logProgress = (line: string) => console.log(line);
   await ensureImages("fisco", logProgress);
-  // Each node requires 20 GiB, and one test of a rejected change puts two nodes on one host.
+  // Each node requires 20 GiB, and one test puts two nodes on one host.
   const promise = parseCapacityOption("disk=60GiB");
   await labUp(currentLab(), { names: [...hosts], disk: undefined, promise, logProgress });
   stack = await LabStack.create("fisco4", "Pulumi.fisco4.yaml");
@@ -254,15 +254,27 @@ describe("changing the stack file:", () => {
   test("new genesis settings fail the preview, which lists the changed settings", async () => {
     await stack.configure((config) => {
       config["consortium:fisco"].chainId = 2;
-      config["consortium:fisco"].acceptNoFaultTolerance = true;
-      const { bank } = config["consortium:fisco"].agencies;
-      if (bank) bank.nodes = { node2: "f3", node3: "f4", node4: { server: "f4", p2pPort: 31300 } };
     });
     const { code, stdout, stderr } = await stack.pulumi("preview", "--stack", stack.name);
     expect(code).not.toBe(0);
     expect(stdout + stderr).toMatch(/fisco\.chainId/);
-    expect(stdout + stderr).toMatch(/adding a node to a running chain is not supported yet/);
-    await stack.configure();
+  });
+
+  test("a sealer is added and removed without restarting another node", async () => {
+    const before = await containers(stack.name, hosts);
+    const configure = (added: object) =>
+      stack.configure(({ "consortium:fisco": fisco }) => {
+        Object.assign(fisco, { logs: { level: "warning" }, acceptNoFaultTolerance: true });
+        Object.assign(fisco.agencies, added);
+      });
+    // Its name sorts before those of the running nodes.
+    await configure({ auditor: { nodes: { audit0: { server: "f4", p2pPort: 31300 } } } });
+    await stack.up();
+    expect((await status()).report.chain?.summary).toBe("healthy: 5 of 5 sealers active, 4 required");
+    await configure({});
+    await stack.up();
+    expect((await status()).report.chain?.summary).toBe("healthy: 4 of 4 sealers active, 3 required");
+    expect(changedContainers(before, await containers(stack.name, hosts))).toEqual([]);
   });
 });
 

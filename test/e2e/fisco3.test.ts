@@ -1,0 +1,171 @@
+/**
+ * A FISCO BCOS 3.x chain of four sealers and one observer on four lab hosts. The node is the lab's stub, or the image in
+ * the archive that CONSORTIUM_FISCO3_IMAGE names. The tests depend on each other and run in order. The fault scenarios
+ * cover changes under load.
+ */
+import { createPrivateKey } from "node:crypto";
+import { mkdtemp, readFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import { up as labUp } from "../../dev/lab/hosts.js";
+import { ensureImages } from "../../dev/lab/images/build.js";
+import { currentLab } from "../../dev/lab/lab.js";
+import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
+import { cachePath } from "../../src/cli/checkout.js";
+import type { DriftReport } from "../../src/cli/commands/drift.js";
+import { loadPlan, resolveStack } from "../../src/cli/operations/stack-ref.js";
+import { submit } from "../../src/steps/fisco/submit.js";
+import type { ChainHealth } from "../../src/topology/fisco/health/evaluate.js";
+import { chainKey } from "../../src/topology/fisco/keys.js";
+import { free, observer } from "../../src/topology/fisco/membership.js";
+import { membershipCall } from "../../src/topology/fisco/transactions.js";
+import type { StatusReport } from "../../src/topology/status/report.js";
+import { connectToNode } from "../support/load/fisco-node.js";
+import { airSdkVersion, FiscoSdk } from "./support/fisco-sdk.js";
+import { countLogins, findLeftovers, keyFiles, newLogins, onHost } from "./support/hosts.js";
+import { inspectNodeImage } from "./support/node-image.js";
+import { LabStack } from "./support/stack.js";
+
+const hosts = ["a1", "a2", "a3", "a4"] as const;
+const healthy = "healthy: 4 of 4 sealers active, 3 required";
+let stack: LabStack;
+let version: string;
+/** The directory that `sdk --admin` wrote. */
+let bundle: string;
+
+async function status(): Promise<StatusReport & { readonly chain?: ChainHealth }> {
+  return JSON.parse((await stack.tryConsortium("status")).stdout);
+}
+
+/** Sets node0's entry. Keeping its ledger in its own directory also tests the commands on such a volume. */
+function configure(node0: object = {}): Promise<void> {
+  return stack.configure(({ "consortium:fisco": fisco }) => {
+    fisco.version = version;
+    Object.assign(fisco.agencies.bank?.nodes ?? {}, {
+      node0: { server: "a1", dataDirectory: "/mnt/disk2", ...node0 },
+    });
+  });
+}
+
+/** Removes the observer with a transaction, as an operator would in the console. @returns the receipt's status */
+async function removeObserver(account: "admin" | "another account"): Promise<number> {
+  const chain = (await loadPlan(await resolveStack({ file: stack.file }))).networks.fisco;
+  const [first] = chain?.nodes ?? [];
+  if (!chain || !first) throw new Error("the stack has no chain");
+  const [ca = "", certificate = "", key = "", admin = ""] = await Promise.all(
+    ["ca.crt", "sdk.crt", "sdk.key", "admin.pem"].map((file) => readFile(join(bundle, "conf", file), "utf8")),
+  );
+  const node = connectToNode(first, { ca, certificate, key });
+  const [id = ""] = (await node.state()).observers;
+  const call = membershipCall({ ...chain, ...chain.genesis }, { id, from: observer, to: free });
+  const scalar = Buffer.from(createPrivateKey(admin).export({ format: "jwk" }).d ?? "", "base64url");
+  const sent = submit(node, chain, call, account === "admin" ? chainKey(scalar) : undefined);
+  return (await sent.finally(() => node.close())).status;
+}
+
+const roles = async () =>
+  (await status()).services.filter(({ role }) => role !== "registry").map(({ says }) => says);
+
+beforeAll(async () => {
+  const logProgress = (line: string) => console.log(line);
+  await ensureImages("fisco3", logProgress);
+  const promise = parseCapacityOption("disk=60GiB");
+  await labUp(currentLab(), { names: [...hosts], disk: undefined, promise, logProgress });
+  const image = await inspectNodeImage(cachePath("images", "fisco-bcos-air.tar"), "a1");
+  logProgress(`testing ${image.description}`);
+  version = image.version;
+  await onHost("a1", "mkdir -p /mnt/disk2");
+  stack = await LabStack.create("fisco3", "Pulumi.fisco3.yaml");
+  await configure();
+  bundle = join(await mkdtemp(join(tmpdir(), "sdk-")), "bank");
+});
+
+test("the first up creates four sealers and an observer", async () => {
+  await stack.up();
+  await stack.consortium("verify", "--write");
+  const { findings, chain } = await status();
+  expect([findings, chain?.summary]).toEqual([[], healthy]);
+  expect(await roles()).toEqual(["sealer", "sealer", "sealer", "sealer", "observer"]);
+});
+
+test("a second up and a preview change nothing and open no SSH connection", async () => {
+  const before = await countLogins(hosts);
+  await stack.up("--expect-no-changes");
+  expect((await stack.pulumi("preview", "--expect-no-changes", "--stack", stack.name)).code).toBe(0);
+  expect(newLogins(before, await countLogins(hosts))).toEqual({});
+});
+
+test("a server has only the keys of its own nodes", async () => {
+  const found = await Promise.all(hosts.map(keyFiles));
+  const of = (node: string) => [`fisco3-${node}:/data/conf/node.pem`, `fisco3-${node}:/data/conf/ssl.key`];
+  expect(found.map((files) => files.map(({ path }) => path))).toEqual([
+    [...of("node0"), "fisco3-registry:/etc/consortium-registry/tls.key"],
+    of("node1"),
+    of("node2"),
+    [...of("node3"), ...of("node4")],
+  ]);
+  expect(new Set(found.flat().map(({ sha256 }) => sha256)).size).toBe(11);
+});
+
+test("the Java SDK deploys and calls a contract with the files from the sdk command", async () => {
+  const application = join(bundle, "..", "application");
+  await stack.consortium("sdk", "insurer", "--out", application);
+  const sdk = await FiscoSdk.build(airSdkVersion);
+  expect(await sdk.useContract(application, "from the bundle")).toMatchObject({ after: "from the bundle" });
+});
+
+test("only the admin account can remove a node", async () => {
+  await stack.consortium("sdk", "bank", "--admin", "--out", bundle);
+  expect(await removeObserver("another account")).not.toBe(0);
+  expect((await roles()).at(-1)).toBe("observer");
+  expect(await removeObserver("admin")).toBe(0);
+  expect((await roles()).at(-1)).toBe("free");
+});
+
+test("an update of another node does not undo that removal, but the remedy from drift does", async () => {
+  await configure({ dataDirectory: "/mnt/disk2/ledgers" });
+  await onHost("a1", "mkdir /mnt/disk2/ledgers");
+  await stack.up();
+  expect(await roles()).toEqual(["sealer", "sealer", "sealer", "sealer", "free"]);
+  const { drift } = JSON.parse((await stack.tryConsortium("drift")).stdout) as DriftReport;
+  const removed = drift.filter(({ kind }) => kind === "membership");
+  expect(removed).toMatchObject([{ name: "node4", expected: "observer", found: "free" }]);
+  await stack.up("--replace", /--replace '(.+)'/.exec(removed[0]?.remedy ?? "")?.[1] ?? "");
+  expect((await roles()).at(-1)).toBe("observer");
+});
+
+test("three sealers that are restored from an old backup during hibernation do not fork the chain", async () => {
+  const inVolumes = (script: string) =>
+    Promise.all(
+      [1, 2, 3].map((node) =>
+        onHost(
+          `a${node + 1}`,
+          `cd "$(docker volume inspect -f '{{.Mountpoint}}' fisco3-node${node}-data)" && ${script}`,
+        ),
+      ),
+    );
+  await stack.consortium("hibernate", "--yes");
+  await inVolumes("tar cf /tmp/old.tar .");
+  await stack.consortium("wake");
+  await stack.consortium("verify", "--write");
+  await stack.consortium("hibernate", "--yes");
+  await inVolumes("rm -rf ./* && tar xf /tmp/old.tar");
+  const { code, stderr } = await stack.tryConsortium("wake");
+  expect(stderr).toContain("so that the chain cannot fork");
+  expect(code).toBe(0);
+  await stack.consortium("verify", "--write");
+  expect((await status()).chain?.summary).toBe(healthy);
+});
+
+test("a frozen sealer is reported although the others are still connected to it", async () => {
+  await onHost("a2", "docker kill -s STOP fisco3-node1");
+  const { chain } = await status().finally(() => onHost("a2", "docker kill -s CONT fisco3-node1"));
+  expect(chain?.summary).toBe("degraded but available: 3 of 4 sealers active, 3 required");
+});
+
+test("destroy leaves no stack resources and no ledger on any server", async () => {
+  await stack.destroy();
+  expect(await findLeftovers(hosts)).toEqual(Object.fromEntries(hosts.map((host) => [host, ""])));
+  expect((await onHost("a1", "find /mnt/disk2 -mindepth 1")).trim()).toBe("/mnt/disk2/ledgers");
+});
