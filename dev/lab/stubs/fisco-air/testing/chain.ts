@@ -21,7 +21,7 @@ import { encodeTransaction, hashOf, type TransactionFields } from "../tars-trans
 export type Command = readonly [string, ...string[]];
 
 /** Returns a fixed private key, so that node ids, accounts and transaction hashes are the same in every run. */
-export const keyOf = (name: string): Buffer => bytesOf(keccak(Buffer.from(name)));
+const keyOf = (name: string): Buffer => bytesOf(keccak(Buffer.from(name)));
 
 const response = z.looseObject({ result: z.unknown().optional(), error: z.unknown().optional() });
 export type Response = z.infer<typeof response>;
