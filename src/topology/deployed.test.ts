@@ -127,6 +127,82 @@ test("after consortium forget, a WeFe member may change its server, but an order
   expect(refused(raft, "100.91", "100.99", state)).toBe("servers.o1.address");
 });
 
+describe("a chain node", () => {
+  const five = JSON.parse(
+    JSON.stringify(fisco).replace('"n3":"o4"', '"n3":"o4","n4":{"server":"o4","role":"observer"}'),
+  );
+
+  test.each([
+    ["moves to another server", '"n0":"o1"', '"n0":"spare"', ""],
+    ["changes its port while it moves", '"n0":"o1"', '"n0":{"server":"spare","p2pPort":31300}', ""],
+    ["moves to another disk", '"n0":"o1"', '"n0":{"server":"o1","dataDirectory":"/mnt/disk2"}', ""],
+    [
+      "changes its port in place",
+      '"n0":"o1"',
+      '"n0":{"server":"o1","p2pPort":31300}',
+      "fisco.agencies.a.nodes.n0.p2pPort",
+    ],
+    ["is replaced on another server", '"n0":"o1"', '"n9":"spare"', ""],
+    [
+      "would take the port of a removed node",
+      '"n3":"o4"',
+      '"n5":"spare"',
+      "fisco.agencies.bank.nodes.n4.p2pPort",
+    ],
+    ["keeps its port explicitly", '"n3":"o4","n4":{', '"n5":"spare","n4":{"p2pPort":31300,', ""],
+  ])("that %s (%s to %s) causes errors at %j", (_what, from, to, path) =>
+    expect(refused(five, from, to)).toBe(path),
+  );
+});
+
+describe("the union service keeps its chain node", () => {
+  const nodes = { node1: "u1", node2: { server: "u1", p2pPort: 30_301 } };
+  const agencies = { union: { nodes }, bank: { nodes: { node5: "m3" } } };
+  const chain = {
+    version: "2.9.1",
+    agencies,
+    console: { server: "u1", agency: "union" },
+    acceptNoFaultTolerance: true,
+  };
+  const unionWith = (existing = {}) =>
+    wefeStack({ union: { server: "u1", existing } }, { images: { archives: "images" }, fisco: chain });
+  const stack = unionWith();
+
+  test.each([
+    ["it is removed", '"node1":"u1",', "", "fisco"],
+    ["it becomes free", '"node1":"u1"', '"node1":{"server":"u1","role":"free"}', "fisco"],
+    ["it leaves another node on the union's server", '"node1":"u1"', '"node1":"m2"', "fisco"],
+    ["an earlier name is added on the union's server", '"node1":', '"node0":"u1","node1":', "fisco"],
+    ["the console changes its agency", '"agency":"union"', '"agency":"bank"', "fisco"],
+    ["it is renamed", '"node1"', '"node0"', "fisco.agencies.union.nodes.node0"],
+    ["a later name is added", '"node1":', '"node3":"u1","node1":', ""],
+    ["an earlier name is added on another server", '"node1":', '"node0":"m2","node1":', ""],
+    ["it becomes an observer", '"node1":"u1"', '"node1":{"server":"u1","role":"observer"}', ""],
+    ["it moves to another disk", '"node1":"u1"', '"node1":{"server":"u1","dataDirectory":"/mnt/b"}', ""],
+    ["another node moves", '"server":"u1","p2pPort"', '"server":"m2","p2pPort"', ""],
+  ])("if %s (%s to %s), the errors are at %j", (_what, from, to, path) =>
+    expect(refused(stack, from, to)).toBe(path),
+  );
+
+  test("the error names both nodes", () => {
+    const planned = identitiesOf(stack, '"node1":"u1",', "");
+    expect(identityChanges(deployedIdentities(stateOf(stack)), planned)).toMatchObject([
+      { found: "node2", allowed: "node1", remedy: expect.stringMatching(/^restore node1; /) },
+    ]);
+  });
+
+  test.each([
+    { existing: {}, path: "" },
+    { existing: { mongodb: "10.0.9.9" }, path: "fisco" },
+  ])(
+    "after consortium forget, with existing middleware $existing, errors are at $path",
+    ({ existing, path }) => {
+      const state = stateOf(unionWith(existing)).filter(({ name }) => name !== "u1");
+      expect(refused(unionWith(existing), '"node1":"u1",', "", state)).toBe(path);
+    },
+  );
+});
+
 test("without a deployment record, identities are read from the gates and CAs in the state", () => {
   const members = [
     { name: "orderer0.ord.example.com", port: 7050, server: { name: "o1", address: "198.51.100.91" } },

@@ -25,6 +25,8 @@ export interface PlannedIdentity extends Identity {
   readonly swappable?: true;
   /** Whether it may move to another server. Its other fixed values may change in the same update. */
   readonly movable?: true;
+  /** Set if its fixed values are not settings but follow from those at `path`, where errors are then reported. */
+  readonly derived?: true;
 }
 
 export const identityRule = {
@@ -113,7 +115,7 @@ export function identityChanges(
   const removed = new Set(deployed.filter(({ id }) => !planned.some((one) => one.id === id)));
   const errors = new Map<string, Finding>();
   const swapped = planned.filter(({ id, swappable }) => swappable && !deployed.some((one) => one.id === id));
-  for (const { id, path, fixed, traits, reason, instead, movable } of planned) {
+  for (const { id, path, fixed, traits, reason, instead, movable, derived } of planned) {
     const refuse = (at: string, change: string, found: string, allowed: string) =>
       errors.set(id, {
         path: at,
@@ -131,7 +133,12 @@ export function identityChanges(
       if (!changed) continue;
       const [key, value] = changed;
       const owner = key === "address" ? `servers.${fixed.server}` : path;
-      refuse(`${owner}.${key}`, `the ${key} of ${id} cannot change`, fixed[key] ?? "", value);
+      refuse(
+        derived ? path : `${owner}.${key}`,
+        `the ${key} of ${id} cannot change`,
+        fixed[key] ?? "",
+        value,
+      );
     } else {
       const isSwap = swapped.length === 1 && swapped[0]?.id === id;
       // A pod has no `server`. Its address follows from its name.

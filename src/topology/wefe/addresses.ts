@@ -56,7 +56,7 @@ function publishedUnionPort(services: readonly SideService[]): number {
  * is used, because the console deploys the union's contracts. A node on the union's server is preferred. Otherwise the
  * agency's first node is used.
  */
-function chainOf(
+export function chainOf(
   { nodes, sdks, groupId }: FiscoPlan,
   server: string,
   consoleAgency: string | undefined,

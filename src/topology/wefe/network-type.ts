@@ -2,11 +2,14 @@ import { commonTier } from "../../config/enums.js";
 import type { StackSettings } from "../../config/schema.js";
 import { chainNodeMiB } from "../../config/wefe/tiers.js";
 import type { Shared } from "../context.js";
+import type { FiscoPlan } from "../fisco/types.js";
+import type { PlannedIdentity } from "../identities.js";
 import type { RoleTraits } from "../model/role-traits.js";
 import type { Limits } from "../model/service.js";
 import type { NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { runRules } from "../rules/rule.js";
+import { chainOf } from "./addresses.js";
 import { contractFilesOf } from "./contract-files.js";
 import { wefePlanRules } from "./findings.js";
 import { deployedSides, wefeNeedsOf } from "./needs.js";
@@ -85,8 +88,8 @@ export const wefeNetworkType: NetworkType = {
   phases: ["wefe-data", "wefe-service", "wefe-follower", "wefe-website"],
   quorums: [],
   reasons: [registeredTwice],
-  identities: (_settings, { networks: { wefe } }) =>
-    (wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({
+  identities: (settings, { networks: { wefe, fisco } }) => [
+    ...(wefe ? deployedSides(wefe) : []).map(({ side, name, server }) => ({
       id: side === "union" ? "the union" : `member ${name}`,
       path: side === "union" ? "wefe.union" : `wefe.members.${name}`,
       fixed: { server },
@@ -95,6 +98,8 @@ export const wefeNetworkType: NetworkType = {
       reason: "it would start with empty databases",
       instead: "if its server is lost, see docs/guides/teardown.md",
     })),
+    ...(wefe && fisco ? registrationIdentity(settings, fisco) : []),
+  ],
   needs: ({ networks: { wefe }, services }, server) => wefe && wefeNeedsOf(wefe, services, server),
   preflight({ services, networks: { wefe } }, server) {
     const runsWefe = services.some(
@@ -107,6 +112,31 @@ export const wefeNetworkType: NetworkType = {
   },
   text: ({ networks: { wefe }, services }) => wefe && wefeText(wefe, services),
 };
+
+/** Returns the identity of the union service, which finds its record in MongoDB by the ID of its chain node. */
+function registrationIdentity(
+  { wefe, fisco }: Pick<StackSettings, "wefe" | "fisco">,
+  chain: FiscoPlan,
+): PlannedIdentity[] {
+  if (wefe?.union.server === undefined || wefe.union.existing.fisco !== undefined) return [];
+  const { server, existing } = wefe.union;
+  const node = chainOf(chain, server, fisco?.console?.agency)?.node.name;
+  if (node === undefined) return [];
+  return [
+    {
+      id: "the union service",
+      path: "fisco",
+      derived: true,
+      // If its server is lost, so is its own MongoDB, and it registers again.
+      fixed: { "chain node": node, ...(existing.mongodb === undefined ? { server } : {}) },
+      movable: true,
+      traits: [],
+      within: ["the union", `node ${node}`],
+      reason: "it is registered under that node's ID, and exits if it connects to another node",
+      instead: `the union uses the first sealer or observer, by name, of the console's agency, and prefers those on ${server}. Keep that node's role and server and the console's agency, and give new nodes names that sort after it`,
+    },
+  ];
+}
 
 /**
  * Returns a chain node's limits. WeFe's sizing for a union includes the chain, so nodes on the union's server share
