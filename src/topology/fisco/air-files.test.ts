@@ -1,0 +1,117 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { parse } from "yaml";
+import { genesisFile } from "./material.js";
+import { genesisRecordOf, planOf, settingsOf } from "./testing/chain.js";
+
+type Files = Record<string, Record<string, object>>;
+
+const upstream: Record<string, Files> = parse(
+  readFileSync(join(import.meta.dirname, "testing/build-chain.yaml"), "utf8"),
+  { schema: "failsafe" },
+);
+
+/** Returns the files of the first of two nodes, in the form of {@link upstream}. */
+function ownFiles(version: string): Files {
+  const { fisco, services } = planOf(
+    settingsOf({ version, agencies: { bank: { nodes: { n0: "a", n1: "b" } } } }),
+  );
+  const textOf = (name: string) => {
+    const source = services[0]?.files.find(({ path }) => path === `/data/${name}`)?.source;
+    return source?.kind === "text" ? source.text : "";
+  };
+  const sectionsOf = (ini: string) =>
+    Object.fromEntries(
+      ini
+        .split(/^\[/m)
+        .slice(1)
+        .map((section) => {
+          const [name = "", ...lines] = section.trim().split("\n");
+          return [name.replace("]", ""), Object.fromEntries(lines.map((line) => line.split("=")))];
+        }),
+    );
+  const genesis = genesisFile(genesisRecordOf(fisco), 0);
+  return {
+    "config.ini": sectionsOf(textOf("config.ini")),
+    "config.genesis": sectionsOf(
+      genesis.replace(/[0-9a-f]{128}/g, "ID").replace(/0x[0-9a-f]{40}/, "ADDRESS"),
+    ),
+    "nodes.json": JSON.parse(textOf("nodes.json")),
+  };
+}
+
+/** Lists every section and key, e.g. `config.ini p2p.listen_port`, with its value. */
+function entriesOf(files: Files = {}): Map<string, string> {
+  return new Map(
+    Object.entries(files).flatMap(([file, sections]) =>
+      Object.entries(sections).flatMap(([section, keys]): [string, string][] =>
+        Array.isArray(keys)
+          ? [[`${file} ${section}`, keys.join(" ")]]
+          : [
+              [`${file} ${section}`, "section"],
+              ...Object.entries(keys).map(([key, value]): [string, string] => [
+                `${file} ${section}.${key}`,
+                value,
+              ]),
+            ],
+      ),
+    ),
+  );
+}
+
+/** The key, build_chain.sh's value, this project's value (undefined: omitted) and the reason. */
+type Difference = readonly [string, string, string | undefined, string];
+
+const oneAddress = "the node listens only on its server's address";
+const tikv = "used only with TiKV and etcd, in the Max architecture; the default is empty too";
+const archive = "read only if enable_archive is true";
+const rpbft = "read only if consensus_type is rpbft";
+
+const common: readonly Difference[] = [
+  ["config.ini p2p.listen_ip", "0.0.0.0", "10.0.0.1", oneAddress],
+  ["config.ini rpc.listen_ip", "0.0.0.0", "10.0.0.1", oneAddress],
+  ["config.ini storage.pd_ssl_ca_path", "", undefined, tikv],
+  ["config.ini storage.pd_ssl_cert_path", "", undefined, tikv],
+  ["config.ini storage.pd_ssl_key_path", "", undefined, tikv],
+  ["config.ini storage.archive_ip", "127.0.0.1", undefined, archive],
+  ["config.ini storage.archive_port", "", undefined, archive],
+  ["config.ini log.max_log_file_size", "1024", "200", "the default of logs.maxFileSize, as in 2.9"],
+  ["config.genesis executor.is_auth_check", "false", "true", "any account could otherwise remove sealers"],
+  [
+    "nodes.json nodes",
+    "10.0.0.1:30300 10.0.0.2:30300",
+    "",
+    "a node dials only the nodes that joined before it",
+  ],
+];
+
+test.each<{ version: string; differences: readonly Difference[] }>([
+  {
+    version: "3.2.0",
+    differences: [
+      ...common,
+      ["config.genesis executor.auth_admin_account", "", "ADDRESS", "permission control needs a governor"],
+      [
+        "config.genesis executor.is_serial_execute",
+        "false",
+        "true",
+        "the default of the scripts of 3.2.7 and 3.7.3",
+      ],
+    ],
+  },
+  {
+    version: "3.7.3",
+    differences: [
+      ...common,
+      ["config.genesis consensus.epoch_sealer_num", "4", undefined, rpbft],
+      ["config.genesis consensus.epoch_block_num", "1000", undefined, rpbft],
+    ],
+  },
+])("the files of $version differ from those of build_chain.sh only as listed", ({ version, differences }) => {
+  const [theirs, ours] = [entriesOf(upstream[version]), entriesOf(ownFiles(version))];
+  const found = [...new Set([...theirs.keys(), ...ours.keys()])]
+    .filter((key) => theirs.get(key) !== ours.get(key))
+    .map((key) => [key, theirs.get(key), ours.get(key)]);
+  expect(found.sort()).toEqual(differences.map((difference) => difference.slice(0, 3)).sort());
+});
