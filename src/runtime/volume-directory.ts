@@ -19,7 +19,7 @@ export function volumeDirectory(volume: string): string {
 export function removeVolume(sudo: string): string {
   return [
     `at=$(${sudo}docker volume inspect --format ${directoryFormat} "$v" 2>/dev/null) || at=`,
-    `${sudo}docker volume rm -f "$v"`,
+    `${sudo}docker volume rm -f "$v" || exit`,
     `case $at in */"$v") ${sudo}rm -rf "$at" ;; esac`,
   ].join("; ");
 }

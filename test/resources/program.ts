@@ -68,7 +68,11 @@ const rsaKey = testRsaKey();
 const nameOf = (urn: string) => urn.split("::").at(-1) ?? urn;
 
 /** Returns the mock outputs of a created resource, limited to those that the program reads. */
-function mockOutputs(type: string, name: string, inputs: Record<string, unknown>): Record<string, unknown> {
+export function mockOutputs(
+  type: string,
+  name: string,
+  inputs: Record<string, unknown>,
+): Record<string, unknown> {
   switch (type) {
     case "tls:index/privateKey:PrivateKey":
       // The program issues certificates with this key, so it must be valid. All resources share one key.

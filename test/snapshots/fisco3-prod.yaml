@@ -13,9 +13,9 @@ command:local:Command:
   exchange1-quorum-check: a875d6172f70c81c
   fisco-formed: 5f1099e23e1c916c
   fisco-founding: a6bf2ed4ce62b96e
-  fisco-membership: 89bfb3845f1de7c3
+  fisco-membership: ef92781cdc4aa5dd
   fisco-ready: d45a9129647d920e
-  fisco-record: e04579201c603bb3
+  fisco-record: b2dc449249c1690c
   insurer0-in-sync: 75a92214bc40793d
   insurer0-quorum-check: 7b4e0ae253af21ed
   insurer1-in-sync: 888677916f02d6db

@@ -2,9 +2,9 @@ command:local:Command:
   a1-load-images: 71efef37a2095474
   fisco-formed: b2d27eaacb7c55ea
   fisco-founding: 87bbfbdc91247811
-  fisco-membership: 9878f3fd4f27e340
+  fisco-membership: 1e7a62aca11aaba0
   fisco-ready: 32bbc7548fe6ba6e
-  fisco-record: 0114bfc78d34d5c0
+  fisco-record: b6e91dd45edb872e
   images-push: 12f2bc11c7efa077
   images-registry-ready: 3b9075c1127bfefb
   network-teardown: 87d78b273c49462d

@@ -3,9 +3,9 @@ command:local:Command:
   fisco-console-ready: e69c99cf49d898e3
   fisco-formed: 69efa2ebcbc432d0
   fisco-founding: 04c3883155da384e
-  fisco-membership: 221841812c4d5083
+  fisco-membership: c4e853f3455e9762
   fisco-ready: b702293e4f9a5034
-  fisco-record: 6cf68998c1c50dbb
+  fisco-record: b203131c16b8db40
   images-push: 4de526eb47f3dbce
   images-registry-ready: fdc784f48a9f2650
   network-teardown: 8c3f584b58bf1b30

@@ -16,9 +16,9 @@ command:local:Command:
   fisco-console-ready: aef7c088394f7277
   fisco-formed: d6e99706473139ba
   fisco-founding: 4dc4345358230c40
-  fisco-membership: c9eedf87624a76ef
+  fisco-membership: 9caf170e13624279
   fisco-ready: e5b883a48cdcc77a
-  fisco-record: daa4e82598d09aae
+  fisco-record: 301e45988d7f2d12
   images-push: b1347f7981bcea3f
   images-registry-ready: aa2b7a7c229b68a3
   m1-wefe-files: 438c4df0a509f18c
@@ -28,7 +28,7 @@ command:local:Command:
   node1-in-sync: 05cf934b621b0f3e
   node1-quorum-check: 947672ebcf6042af
   preflight: 102dac9613084e20
-  revision: 3051383842b0587f
+  revision: e2283122794443c4
   revision-publish: a3900e093e46703c
   u1-load-images: a2ef508fccb45ed7
   u1-wefe-files: 146a2d423ee9049e

@@ -30,9 +30,9 @@ command:local:Command:
   fisco-console-ready: 987b1d7ff5e13834
   fisco-formed: a809633e963d7eae
   fisco-founding: e6766770c19df055
-  fisco-membership: 66848b82e87e8074
+  fisco-membership: c0742cee0ac1161e
   fisco-ready: ebec4d8047b94ce9
-  fisco-record: ee70fb33770261c3
+  fisco-record: def0fa56fd09c0aa
   gamma-clickhouse-ready: b241124579b011b4
   gamma-iam-portal-web-ready: 4deb391be4af1d70
   gamma-iam-web-ready: 371eb16697ca6dec
@@ -61,7 +61,7 @@ command:local:Command:
   node3-in-sync: 15b445d7a2f63bed
   node3-quorum-check: 03f6edc1e4c69dd8
   preflight: c8caa87725524301
-  revision: 90a14271aaeb48f3
+  revision: a50a24c83cf04e65
   revision-publish: 777d8dab348676d4
   u1-wefe-files: c865d77bbbcd31cc
   union-mongo-ready: 76e14b6b2ea078c1

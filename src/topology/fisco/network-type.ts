@@ -1,3 +1,4 @@
+import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { memberIdentity, type PlannedIdentity } from "../identities.js";
 import type { Plan } from "../model/plan.js";
 import type { NetworkText, NetworkType } from "../network-type.js";
@@ -9,7 +10,7 @@ import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
 import { fiscoChangeRule } from "./history.js";
 import { certificateIdIn, certificateName } from "./material.js";
 import { standingText } from "./membership.js";
-import { placementsOf } from "./placements.js";
+import { duplicateNodes, placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
 import { sealerRules } from "./quorum/sealer.js";
 import { isAir } from "./release.js";
@@ -48,6 +49,10 @@ export const fiscoNetworkType: NetworkType = {
   onKnownServers({ servers, fisco }) {
     if (!fisco) return {};
     const { console, ...rest } = fisco;
+    // The generic rules would report a duplicate name or port a second time.
+    const duplicates = duplicateNodes(fisco);
+    const unique = (nodes: FiscoSettings["agencies"][string]["nodes"]) =>
+      Object.fromEntries(Object.entries(nodes).filter(([, node]) => !duplicates.includes(node)));
     return {
       fisco: {
         ...rest,
@@ -55,7 +60,7 @@ export const fiscoNetworkType: NetworkType = {
         agencies: Object.fromEntries(
           Object.entries(fisco.agencies).map(([name, agency]) => [
             name,
-            { ...agency, nodes: placedOn(servers, agency.nodes) },
+            { ...agency, nodes: placedOn(servers, unique(agency.nodes)) },
           ]),
         ),
       },

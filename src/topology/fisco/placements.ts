@@ -1,6 +1,7 @@
 import type { Path } from "../../config/findings.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { byName } from "../names.js";
+import { repeated } from "../rules/rule.js";
 import { isAir } from "./release.js";
 import type { Standing } from "./types.js";
 
@@ -37,4 +38,16 @@ export function placementsOf(fisco: Pick<FiscoSettings, "version" | "agencies">)
 /** Lists a chain's sealers. */
 export function sealersOf(fisco: Pick<FiscoSettings, "version" | "agencies">): NodeOnServer[] {
   return placementsOf(fisco).filter(({ role }) => role === "sealer");
+}
+
+/** Returns the settings of the nodes that repeat a name, or a configured port on the same server. */
+export function duplicateNodes(
+  fisco: Pick<FiscoSettings, "version" | "agencies">,
+): NodeOnServer["settings"][] {
+  const claims = placementsOf(fisco).flatMap(({ name, settings }) => {
+    const { server, p2pPort, channelPort, rpcPort } = settings;
+    const ports = [p2pPort, channelPort, rpcPort].flatMap((port) => (port ? `${server} ${port}` : []));
+    return [name.toLowerCase(), ...ports].map((claim) => ({ claim, settings }));
+  });
+  return repeated(claims, ({ claim }) => claim).flatMap(([, ...others]) => others.map((one) => one.settings));
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
-import { observedChain } from "../testing/health.js";
+import { desiredOf, observedChain } from "../testing/health.js";
 import { type ChainHealth, evaluateChain } from "./evaluate.js";
 import { type FiscoNodeState, progressWindowSeconds } from "./readings.js";
 
@@ -197,7 +197,7 @@ describe("a node", () => {
     expect(health.tolerance).toEqual({ sealers: 4, weight: 4, mayFail: 1, needed: 3 });
     expect([health.state, health.working]).toEqual(["degraded", 4]);
     expect(health.nodes.node4?.problems).toEqual([
-      "has the role free, but the stack file specifies sealer; run pulumi up, or see ./consortium drift",
+      "has the role free, but the stack file specifies sealer; run pulumi up if you changed the file, or else ./consortium drift",
     ]);
   });
 
@@ -228,11 +228,7 @@ test.each([
 describe("a 3.x chain", () => {
   /** Evaluates a chain whose stack file declares the roles and weights in `declared`. */
   function evaluateAir(words: string, declared = words, version = "3.2.0") {
-    const nodes = declared.split(" ").map((word, index) => ({
-      ...{ name: String(index + 1), id: String(index + 1), weight: Number.parseInt(word, 10) || 0 },
-      role: ({ o: "observer", f: "free" } as const)[word.charAt(0)] ?? ("sealer" as const),
-    }));
-    return evaluateChain({ version, nodes }, observedChain(words));
+    return evaluateChain({ version, nodes: desiredOf(declared) }, observedChain(words));
   }
 
   test.each([

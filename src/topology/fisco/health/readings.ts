@@ -22,6 +22,8 @@ export interface FiscoNodeState extends ChainMembers {
   readonly viewChange?: "none" | "idle" | "blocking";
   /** IDs of the connected nodes. */
   readonly peers: readonly string[];
+  /** 3.x: also includes the connected nodes that do not synchronise with this one, as applies to a free node. */
+  readonly gatewayPeers?: readonly string[];
   /** Hash of the genesis block. Absent for a free 2.9 node, which reports nothing about its ledger. */
   readonly genesisHash?: string;
 }

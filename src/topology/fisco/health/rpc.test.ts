@@ -179,6 +179,7 @@ describe("a 3.x node", () => {
     expect(await nodeWith({}, requests).state()).toEqual({
       ...{ nodeId: id, version: "3.2.0", group: "group0", height: 8, view: 4, viewChange: "none" },
       ...{ sealers: { [id]: 3 }, observers: [other], peers: [other], genesisHash: hash },
+      gatewayPeers: [id, other, third],
     });
     expect(requests).toContain('{"jsonrpc":"2.0","method":"getSyncStatus","params":["group0",""],"id":1}');
   });
@@ -193,11 +194,6 @@ describe("a 3.x node", () => {
       getPendingTxSize: reply(row.pending),
     };
     expect((await nodeWith(changes).state()).viewChange).toBe(row.viewChange);
-  });
-
-  test("that is free reports the peers of its gateway, because it synchronises with none", async () => {
-    const free = nodeWith({ getSyncStatus: sync({ nodeID: third, peers: [] }) });
-    expect((await free.state()).peers).toEqual([id, other, third]);
   });
 
   const listing = (nodeID: string, weight: unknown) => consensus({ consensusNodeList: [{ nodeID, weight }] });

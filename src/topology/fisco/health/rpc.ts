@@ -175,13 +175,13 @@ export function rpcAir(transport: Transport): NodeRpc {
   return {
     async state() {
       const { groupID, nodeList } = await group();
-      const [consensus, sync, observers] = await Promise.all([
+      const [consensus, sync, observers, gatewayPeers] = await Promise.all([
         query("getConsensusStatus", consensusStatus),
         query("getSyncStatus", syncStatus),
         query("getObserverList", nodeIds),
+        query("getGroupPeers", nodeIds),
       ]);
       const sealers = Object.fromEntries(consensus.consensusNodeList.map((one) => [one.nodeID, one.weight]));
-      const registered = sync.nodeID in sealers || observers.includes(sync.nodeID);
       const blocking = consensus.timeout && (await query("getPendingTxSize", count)) > 0;
       return {
         nodeId: sync.nodeID,
@@ -192,8 +192,9 @@ export function rpcAir(transport: Transport): NodeRpc {
         viewChange: blocking ? "blocking" : consensus.timeout ? "idle" : "none",
         sealers,
         observers,
-        // Only the sync peers exclude nodes with another genesis block, but a free node does not maintain them.
-        peers: registered ? sync.peers.map(({ nodeID }) => nodeID) : await query("getGroupPeers", nodeIds),
+        // Only the sync peers exclude nodes with another genesis block.
+        peers: sync.peers.map(({ nodeID }) => nodeID),
+        gatewayPeers,
         genesisHash: sync.genesisHash,
       };
     },

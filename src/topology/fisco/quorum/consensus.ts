@@ -121,11 +121,12 @@ export function hasQuorum({ active, chain, tolerance }: Consensus): boolean {
 
 /** Returns the highest state among those with the most common genesis block. The others belong to another chain. */
 function newestOf(states: readonly FiscoNodeState[]): FiscoNodeState | undefined {
-  const withLedger = states.filter(({ genesisHash }) => genesisHash !== undefined);
-  const [majority = []] = [...groupedBy(withLedger, ({ genesisHash }) => genesisHash ?? "").values()].sort(
-    (a, b) => b.length - a.length,
-  );
-  return majority.toSorted((a, b) => b.height - a.height)[0];
+  // The sort is stable, so the longer chain wins a tie.
+  const withLedger = states
+    .filter(({ genesisHash }) => genesisHash !== undefined)
+    .sort((a, b) => b.height - a.height);
+  const chains = [...groupedBy(withLedger, ({ genesisHash }) => genesisHash ?? "").values()];
+  return chains.sort((a, b) => b.length - a.length)[0]?.[0];
 }
 
 /** Abbreviates a node ID or hash. */

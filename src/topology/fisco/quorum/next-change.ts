@@ -1,5 +1,7 @@
 import { whyDown } from "../../quorum/health.js";
 import type { Quorum, UnmetCondition } from "../../quorum/rules.js";
+import { groupedBy } from "../../services-on.js";
+import type { ChainMembers } from "../health/readings.js";
 import {
   type Change,
   type DesiredMember,
@@ -8,7 +10,14 @@ import {
   quorumObstacle,
   standingOf,
 } from "../membership.js";
-import { type Consensus, consensusOf, hasQuorum, maxBlockLag, type SealerHealth } from "./consensus.js";
+import {
+  type Consensus,
+  consensusOf,
+  hasQuorum,
+  maxBlockLag,
+  type RespondingNode,
+  type SealerHealth,
+} from "./consensus.js";
 import { unconnectedSealers } from "./sealer.js";
 
 /** The next membership change, or the conditions that it waits for. Both are absent when the membership is as desired. */
@@ -50,9 +59,10 @@ export function nextChange(
         (id) => JSON.stringify(standingOf(state, id)) !== JSON.stringify(standingOf(newest, id)),
       ),
   );
-  if (differing.length > 0)
+  const opposing = differing.length > 0 ? differing : outnumbering(newest, responding);
+  if (opposing.length > 0)
     return {
-      unmet: differing.map(({ name }) => ({ member: name, condition: "reports another membership" })),
+      unmet: opposing.map(({ name }) => ({ member: name, condition: "reports another membership" })),
     };
   if (!change) return { unmet: [] };
   // Only this change must be possible now. A node for a later one may still be starting.
@@ -66,6 +76,23 @@ export function nextChange(
       b.state.height - a.state.height,
   );
   return sender ? { unmet: [], change, sender: sender.name } : blocked("no sealer of this stack is active");
+}
+
+/**
+ * Returns the sealers that agree on another list of sealers, if they outnumber those that report the newest list. One
+ * node could otherwise claim a higher block in which the others are not sealers, and obtain signed demotions for them.
+ */
+function outnumbering(
+  newest: ChainMembers,
+  responding: readonly RespondingNode[],
+): readonly RespondingNode[] {
+  const listOf = ({ sealers }: ChainMembers) => JSON.stringify(Object.entries(sealers).sort());
+  const byList = groupedBy(
+    responding.filter(({ state }) => state.nodeId in state.sealers),
+    ({ state }) => listOf(state),
+  );
+  const agreeing = byList.get(listOf(newest))?.length ?? 0;
+  return [...byList.values()].find(({ length }) => length > agreeing) ?? [];
 }
 
 /** Applies the checks of the Java SDK for a node that joins or is promoted. The chain itself does not make them. */
@@ -116,10 +143,8 @@ export function simulateChanges(
   // On a halted chain, the responding sealers are idle only until enough others have started.
   const waits = ({ name }: DesiredMember) =>
     responding.some((one) => one.name === name && (one.role !== "sealer" || halted));
-  const live = new Set([
-    ...active,
-    ...desired.filter((one) => starts(one) || waits(one)).map(({ id }) => id),
-  ]);
+  const running = new Set([...active, ...desired.filter(waits).map(({ id }) => id)]);
+  const live = new Set([...running, ...desired.filter(starts).map(({ id }) => id)]);
   const mover = desired.find(({ name, id }) => name === moving && id in newest.sealers);
   const leaving =
     mover && !halted && tolerance.sealers > 1
@@ -131,12 +156,14 @@ export function simulateChanges(
     observers: [...newest.observers, ...leaving.map(({ id }) => id)],
   };
   const changes = [...leaving, ...planChanges(afterLeaving, desired, live)];
+  // A node moves before any other is started.
+  const immobile = quorumObstacle(newest, leaving, running);
   const inactive = desired.filter(
-    ({ id, role }) => !live.has(id) && (id in newest.sealers || role !== "free"),
+    ({ id, role }) => !(immobile ? running : live).has(id) && (id in newest.sealers || role !== "free"),
   );
   return {
     changes,
-    obstacle: quorumObstacle(newest, changes, live),
+    obstacle: immobile ?? quorumObstacle(newest, changes, live),
     inactive: inactive.map(({ name }) => name),
   };
 }

@@ -123,11 +123,14 @@ export function isStalled({ name, role }: RespondingNode, { members }: SealerHea
 }
 
 /** Returns the responding sealers that a node is not connected to. */
-export function unconnectedSealers({ name, state }: RespondingNode, { responding }: Consensus): string[] {
+export function unconnectedSealers(
+  { name, role, state }: RespondingNode,
+  { responding }: Consensus,
+): string[] {
+  // A node cannot tell that it is free, because it does not receive the block that removes it.
+  const peers = role === "free" ? (state.gatewayPeers ?? state.peers) : state.peers;
   return responding
-    .filter(
-      (other) => other.role === "sealer" && other.name !== name && !state.peers.includes(other.state.nodeId),
-    )
+    .filter((other) => other.role === "sealer" && other.name !== name && !peers.includes(other.state.nodeId))
     .map((other) => other.name);
 }
 

@@ -157,7 +157,7 @@ export const logLevel: Rule<FiscoStack> = {
 };
 
 /** Without permission control, every holder of an SDK certificate can change the chain. */
-export const permissionControl: Rule<FiscoStack> = {
+const permissionControl: Rule<FiscoStack> = {
   id: "fisco-permission-control",
   severity: "warning",
   holds: "outside the trial tier, a 3.x chain should have permission control",

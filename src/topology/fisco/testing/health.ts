@@ -1,4 +1,5 @@
-import type { FiscoNodeState } from "../health/readings.js";
+import type { ChainMembers, FiscoNodeState } from "../health/readings.js";
+import type { DesiredMember } from "../membership.js";
 import type { SealerHealth, SealerResponse } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
 
@@ -24,9 +25,8 @@ export function observedChain(words: string, options: Observed = {}): SealerHeal
   const { version = "3.2.0", height = 20, seconds = 60, but = {} } = options;
   const nodes = words.split(" ").flatMap((word, index) => {
     if (word === "") return [];
-    const [, standing, fault = "-"] = /^(\d+|o|f)([iabgszxu])?$/.exec(word) ?? [];
-    if (standing === undefined) throw new Error(`no such node: ${word}`);
-    return { id: String(index + 1), standing, fault };
+    if (!/^(\d+|o|f)[iabgszxu]?$/.test(word)) throw new Error(`no such node: ${word}`);
+    return { id: String(index + 1), fault: /[iabgszxu]$/.exec(word)?.[0] ?? "-" };
   });
   const connected = nodes.filter(({ fault }) => "-ibz".includes(fault)).map(({ id }) => id);
   const responseOf = ({ id, fault }: (typeof nodes)[number]): SealerResponse => {
@@ -41,10 +41,7 @@ export function observedChain(words: string, options: Observed = {}): SealerHeal
       ...(air ? { viewChange: fault === "i" ? "blocking" : "none" } : {}),
       height: fault === "b" ? height - 11 : height,
       genesisHash: (fault === "g" ? "b" : "a").repeat(64),
-      sealers: Object.fromEntries(
-        nodes.flatMap((one) => (Number(one.standing) > 0 ? [[one.id, Number(one.standing)]] : [])),
-      ),
-      observers: nodes.filter(({ standing }) => standing === "o").map((one) => one.id),
+      ...chainOf(words),
       peers: connected.includes(id) ? connected.filter((other) => other !== id) : [],
       ...but.all,
       ...but[id],
@@ -53,4 +50,28 @@ export function observedChain(words: string, options: Observed = {}): SealerHeal
     return { container, heights: { "group 1": last.height }, readings: { first, last, seconds } };
   };
   return { rules: sealerRules, members: Object.fromEntries(nodes.map((one) => [one.id, responseOf(one)])) };
+}
+
+/** Returns the roles and weights in the words of {@link observedChain}. */
+export function desiredOf(words: string): DesiredMember[] {
+  return words.split(" ").map((word, index) => ({
+    name: String(index + 1),
+    id: String(index + 1),
+    role: ({ o: "observer", f: "free" } as const)[word.charAt(0)] ?? "sealer",
+    weight: Number.parseInt(word, 10) || 0,
+  }));
+}
+
+/** Returns the sealers and observers in the words of {@link observedChain}. */
+export function chainOf(words: string): ChainMembers {
+  const withRole = (role: string) => desiredOf(words).filter((one) => one.role === role);
+  return {
+    sealers: Object.fromEntries(withRole("sealer").map(({ id, weight }) => [id, weight])),
+    observers: withRole("observer").map(({ id }) => id),
+  };
+}
+
+/** Returns the quorum of all nodes that were probed. */
+export function membersOf({ members }: SealerHealth) {
+  return { members: Object.keys(members).map((name) => ({ name })) };
 }

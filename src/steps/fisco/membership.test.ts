@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import { observer } from "../../topology/fisco/membership.js";
+import { refuseFailure } from "./membership.js";
+
+const change = {
+  name: "node4",
+  id: "ab".repeat(64),
+  from: { role: "sealer", weight: 1 },
+  to: observer,
+} as const;
+const word = (value: number) => `0x${BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, "0")}`;
+const revert = (text: string) =>
+  `0x08c379a0${word(32).slice(2)}${word(text.length).slice(2)}${Buffer.from(text).toString("hex").padEnd(64, "0")}`;
+
+// With permission control, the output is the ID of the proposal, and an event has the result. As on a 3.2.0 node.
+test.each([
+  { permissionControl: false, output: word(0) },
+  // 2.9 returns the number of changed rows.
+  { permissionControl: undefined, output: word(1) },
+  { permissionControl: true, output: word(4), events: [word(0)] },
+  {
+    permissionControl: false,
+    output: word(-50_000),
+    says: "is not permitted to change the membership (-50000)",
+  },
+  { permissionControl: false, output: word(-51_103), says: "the chain rejected it (-51103)" },
+  {
+    permissionControl: true,
+    output: word(1),
+    events: [word(-51_101)],
+    says: "the last sealer cannot be removed (-51101)",
+  },
+  { permissionControl: true, output: word(7), says: "proposal 7 needs the votes of other governors" },
+  {
+    permissionControl: true,
+    status: 16,
+    output: revert("you must be governor"),
+    says: "status 16 (you must be governor).",
+  },
+  { permissionControl: false, status: 12, output: "0x", says: "the transaction failed with status 12." },
+])(
+  "receipt %# with permissionControl $permissionControl fails with: $says",
+  ({ permissionControl, status = 0, output, events = [], says }) => {
+    const check = () => refuseFailure(change, { block: 9, status, output, events }, { permissionControl });
+    if (says === undefined) return expect(check).not.toThrow();
+    expect(check).toThrow(says);
+    expect(check).toThrow(/^"node4: sealer → observer" was not applied: .* Node ID: (ab){64}\nNext: /);
+  },
+);
