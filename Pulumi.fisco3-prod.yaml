@@ -5,7 +5,7 @@
 #   ./consortium validate Pulumi.fisco3-prod.yaml
 # All keys, defaults and allowed values: docs/reference/configuration.md.
 config:
-  # Each node gets 8 CPUs, 32 GiB RAM and 500 GiB of disk space. The server's system needs additional capacity.
+  # Each node gets 8 CPUs, 28 GiB RAM and 500 GiB of disk space. The server's system needs additional capacity.
   consortium:tier: production
   # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
   consortium:data: keep
@@ -18,56 +18,56 @@ config:
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampa1A
       zone: a
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
     a2:
       address: 198.51.100.42
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampa2A
       zone: a
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
     b1:
       address: 198.51.100.43
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampb1A
       zone: b
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
     b2:
       address: 198.51.100.44
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampb2A
       zone: b
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
     c1:
       address: 198.51.100.45
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampc1A
       zone: c
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
     c2:
       address: 198.51.100.46
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampc2A
       zone: c
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
     d1:
       address: 198.51.100.47
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampd1A
       zone: d
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
     d2:
       address: 198.51.100.48
       hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampd2A
       zone: d
       cpus: 8
-      memory: 48GiB
+      memory: 32GiB
       disk: 600GiB
 
   # (*) The node's image, pinned by digest. The registry and the digest are placeholders.

@@ -7,11 +7,11 @@ arch: amd64
 zone: d
 has:
   cpus: 8
-  memory: 48GiB
+  memory: 32GiB
   disk: 600GiB
 servicesNeed:
   cpus: 8
-  memory: 32GiB
+  memory: 28GiB
   disk: 500GiB
 services:
   auditor0:
@@ -24,7 +24,7 @@ services:
     stopAfter: 60s
     limits:
       cpus: 8
-      memory: 32GiB
+      memory: 28GiB
       openFiles: 100000
     ports:
       p2p: 198.51.100.47:30300 private

@@ -46,9 +46,10 @@ export const fiscoTiers = {
     },
     "fisco-air-node": {
       cpus: 4,
-      memoryMiB: 8 * GiB,
+      memoryMiB: 6 * GiB,
       diskMiB: 100 * GiB,
-      source: "FISCO BCOS 3.x hardware_requirements.md: the minimum for a node; disk is an estimate",
+      source:
+        "FISCO BCOS 3.x hardware_requirements.md: fits the minimum server of 4 cores and 8 GB; disk is an estimate",
     },
     "fisco-console": smallConsole,
   },
@@ -62,9 +63,10 @@ export const fiscoTiers = {
     },
     "fisco-air-node": {
       cpus: 8,
-      memoryMiB: 32 * GiB,
+      memoryMiB: 28 * GiB,
       diskMiB: 500 * GiB,
-      source: "FISCO BCOS 3.x hardware_requirements.md: the recommendation for a node; disk is an estimate",
+      source:
+        "FISCO BCOS 3.x hardware_requirements.md: fits the recommended server of 8 cores and 32 GB; disk is an estimate",
     },
     "fisco-console": { ...smallConsole, cpus: 0.5, memoryMiB: 1 * GiB },
   },

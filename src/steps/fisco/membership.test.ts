@@ -30,6 +30,8 @@ test.each([
     events: [word(-51_101)],
     says: "the last sealer cannot be removed (-51101)",
   },
+  // Setting the weight of an observer yields a revert reason instead of a code.
+  { permissionControl: true, output: word(5), events: [revert("no")], says: "the chain rejected it" },
   { permissionControl: true, output: word(7), says: "proposal 7 needs the votes of other governors" },
   {
     permissionControl: true,
@@ -41,7 +43,12 @@ test.each([
 ])(
   "receipt %# with permissionControl $permissionControl fails with: $says",
   ({ permissionControl, status = 0, output, events = [], says }) => {
-    const check = () => refuseFailure(change, { block: 9, status, output, events }, { permissionControl });
+    const check = () =>
+      refuseFailure(
+        change,
+        { block: 9, status, output, events },
+        { permissionControl, version: permissionControl === undefined ? "2.9.1" : "3.2.0" },
+      );
     if (says === undefined) return expect(check).not.toThrow();
     expect(check).toThrow(says);
     expect(check).toThrow(/^"node4: sealer → observer" was not applied: .* Node ID: (ab){64}\nNext: /);

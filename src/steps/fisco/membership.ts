@@ -8,6 +8,7 @@ import { chainKey } from "../../topology/fisco/keys.js";
 import { type Change, changeText, type DesiredMember } from "../../topology/fisco/membership.js";
 import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { nextChange, simulateChanges } from "../../topology/fisco/quorum/next-change.js";
+import { isAir } from "../../topology/fisco/release.js";
 import { type ChainIdentity, membershipCall } from "../../topology/fisco/transactions.js";
 import { isBroken } from "../../topology/quorum/health.js";
 import { createUpLease, requireLease, withLease } from "../gates/lease.js";
@@ -168,7 +169,7 @@ const codes: Readonly<Record<string, string>> = {
 export function refuseFailure(
   change: Change,
   { status, output, events }: Receipt,
-  { permissionControl }: Pick<ChainIdentity, "permissionControl">,
+  chain: Pick<ChainIdentity, "version" | "permissionControl">,
 ): void {
   const fail = (reason: string, next = "apply the change in the console, then run pulumi up again") => {
     throw new Error(
@@ -182,12 +183,14 @@ export function refuseFailure(
     fail(`the transaction failed with status ${status}${reason === "" ? "" : ` (${reason})`}`);
   }
   // The committee contract reports the result in an event, once the proposal has enough votes.
-  const result = permissionControl ? events.at(-1) : output;
+  const result = chain.permissionControl ? events.at(-1) : output;
   if (result === undefined)
     fail(
       `proposal ${word(output)} needs the votes of other governors`,
       "ask them to run voteProposal in the console, then run pulumi up again",
     );
   const code = word(result ?? "");
-  if (code < 0) fail(`${codes[String(code)] ?? "the chain rejected it"} (${code})`);
+  // 2.9 returns the number of changed rows.
+  if (isAir(chain) ? code !== 0n : code < 0)
+    fail(`${codes[String(code)] ?? "the chain rejected it"} (${code})`);
 }

@@ -100,7 +100,7 @@ export function signTransaction(
   return (isAir(chain) ? signTars : signRlp)(chain, transaction, key);
 }
 
-/** Gas price and limit, as in the Java SDK 2.9. A node applies the chain's own gas limit instead. */
+/** Gas price and limit. A 2.9 node charges no gas and applies the chain's own limit. */
 const gas = 30_000_000_000n;
 
 /** Signs a 2.9 transaction (FISCO-BCOS libethcore/Transaction.cpp: encodeRC2). */

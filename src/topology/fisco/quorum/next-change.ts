@@ -68,7 +68,7 @@ export function nextChange(
   // Only this change must be possible now. A node for a later one may still be starting.
   const obstacle = quorumObstacle(newest, [change], live);
   if (obstacle !== undefined) return blocked(obstacle);
-  const condition = whyNotReady(change, consensus);
+  const condition = whyNotReady(change, consensus, height);
   if (condition !== undefined) return { unmet: [{ member: change.name, condition }] };
   const [sender] = sealers.toSorted(
     (a, b) =>
@@ -96,15 +96,20 @@ function outnumbering(
 }
 
 /** Applies the checks of the Java SDK for a node that joins or is promoted. The chain itself does not make them. */
-function whyNotReady({ name, id, from, to }: Change, consensus: Consensus): string | undefined {
+function whyNotReady(
+  { name, id, from, to }: Change,
+  consensus: Consensus,
+  height: number,
+): string | undefined {
   const node = consensus.responding.find(({ state }) => state.nodeId === id);
   if (from.role === "sealer" || to.role === "free" || !node) return undefined;
   const unconnected = unconnectedSealers(node, consensus).filter((other) => !consensus.idle.has(other));
   const highest = consensus.newest?.height ?? 0;
   if (consensus.idle.has(name)) return consensus.idle.get(name);
   if (unconnected.length > 0) return `is not connected to ${unconnected.join(", ")}`;
-  // A node that does not list itself as an observer has not synchronised the block that added it.
-  const behind = highest - node.state.height > maxBlockLag || !node.state.observers.includes(id);
+  // The node must have the block that added it. A removed observer still lists itself, so its list is not enough.
+  const behind =
+    node.state.height < Math.max(height, highest - maxBlockLag) || !node.state.observers.includes(id);
   return to.role === "sealer" && behind
     ? `is catching up: height ${node.state.height} of ${highest}`
     : undefined;
