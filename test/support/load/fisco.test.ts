@@ -54,3 +54,9 @@ test.each([
 ])("all nodes must have the same newest block: $result", async ({ other, result }) => {
   expect(await requireOneChain([node("a", 5, "aa"), other], 0).then(String, String)).toBe(result);
 });
+
+test("a node that is still synchronising is awaited beyond the deadline", async () => {
+  const heights = [3, 4, 5];
+  const late = { ...node("b", 0, "aa"), state: async () => ({ height: heights.shift() }) as FiscoNodeState };
+  expect(await requireOneChain([node("a", 5, "aa"), late], 0)).toBe(5);
+});

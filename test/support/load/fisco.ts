@@ -1,3 +1,4 @@
+import { setTimeout as pause } from "node:timers/promises";
 import { keccak_256 } from "@noble/hashes/sha3.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
@@ -18,6 +19,9 @@ export interface FiscoClientSettings {
 /** The agencies that run an application. Two applications send 5 transactions a second. */
 const agencies = ["bank", "insurer"] as const;
 
+/** A node that is synchronising stores a block at least this often. */
+const syncMs = 2000;
+
 /** Connects to all sealers and observers as an agency, starting with its own. */
 export function connectToChain(
   { plan, sdks }: FiscoClientSettings,
@@ -32,7 +36,8 @@ export function connectToChain(
 }
 
 /**
- * Waits until all nodes have the newest block of any of them.
+ * Waits until all nodes have the newest block of any of them. The deadline does not apply while a node is
+ * synchronising, because a new node needs longer the longer the chain is.
  * @returns that block's number
  * @throws Error if a node lacks it at the deadline, or if its hash differs. The hash also covers all earlier blocks
  */
@@ -50,7 +55,11 @@ export async function requireOneChain(
     );
   const block = Math.max(...(await query(async (node) => (await node.state()).height)));
   const hashes = await query(async (node) => {
-    const { height } = await node.state();
+    let { height } = await node.state();
+    for (let before = -1; before < height && height < block; ) {
+      await pause(syncMs);
+      [before, height] = [height, (await node.state()).height];
+    }
     if (height < block) throw new Error(`is at block ${height} of ${block}`);
     return node.blockHash(block);
   });
