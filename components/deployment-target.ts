@@ -66,8 +66,8 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   readonly startCheck?: StepArgs | undefined;
   /** Returns a step that runs in a hook before a member's quorum check. */
   readonly beforeStop?: ((member: string) => StepArgs) | undefined;
-  /** Members whose volumes are replaced in this run. The old volumes are retained. Docker only. Default: none. */
-  readonly moving?: readonly string[];
+  /** The previous server of each member that gets new volumes in this run. The old ones are retained. Docker only. */
+  readonly movedFrom?: Readonly<Record<string, string | undefined>>;
   /** Sidecars, which the quorum creates and updates together with their members. Default: none. */
   readonly sidecars?: readonly PlannedSidecar[];
 }

@@ -161,7 +161,7 @@ export class DockerTarget implements DeploymentTarget {
   /** Describes quorum members as containers. */
   #members(options: QuorumOptions): DescribeMember {
     const { network } = this;
-    const { material, sidecars = [], moving = [] } = options;
+    const { material, sidecars = [], movedFrom = {} } = options;
     return (service, parent, hooks) => {
       const server = this.server(service.server);
       const own = sidecars
@@ -177,7 +177,7 @@ export class DockerTarget implements DeploymentTarget {
       const volumes = dataVolumes(service, network, server, {
         parent,
         protect: this.#keep,
-        moving: moving.includes(service.name),
+        movedFrom: Object.hasOwn(movedFrom, service.name) ? movedFrom[service.name] : undefined,
         hooks,
         dependsOn: [this.end],
       });

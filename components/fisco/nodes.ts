@@ -105,7 +105,7 @@ export function chainNodes(
     material,
     parent,
     after: [recorded],
-    moving: moving ? [moving.name] : [],
+    movedFrom: moving ? { [moving.name]: applied.get(moving.name)?.server.name } : {},
     startCheck: {
       step: "fisco-prepare",
       spec: {

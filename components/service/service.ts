@@ -55,17 +55,18 @@ function requireMaterial(material: Material, name: string, user: string): pulumi
 /**
  * Creates a service's data volumes, which are retained when their resources are deleted. Removing a service from the
  * configuration or replacing a resource keeps the data. Only an explicit teardown or purge deletes it.
- * @param opts with `moving`, the volumes are replaced by volumes on the service's new server or disk
+ * @param opts with `movedFrom`, the service's previous server, the volumes are replaced by volumes on the service's new server or disk
  */
 export function dataVolumes(
   service: PlannedService,
   network: NetworkIdentity,
   { provider }: Server,
   {
-    moving,
+    movedFrom,
     ...opts
-  }: pulumi.CustomResourceOptions & { readonly protect: boolean; readonly moving?: boolean },
+  }: pulumi.CustomResourceOptions & { readonly protect: boolean; readonly movedFrom?: string | undefined },
 ): docker.Volume[] {
+  const changesServer = movedFrom !== undefined && movedFrom !== service.server;
   return service.volumes.map(({ name, frozen, directory, resource = name }) => {
     const settings = Object.entries(frozen).map(([key, value]) => ({
       label: `consortium.frozen.${key}`,
@@ -81,7 +82,7 @@ export function dataVolumes(
           ...settings,
           ...labels(network, service),
           // A new provider does not cause a replacement, but a new label does.
-          ...(moving ? [{ label: labelKey.server, value: service.server }] : []),
+          ...(changesServer ? [{ label: labelKey.server, value: service.server }] : []),
         ],
       },
       // Docker cannot change a volume's labels. The preflight and the genesis record detect changes to `frozen` values.
@@ -90,7 +91,8 @@ export function dataVolumes(
         provider,
         retainOnDelete: true,
         // The engine does not replace a protected resource.
-        ...(moving ? { protect: false } : { ignoreChanges: ["labels"] }),
+        ...(movedFrom === undefined ? {} : { protect: false }),
+        ...(changesServer ? {} : { ignoreChanges: ["labels"] }),
       },
     );
   });

@@ -64,7 +64,17 @@ export function nextChange(
     return {
       unmet: opposing.map(({ name }) => ({ member: name, condition: "reports another membership" })),
     };
-  if (!change) return { unmet: [] };
+  // An observer that is behind would give applications stale data, so it is complete only when it has caught up.
+  if (!change)
+    return {
+      unmet: responding
+        .filter(({ role, state }) => role === "observer" && newest.height - state.height > maxBlockLag)
+        .filter(({ name }) => desired.some((one) => one.name === name && !one.settled))
+        .map(({ name, state }) => ({
+          member: name,
+          condition: `is catching up: height ${state.height} of ${newest.height}`,
+        })),
+    };
   // Only this change must be possible now. A node for a later one may still be starting.
   const obstacle = quorumObstacle(newest, [change], live);
   if (obstacle !== undefined) return blocked(obstacle);
