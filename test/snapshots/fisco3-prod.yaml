@@ -11,17 +11,17 @@ command:local:Command:
   exchange0-quorum-check: 6d79970f121e2d6f
   exchange1-in-sync: e07bcdb442679abe
   exchange1-quorum-check: a875d6172f70c81c
-  fisco-formed: 5f1099e23e1c916c
+  fisco-formed: 1699d810b56887bf
   fisco-founding: a6bf2ed4ce62b96e
   fisco-membership: ef92781cdc4aa5dd
-  fisco-ready: d45a9129647d920e
+  fisco-ready: 233377a3d330a5d0
   fisco-record: b2dc449249c1690c
   insurer0-in-sync: 75a92214bc40793d
   insurer0-quorum-check: 7b4e0ae253af21ed
   insurer1-in-sync: 888677916f02d6db
   insurer1-quorum-check: 348ee11582ed0668
   network-teardown: 07aa59142056c600
-  preflight: 87596201680a9ff2
+  preflight: c4ee5e3439cabdf5
   revision: 2d017f38087a628c
   revision-publish: e0c2db940fbffdee
 command:remote:Command:
@@ -34,14 +34,14 @@ command:remote:Command:
   d1-prepare: a4b4654e13715025
   d2-prepare: 7deab3d376313306
 docker:index/container:Container:
-  fisco3-prod-auditor0: 0f7f036d74a52747 spec 5ab6cc75530089c2
-  fisco3-prod-auditor1: 787120aee83f248b spec 4bf28670ebd96fe0
-  fisco3-prod-bank0: 40e54206c5e1d086 spec f6b83efb954f9175
-  fisco3-prod-bank1: a33dfcfab7148aa8 spec e2a0bd552e181866
-  fisco3-prod-exchange0: fce7a3a8123f2c8d spec 2184d27599a16850
-  fisco3-prod-exchange1: e5acfbd4832b3d23 spec bc6d128b3d34608e
-  fisco3-prod-insurer0: 72d2beea79aa1876 spec 528c4e0d26dc5352
-  fisco3-prod-insurer1: 12f40c9c4d5d1f0c spec bff86aa90aa5efec
+  fisco3-prod-auditor0: 259d07e6ebe4cdd2 spec 225ff4f754c895c5
+  fisco3-prod-auditor1: 6c4ddfaacf95a0a6 spec f74fd7489161f13c
+  fisco3-prod-bank0: c6a781c83a548b75 spec 403a1103e61cecd1
+  fisco3-prod-bank1: 4cbd5648a4038ddf spec 5298a643373b203e
+  fisco3-prod-exchange0: 7ab7f4a5f5162c65 spec 3c396b64986b350b
+  fisco3-prod-exchange1: 866dd3207b4aeaa0 spec ff3f1488ab2d0766
+  fisco3-prod-insurer0: 5546edb785142b87 spec c4988bf047475041
+  fisco3-prod-insurer1: 5e79d2f3bae08ed7 spec f30040afafac5d93
 docker:index/remoteImage:RemoteImage:
   fiscobcos-821e6d3d-on-a1: 6ce38e2a23516033
   fiscobcos-821e6d3d-on-a2: 6ce38e2a23516033

@@ -79,7 +79,7 @@ export function hashCall(chain: ChainIdentity, text: string): Call {
 }
 
 /** Encodes a call in the Solidity ABI. The first argument is a string or bytes; the rest are integers or booleans. */
-export function encodeCall(signature: string, first: string, ...rest: readonly number[]): Uint8Array {
+function encodeCall(signature: string, first: string, ...rest: readonly number[]): Uint8Array {
   const content = Buffer.from(first);
   const words = [32 * (1 + rest.length), ...rest, content.length].map((value) => bigEndian(value, 32));
   const padding = Buffer.alloc((32 - (content.length % 32)) % 32);

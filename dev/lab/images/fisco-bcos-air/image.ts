@@ -52,5 +52,6 @@ const archive = process.env.CONSORTIUM_FISCO3_IMAGE;
 
 /** The stub, or the image in the archive that `CONSORTIUM_FISCO3_IMAGE` names. See README.md in this directory. */
 export const fiscoBcosAir: LabImage | SavedImage = archive
-  ? { name, version, inputs: [resolve(archive)], archive: resolve(archive) }
+  ? // The archive may hold any version, so its tag names none.
+    { name, version: "saved", inputs: [resolve(archive)], archive: resolve(archive) }
   : stub;
