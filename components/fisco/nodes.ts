@@ -111,6 +111,7 @@ export function chainNodes(
       spec: {
         chain: { version, chainId, groupId, sdkCertificate, nodes },
         membership: forHook(spec),
+        previousVersion: completed?.version,
         directories: Object.fromEntries(
           quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),
         ),

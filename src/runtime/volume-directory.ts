@@ -6,6 +6,9 @@ import { quote } from "./ssh/quote.js";
  */
 export const directoryFormat = `'{{or (index .Options "device") .Mountpoint}}'`;
 
+/** The file that marks a volume whose data is being copied. Such a volume counts as empty. */
+export const incompleteMarker = ".consortium-incomplete";
+
 /** Returns a shell command that prints the directory of a volume's data. It fails if the volume does not exist. */
 export function volumeDirectory(volume: string): string {
   return `docker volume inspect --format ${directoryFormat} ${quote(volume)}`;

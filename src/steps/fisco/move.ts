@@ -7,7 +7,7 @@ import { poll } from "../../runtime/poll.js";
 import { asRoot, outputOf } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import { volumeDirectory } from "../../runtime/volume-directory.js";
+import { incompleteMarker as marker, volumeDirectory } from "../../runtime/volume-directory.js";
 import { observer, standingOf } from "../../topology/fisco/membership.js";
 import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
 import type { FiscoNode } from "../../topology/fisco/types.js";
@@ -31,12 +31,10 @@ export interface Move {
   readonly method: FiscoNode["onMove"];
 }
 
-/** A file that marks an incomplete copy. */
-const marker = ".consortium-incomplete";
-
 /**
  * Takes a node out of consensus, stops it and fills its new volume. The update then replaces its container, and the
- * membership step restores its role. The old volume is never changed. Safe to repeat. Requires the lease.
+ * membership step restores its role. The old volume is never changed. Safe to repeat after
+ * {@link discardIncompleteCopy}. Requires the lease.
  * @throws Error with the remedy. A node that was stopped is started again
  */
 export async function moveNode(
@@ -57,6 +55,16 @@ export async function moveNode(
   const now = await target.inspect();
   // An interrupted update has already started the new container.
   if (now.mounted && !old.mounted) return;
+  if (now.mounted)
+    throw new Error(
+      `${from.name} was not moved, because its container exists on both ${from.server.name} and ${to.server.name}.\n` +
+        `Next: if these are the same machine, revert the change. Otherwise, run on ${to.server.name}: docker rm -f ${to.container}`,
+    );
+  if (method === "copy" && !old.hasData && !now.hasData)
+    throw new Error(
+      `${from.name} was not moved, because ${source} holds no ledger.\n` +
+        "Next: mount its disk or, if the ledger is lost, set onMove: resync. Then run pulumi up again.",
+    );
   const copies = method === "copy" && old.hasData && !now.hasData;
   if (copies && now.freeKiB < old.usedKiB * 1.1)
     throw new Error(
@@ -78,9 +86,13 @@ export async function moveNode(
   if (old.mounted) await runContainerAction("stop", container, runtime);
   try {
     if (copies) await copy(source, target, old.usedKiB);
-    else if (!now.hasData) await target.run("clearing", `[ ! -e ${marker} ] || find . -mindepth 1 -delete`);
     // The volume holds an earlier copy. The node can catch up from there only if the other nodes have the ledger.
-    else if (!replicated && old.hasData && (await source.checksum()) !== (await target.checksum()))
+    else if (
+      !replicated &&
+      old.hasData &&
+      now.hasData &&
+      (await source.checksum()) !== (await target.checksum())
+    )
       throw new Error(`${target} holds other data than ${source}. If it is out of date, delete its files`);
     if (method === "resync" && !now.hasData)
       await connections.runAsRoot(
@@ -91,7 +103,7 @@ export async function moveNode(
   } catch (error) {
     if (old.running) await runContainerAction("start", container, runtime).catch(() => {});
     throw new Error(
-      `${from.name} was not moved: ${messageOf(error)}\nNext: fix the cause, set onMove: resync or revert the change. Then run pulumi up again.`,
+      `${from.name} was not moved: ${messageOf(error)}\nNext: fix the cause, set onMove: resync or revert the change. Then run pulumi up again soon, because a sealer that left consensus rejoins only then.`,
     );
   }
   process.stderr.write(
@@ -124,9 +136,15 @@ async function leaveConsensus(
   return true;
 }
 
+/** Empties a node's volume if it holds an incomplete copy. */
+export async function discardIncompleteCopy(member: GateMember, connections: ConnectionPool): Promise<void> {
+  const script = `[ ! -e ${marker} ] || { find . -mindepth 1 ! -name ${marker} -delete; rm ${marker}; }`;
+  await new Ledger(member, connections).run("clearing", script);
+}
+
 async function copy(source: Ledger, target: Ledger, sizeKiB: number): Promise<void> {
   process.stderr.write(`waiting for the copy of ${mebibytes(sizeKiB)} from ${source} to ${target}\n`);
-  await target.run("clearing", `touch ${marker}; sync .; find . -mindepth 1 ! -name ${marker} -delete`);
+  await target.run("marking", `touch ${marker}; sync .`);
   await source.copyTo(target);
   process.stderr.write(`waiting for the checksums of ${source} and ${target}\n`);
   const [expected, found] = await Promise.all([source.checksum(), target.checksum()]);
@@ -161,7 +179,7 @@ class Ledger {
       "set -eu",
       `mounted=$(${list} -a); running=$(${list}); echo "\${mounted:-no} \${running:-no}"`,
       `at=$(${volumeDirectory(this.#volume)}) && cd "$at" 2>/dev/null || exit 0`,
-      `if [ -e ${marker} ] || [ -z "$(ls -A)" ]; then echo no; else echo yes; fi`,
+      `if [ -z "$(ls -A)" ]; then echo no; else echo yes; fi`,
       "du -sk . 2>/dev/null | cut -f1; df -Pk . | awk 'NR == 2 { print $4 }'",
     ].join("\n");
     const printed = await this.#connections.runAsRoot(
@@ -170,10 +188,13 @@ class Ledger {
       script,
     );
     const [mounted, running, data, used = 0, free = 0] = printed.trim().split(/\s+/);
-    const hasData = data === "yes";
-    // The space of an incomplete copy is reused.
-    const freeKiB = Number(free) + (hasData ? 0 : Number(used));
-    return { mounted: mounted !== "no", running: running !== "no", hasData, usedKiB: Number(used), freeKiB };
+    return {
+      mounted: mounted !== "no",
+      running: running !== "no",
+      hasData: data === "yes",
+      usedKiB: Number(used),
+      freeKiB: Number(free),
+    };
   }
 
   /** Runs a script in the volume's directory, without a time limit. */

@@ -17,7 +17,7 @@ import {
   observeChain,
   withLeaving,
 } from "./membership.js";
-import { type Move, moveNode } from "./move.js";
+import { discardIncompleteCopy, type Move, moveNode } from "./move.js";
 import { type ChainStart, isRunning, type NodeSources, prepareStart } from "./start-check.js";
 
 /** The input of `fisco-prepare`. */
@@ -26,11 +26,13 @@ export interface PrepareSpec extends Pick<ChainStart, "chain"> {
   /** The directories of the ledgers that are outside Docker's data-root, by node. */
   readonly directories: Readonly<Record<string, string>>;
   readonly move?: Move;
+  /** The version of the last completed update, if there was one. */
+  readonly previousVersion?: string;
 }
 
 /** `fisco-prepare`: runs once in an update, before any node is stopped or started. */
 export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
-  run: ({ chain, membership, directories, move }, { sources, ...secrets }) =>
+  run: ({ chain, membership, directories, move, previousVersion }, { sources, ...secrets }) =>
     ConnectionPool.during(async (connections) => {
       const { quorum } = membership;
       const found = await readStoredState(quorum, connections);
@@ -47,12 +49,18 @@ export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sour
         refuseHibernated(quorum, found);
         return withLease(createUpLease(quorum), connections, "give back", work);
       };
-      if (membership.leaving?.length)
-        await withUpLease(() => removeInactive(membership, secrets, connections));
-      if (move) await withUpLease(() => moveNode(move, membership, secrets, connections));
       // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
       const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
+      if (!hasData && !move && previousVersion === undefined && found.away.size === 0) return;
+      for (const member of reachable)
+        if (found.kept.get(member.server.name)?.volumes[member.volumes[0] ?? ""] === "empty")
+          await discardIncompleteCopy(member, connections);
+      if (membership.nodes.some(({ role, settled }) => role === "free" && !settled))
+        await withUpLease(() => removeInactive(membership, secrets, connections));
+      if (move) await withUpLease(() => moveNode(move, membership, secrets, connections));
       if ((!hasData && found.away.size === 0) || (await isRunning(quorum, connections))) return;
+      if (previousVersion !== undefined && previousVersion !== chain.version)
+        await refuseHaltedUpgrade(membership, previousVersion, connections);
       await withUpLease(() => prepareStart({ chain, quorum }, sources));
     }),
 };
@@ -119,4 +127,19 @@ async function removeInactive(
     ({ id, role }) => role === "free" && id in consensus.chain.sealers && !consensus.active.has(id),
   );
   if (nodes.length > 0) await applyMembership({ ...spec, nodes }, secrets, runtime);
+}
+
+/** The start check would open every stopped node's ledger with the new version, which could not be reverted. */
+async function refuseHaltedUpgrade(
+  spec: MembershipSpec,
+  version: string,
+  connections: ConnectionPool,
+): Promise<void> {
+  const { members } = await observeChain(spec, createRuntime(connections));
+  const stopped = Object.keys(members).filter((name) => members[name]?.container.status !== "running");
+  if (stopped.length <= 1) return;
+  throw new Error(
+    `fisco.version: the nodes are upgraded one at a time, but ${stopped.join(", ")} are not running. No node was changed.\n` +
+      `Next: run ./consortium start --stack ${spec.quorum.stack}. If containers are missing, run pulumi up --refresh with version ${version} and its image first.`,
+  );
 }

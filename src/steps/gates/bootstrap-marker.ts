@@ -1,6 +1,6 @@
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import { volumeDirectory } from "../../runtime/volume-directory.js";
+import { incompleteMarker, volumeDirectory } from "../../runtime/volume-directory.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { hibernationFile } from "./hibernation.js";
 import { isMigrating } from "./migration.js";
@@ -73,7 +73,7 @@ export function readScript(quorum: GateQuorum, volumes: readonly string[], root 
 export function volumeState(volume: string): string {
   return [
     `if at=$(${volumeDirectory(volume)} 2>/dev/null); then`,
-    `if [ -n "$(ls -A "$at" 2>/dev/null)" ]; then echo data; else echo empty; fi`,
+    `if [ -n "$(ls -A "$at" 2>/dev/null)" ] && [ ! -e "$at/${incompleteMarker}" ]; then echo data; else echo empty; fi`,
     "else echo absent; fi",
   ].join("\n");
 }

@@ -181,3 +181,26 @@ test("after any updates, one node of each pair dials the other, and a new node c
     { numRuns: 60 },
   );
 });
+
+describe("a node without a container in the state", () => {
+  const withoutNodes = created.done.filter(({ name }) => !name.endsWith("-quorum-check"));
+  const volume = {
+    urn: "prod-n2-data",
+    name: "prod-n2-data",
+    type: "docker:index/volume:Volume",
+    outputs: {},
+  };
+
+  test.each([
+    { n2: "e", found: "e" },
+    { n2: onDisk, found: "b:/mnt/b" },
+  ])("cannot move to $found while its volume is retained", ({ n2, found }) => {
+    const { errors } = update([...withoutNodes, volume], { ...initial, n2 });
+    expect(errors).toMatchObject([{ path: "fisco.agencies.bank.nodes.n2", found, allowed: "b" }]);
+  });
+
+  test("can be recreated in place, or elsewhere after its server was forgotten", () => {
+    expect(update([...withoutNodes, volume], initial).errors).toEqual([]);
+    expect(update(withoutNodes, { ...initial, n2: "e" }).errors).toEqual([]);
+  });
+});

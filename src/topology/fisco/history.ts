@@ -4,7 +4,7 @@ import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
-import { byName } from "../names.js";
+import { byName, volumeName } from "../names.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
 import { free } from "./membership.js";
 import { networkFiles, sealerQuorum } from "./node.js";
@@ -43,7 +43,8 @@ interface NodeLocation {
 export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
-  holds: "an update must not downgrade the nodes, change a node's agency or move more than one node",
+  holds:
+    "an update must not downgrade the nodes, change a node's agency, or move more than one node or a node that is not deployed",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
@@ -168,6 +169,25 @@ export function unsupportedChanges(plan: Plan, fisco: FiscoPlan, state: State): 
         found: agency,
         allowed: was,
         remedy: `list ${name} under ${was}, or use a new name for the node of ${agency}`,
+      });
+  }
+  const applied = appliedNodes(state);
+  for (const { name, agency, server, dataDirectory } of fisco.nodes) {
+    const was = last.nodes[name];
+    const ledger = volumeName(plan.stack, name, "data");
+    // `consortium forget` removes the volume of a lost server from the state.
+    if (!was || applied.has(name) || state.every((one) => one.name !== ledger)) continue;
+    const [before, now] = [
+      [was.server, was.directory],
+      [server, dataDirectory],
+    ].map((at) => at.filter(Boolean).join(":"));
+    if (before !== now)
+      findings.push({
+        path: `fisco.agencies.${agency}.nodes.${name}`,
+        message: `node ${name} cannot move while it is not deployed, because its ledger would stay behind`,
+        found: String(now),
+        allowed: String(before),
+        remedy: "restore its server and dataDirectory, run pulumi up, and then move it",
       });
   }
   const moving = movingNodes(plan, state).map(({ name }) => name);
