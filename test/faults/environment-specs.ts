@@ -61,6 +61,15 @@ const minimal: Edit = (config) => {
   organizationOf(config, "Org5").peers = { bar: "s2" };
 };
 
+const fisco: EnvironmentSpec = {
+  stack: "faults-fisco",
+  file: "Pulumi.fisco3.yaml",
+  network: "fisco",
+  hosts: chainHosts,
+  capacity: { cpus: 8, memory: "12GiB", disk: "200GiB" },
+  prepare: prepareChain,
+};
+
 /** The specifications of all test environments. */
 export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>> = {
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
@@ -115,14 +124,9 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     },
   },
   kafka13: { stack: "faults13", file: "test/snapshots/stacks/lab13.yaml", hosts: referenceHostNames },
-  fisco: {
-    stack: "faults-fisco",
-    file: "Pulumi.fisco3.yaml",
-    network: "fisco",
-    hosts: chainHosts,
-    capacity: { cpus: 8, memory: "12GiB", disk: "200GiB" },
-    prepare: prepareChain,
-  },
+  fisco,
+  // Its scenario removes hosts, so no other scenario can follow it.
+  fiscoLosingHosts: fisco,
   kubernetes: {
     ...onCluster,
     stack: "faults-k8s",

@@ -10,6 +10,7 @@ export const environmentDescriptions = {
   raftKept: "Fabric on Raft with retained data, 2 hosts",
   kafka13: "Fabric on Kafka, 13 hosts",
   fisco: "FISCO BCOS 3.x Air, 6 hosts",
+  fiscoLosingHosts: "FISCO BCOS 3.x Air, 6 hosts, of which 2 are lost",
   kubernetes: "Fabric on Raft with CouchDB, a cluster of 3 nodes",
   kubernetesSmall: "Fabric on Raft, a cluster of 1 node",
   kubernetesKafka: "Fabric on Kafka with TLS and retained data, a cluster of 4 nodes",

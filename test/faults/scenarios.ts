@@ -1,5 +1,6 @@
 import { fiscoMembership } from "./fisco/membership.js";
 import { fiscoNodeKilled } from "./fisco/node-killed.js";
+import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
 import { randomFabric } from "./random/fabric.js";
 import { randomFisco } from "./random/fisco.js";
@@ -113,4 +114,5 @@ export const scenarios: readonly Scenario[] = [
   fiscoMembership,
   fiscoUpgraded,
   randomFisco,
+  fiscoServerLost,
 ];
