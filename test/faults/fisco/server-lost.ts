@@ -1,4 +1,5 @@
 import { downHosts } from "../../../dev/lab/down.js";
+import { up as labUp } from "../../../dev/lab/hosts.js";
 import { episodeScenario } from "../episodes.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { initialNodes, type Nodes, useNodes } from "./environment.js";
@@ -13,6 +14,13 @@ async function loseServer({ testEnv, findings }: ScenarioContext, server: string
   await downHosts(testEnv.lab, [server], findings.logProgress);
   await testEnv.configurePermanently(useNodes(nodes));
   await testEnv.stack.consortium("forget", server, "--yes");
+  // The teardown inspects every host. This one is empty and no longer in use.
+  await labUp(testEnv.lab, {
+    names: [server],
+    disk: undefined,
+    promise: undefined,
+    logProgress: findings.logProgress,
+  });
 }
 
 /** Runs the procedures for a lost server in docs/networks/fisco-3.md. */
