@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { writeChain } from "../testing/chain.js";
 import { encodeCall, precompiled, Values } from "./abi.js";
 import { ChannelClient, ReceiptTimeout } from "./channel-client.js";
@@ -175,8 +175,8 @@ test("a node that the genesis file does not list answers group requests only whi
 
 test("two nodes that dial each other simultaneously lose both sessions (WeFe deployment manual, 7.4)", async () => {
   const chain = await writeChain(folder(), [[1], [0]]);
-  // Both nodes must listen before the next multiple of 10 s. Otherwise one connects first, and there is no collision.
-  await until("the start of a 10 s interval", () => Date.now() % 10_000 < 4000);
+  // Real timers may fire a millisecond apart. Then one node connects first, and there is no collision.
+  vi.useFakeTimers({ toFake: ["setTimeout", "Date"] });
   const nodes = await Promise.all(
     chain.nodes.map(async (node) => {
       const files = readNode(node.folder, "config.ini", new Date());
@@ -185,17 +185,16 @@ test("two nodes that dial each other simultaneously lose both sessions (WeFe dep
       return started;
     }),
   );
+  vi.runOnlyPendingTimers().useRealTimers();
   const logOf = ({ folder }: { readonly folder: string }) =>
     readdirSync(join(folder, "log"))
       .map((file) => readFileSync(join(folder, "log", file), "utf8"))
       .join("");
-  await until(
-    "each has dropped a second session and lost the first",
-    () => chain.nodes.map(logOf).every((log) => log.includes("DuplicatePeer") && log.includes("errorCode=3")),
-    45,
+  await until("each has dropped a second session and lost the first", () =>
+    chain.nodes.map(logOf).every((log) => log.includes("DuplicatePeer") && log.includes("errorCode=3")),
   );
   expect(nodes.map((node) => node.chain.sessions().length)).toEqual([0, 0]);
-}, 60_000);
+});
 
 function never(): never {
   throw new Error("no such node");
