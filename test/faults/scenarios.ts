@@ -1,5 +1,5 @@
 import { fiscoMembership } from "./fisco/membership.js";
-import { fiscoNodeKilled } from "./fisco/node-killed.js";
+import { fiscoNodeKilled, fiscoSealersRestarted } from "./fisco/node-killed.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
 import { randomFabric } from "./random/fabric.js";
@@ -110,6 +110,7 @@ export const scenarios: readonly Scenario[] = [
   ...revertScenarios,
   ...stateScenarios,
   fiscoNodeKilled,
+  fiscoSealersRestarted,
   fiscoHostsPowerCut,
   fiscoMembership,
   fiscoUpgraded,

@@ -1,4 +1,6 @@
 import { onHost } from "../../e2e/support/hosts.js";
+import { connectToChain } from "../../support/load/fisco.js";
+import { retryUntil } from "../../support/load/load.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import type { TestEnvironment } from "../test-environment.js";
@@ -83,6 +85,63 @@ const twoDown: Episode = {
     await requireDeclaredChain(testEnv);
   },
 };
+
+/** Keeps node2 down until the view has advanced, which it does on each of its turns, and then stops two more. */
+async function leaveOneSealer({ testEnv }: ScenarioContext): Promise<void> {
+  await keepDown(testEnv, "node2");
+  const connections = connectToChain(await testEnv.chain());
+  try {
+    await retryUntil(Date.now() + 300_000, async () => {
+      const state = await connections.find(({ name }) => name === "node0")?.state();
+      if ((state?.view ?? 0) < 20) throw new Error(`node0 is at view ${state?.view}`);
+    });
+  } finally {
+    for (const connection of connections) connection.close();
+  }
+  for (const name of ["node1", "node3"]) await keepDown(testEnv, name);
+}
+
+const remedy = "after a restart; run ./consortium restart node0";
+
+const twoReturn: Episode = {
+  title: "three sealers are killed, two start at view 0, and the remaining one is restarted as advised",
+  interrupts: true,
+  async run(stage, load) {
+    const { testEnv } = stage;
+    await leaveOneSealer(stage);
+    await expectFailure(stage, remedy, "start", "node1", "node2");
+    await expectFailure(stage, remedy, "status");
+    await testEnv.stack.consortium("restart", "node0", "--yes");
+    await load.waitForCommits(10, 60);
+    await testEnv.stack.consortium("start", "node3");
+    await testEnv.waitUntilHealthy();
+  },
+};
+
+const threeReturn: Episode = {
+  title: "three sealers are killed and form a quorum without the remaining one, which is then restarted",
+  interrupts: true,
+  async run(stage) {
+    const { testEnv } = stage;
+    await leaveOneSealer(stage);
+    await testEnv.stack.consortium("start", "node1", "node2", "node3");
+    await expectFailure(stage, remedy, "restart", "node1", "--yes");
+    await testEnv.stack.consortium("restart", "node0", "--yes");
+    await testEnv.waitUntilHealthy();
+    await requireDeclaredChain(testEnv);
+  },
+};
+
+export const fiscoSealersRestarted: Scenario = episodeScenario(
+  {
+    name: "fisco-sealers-restarted",
+    title: "three of four FISCO BCOS sealers restart at view 0 while the fourth keeps its view",
+    holds:
+      "nothing is lost, the remaining sealer does not count as active, and restarting it restores consensus",
+    testEnv: "fisco",
+  },
+  [twoReturn, threeReturn],
+);
 
 export const fiscoNodeKilled: Scenario = episodeScenario(
   {

@@ -81,6 +81,7 @@ export class AirGroup extends Group {
     if (this.index === -1) return;
     if (
       this.peers.has(from) &&
+      this.#mayAdopt(reported.view) &&
       reported.view > (this.timedOut ? (this.#promotedIn ?? Number.POSITIVE_INFINITY) : this.view)
     )
       this.#enter(reported.view);
@@ -106,13 +107,27 @@ export class AirGroup extends Group {
     if (this.index === -1 || this.#promotedIn !== undefined) return false;
     if (this.stalledMs > timeoutMs || now() - this.#startedAt < timeoutMs) return false;
     const level = [...this.#heard].filter(
-      ([, { at, number }]) => now() - at <= timeoutMs && number <= this.ledger.tip.number,
+      ([, { at, number, view }]) =>
+        now() - at <= timeoutMs && number <= this.ledger.tip.number && this.#mayAdopt(view),
     );
     return isQuorum(this.ledger.members, [nodeId, ...level.map(([id]) => id)]);
   }
 
   #othersView(): number {
-    return Math.max(0, ...[...this.#heard.values()].map(({ view }) => view));
+    return Math.max(
+      0,
+      ...[...this.#heard.values()].map(({ view }) => view).filter((view) => this.#mayAdopt(view)),
+    );
+  }
+
+  /** A distant view is adopted only from more than the tolerated weight. Unlike upstream, the stub seals meanwhile. */
+  #mayAdopt(view: number): boolean {
+    const { members } = this.ledger;
+    const isDistant = (other: number) => view - other > 5;
+    const rest = sealersOf(members).filter(
+      (id) => !this.peers.has(id) || isDistant(this.#heard.get(id)?.view ?? 0),
+    );
+    return !isDistant(this.view) || !isQuorum(members, rest);
   }
 
   #enter(view: number): void {

@@ -20,6 +20,8 @@ export interface FiscoNodeState extends ChainMembers {
   readonly view: number;
   /** 3.x: whether the node is in a view change, and whether transactions are waiting for it to end. */
   readonly viewChange?: "none" | "idle" | "blocking";
+  /** 3.x: the timeouts since the node last entered a view (`changeCycle`), at most 10. */
+  readonly timeouts?: number;
   /** IDs of the connected nodes. */
   readonly peers: readonly string[];
   /** 3.x: also includes the connected nodes that do not synchronise with this one, as applies to a free node. */

@@ -157,7 +157,14 @@ describe("a 3.x node", () => {
   const embedded = (value: object) => reply(JSON.stringify(value));
   const consensus = (changes: object = {}) => {
     const consensusNodeList = [{ index: 0, nodeID: id, weight: 3 }];
-    return embedded({ view: 4, timeout: false, connectedNodeList: 9, consensusNodeList, ...changes });
+    return embedded({
+      view: 4,
+      changeCycle: 2,
+      timeout: false,
+      connectedNodeList: 9,
+      consensusNodeList,
+      ...changes,
+    });
   };
   const sync = (changes: object = {}) =>
     embedded({ nodeID: id, blockNumber: 8, genesisHash: hash, peers: [{ nodeID: other }], ...changes });
@@ -180,6 +187,7 @@ describe("a 3.x node", () => {
       ...{ nodeId: id, version: "3.2.0", group: "group0", height: 8, view: 4, viewChange: "none" },
       ...{ sealers: { [id]: 3 }, observers: [other], peers: [other], genesisHash: hash },
       gatewayPeers: [id, other, third],
+      timeouts: 2,
     });
     expect(requests).toContain('{"jsonrpc":"2.0","method":"getSyncStatus","params":["group0",""],"id":1}');
   });

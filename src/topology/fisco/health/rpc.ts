@@ -149,6 +149,7 @@ const consensusStatus = embedded(
   z.object({
     view: count,
     timeout: z.boolean(),
+    changeCycle: count,
     consensusNodeList: z.array(z.object({ nodeID: nodeId, weight: z.int().min(1) })),
   }),
 );
@@ -190,6 +191,7 @@ export function rpcAir(transport: Transport): NodeRpc {
         height: sync.blockNumber,
         view: consensus.view,
         viewChange: blocking ? "blocking" : consensus.timeout ? "idle" : "none",
+        timeouts: consensus.changeCycle,
         sealers,
         observers,
         // Only the sync peers exclude nodes with another genesis block.

@@ -37,6 +37,8 @@ export interface Consensus {
   readonly responding: readonly RespondingNode[];
   /** Members that respond but cannot take part in consensus although they should, with the reason. */
   readonly idle: ReadonlyMap<string, string>;
+  /** The idle members whose view the other sealers cannot adopt. Only a restart resets a view. */
+  readonly ahead: readonly string[];
   /** IDs of the sealers that take part in consensus, including `external`. */
   readonly active: ReadonlySet<string>;
   /** IDs of the sealers that are not members but are connected to an active member. They are assumed to be active. */
@@ -50,6 +52,9 @@ export interface Consensus {
  * applies the same limit before it adds a sealer.
  */
 export const maxBlockLag = 10;
+
+/** Maximum lead in views. The timeout starts at 3 s and grows by half per view, so the others need 40 s for this many. */
+const maxViewLead = 5;
 
 /** Container states in which a node has no P2P connections. */
 const disconnectedStates = ["absent", "created", "exited", "dead", "restarting"];
@@ -91,7 +96,10 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
     else if (newest.height - height > maxBlockLag)
       idle.set(name, `is catching up: height ${height} of ${newest.height}`);
   }
-  const working = responding.filter(({ name, role }) => role === "sealer" && !idle.has(name));
+  const isWorking = ({ name, role }: RespondingNode) => role === "sealer" && !idle.has(name);
+  const ahead = aheadInView(responding.filter(isWorking), weightOf, tolerance);
+  for (const [name, reason] of ahead) idle.set(name, reason);
+  const working = responding.filter(isWorking);
   const others = Object.keys(chain.sealers)
     .filter((id) => responding.every(({ state }) => state.nodeId !== id))
     .sort((a, b) => weightOf(b) - weightOf(a));
@@ -106,12 +114,39 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
     .slice(frozen.length);
   return {
     ...{ newest, chain, tolerance, responding, idle, external },
+    ahead: [...ahead.keys()],
     active: new Set([...working.map(({ state }) => state.nodeId), ...external]),
     missing: others
       .filter((id) => !external.includes(id))
       .map(weightOf)
       .reverse(),
   };
+}
+
+/**
+ * Returns the 3.x sealers that the others cannot follow after they restarted, with the reason. A node starts at view 0,
+ * never returns to a lower view, and adopts a higher one only from more than the tolerated weight.
+ */
+function aheadInView(
+  sealers: readonly RespondingNode[],
+  weightOf: (id: string) => number,
+  { mayFail }: FaultTolerance,
+): Map<string, string> {
+  // While no view is agreed, each timeout makes a sealer ask for the next one.
+  const halted = sealers.every(({ state }) => state.viewChange !== "none");
+  const viewOf = ({ state }: RespondingNode) => state.view + (halted ? (state.timeouts ?? 0) : 0);
+  return new Map(
+    sealers.flatMap((node): [string, string][] => {
+      const { nodeId, peers, viewChange } = node.state;
+      const behind = sealers.filter((other) => viewOf(node) - viewOf(other) > maxViewLead);
+      const level = [...new Set([nodeId, ...peers])].filter((id) =>
+        behind.every(({ state }) => state.nodeId !== id),
+      );
+      if (viewChange === undefined || sum(level.map(weightOf)) > mayFail) return [];
+      const views = `is at view ${viewOf(node)}, but the other sealers are at view ${Math.max(...behind.map(viewOf))}`;
+      return [[node.name, `${views} after a restart; run ./consortium restart ${node.name}`]];
+    }),
+  );
 }
 
 /** Checks whether the sealers that take part in consensus can commit a block. */

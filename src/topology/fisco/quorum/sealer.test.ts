@@ -111,6 +111,45 @@ test.each<[string, Observed, string[]]>([
   expect(conditions.map(({ condition }) => condition)).toEqual(unmet);
 });
 
+describe("after most sealers have restarted", () => {
+  const restarted = { view: 0, viewChange: "idle", timeouts: 1 } as const;
+  const survivor = { view: 74, viewChange: "none", timeouts: 0 } as const;
+  const one = { all: restarted, 1: survivor };
+
+  test.each<[string, Observed, string[]]>([
+    ["1 1 1 1x", { but: one }, ["1"]],
+    ["1 1 1 1", { but: { all: { view: 1 }, 1: survivor } }, ["1"]],
+    ["1 1 1 1", { but: { all: { view: 69 }, 1: survivor } }, []],
+    ["1 1 1 1x", { but: { ...one, 2: survivor } }, []],
+    ["2 1 1 1", { but: one }, []],
+    // The view of a connected sealer that does not respond is unknown.
+    ["1 1 1 1z", { but: one }, []],
+    // It must keep running until the others have its blocks.
+    ["1 1b 1b 1b", { but: one }, []],
+    ["1 1 1 1x", { but: { all: restarted, 1: { timeouts: 10 } } }, ["1"]],
+    // A new sealer of an idle chain times out until it leads.
+    ["1 1 1 1", { but: { all: { view: 1 }, 1: { ...restarted, timeouts: 10 } } }, []],
+    ["1 1 1 1", { version: "2.9.1", but: { 1: { view: 900 } } }, []],
+  ])("in state %s with %j, the sealers %j are too far ahead", (now, options, ahead) => {
+    const health = observedChain(now, options);
+    expect(consensusOf(membersOf(health), health).ahead).toEqual(ahead);
+  });
+
+  test("a start that needs the remaining sealer asks for its restart, which is allowed", () => {
+    const health = observedChain("1 1 1 1x", { but: one });
+    const condition =
+      "is at view 74, but the other sealers are at view 0 after a restart; run ./consortium restart 1";
+    expect(notInSync(membersOf(health), "2", health, {})).toEqual([{ member: "1", condition }]);
+    expect(mayRestart(membersOf(health), health, ["1"]).ok).toBe(true);
+  });
+
+  test("a quorum without the remaining sealer tolerates no restart of another", () => {
+    const health = observedChain("1 1 1 1", { but: { all: { view: 1 }, 1: survivor } });
+    expect(notInSync(membersOf(health), "2", health, {})).toEqual([]);
+    expect(mayRestart(membersOf(health), health, ["2"]).ok).toBe(false);
+  });
+});
+
 test.each([
   ["3.2.0", "1 1 1 1 o", 0],
   ["3.2.0", "1i 1 1 1", 9000],

@@ -14,6 +14,7 @@ import { standingText } from "../membership.js";
 import {
   type Consensus,
   consensusOf,
+  hasQuorum,
   type RespondingNode,
   type SealerHealth,
   type SealerResponse,
@@ -84,6 +85,10 @@ export const sealerRules: QuorumRules<SealerResponse> = {
     return [
       ...laggingLedgers(health, name, heightsOf(health, name), target),
       ...unmetConditions(node, consensus, health),
+      ...(hasQuorum(consensus) ? [] : consensus.ahead).map((member) => ({
+        member,
+        condition: consensus.idle.get(member) ?? "",
+      })),
       ...(recovering && seconds < viewRecoverySeconds
         ? [{ member: name, condition: "has not joined the current view" }]
         : []),
