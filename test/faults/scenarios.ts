@@ -1,4 +1,4 @@
-import { fiscoMembership } from "./fisco/membership.js";
+import { fiscoMembership, fiscoMoveFailed } from "./fisco/membership.js";
 import { fiscoNodeKilled, fiscoSealersRestarted } from "./fisco/node-killed.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
@@ -113,6 +113,7 @@ export const scenarios: readonly Scenario[] = [
   fiscoSealersRestarted,
   fiscoHostsPowerCut,
   fiscoMembership,
+  fiscoMoveFailed,
   fiscoUpgraded,
   randomFisco,
   fiscoServerLost,

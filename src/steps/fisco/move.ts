@@ -136,7 +136,7 @@ async function leaveConsensus(
   return true;
 }
 
-/** Empties a node's volume if it holds an incomplete copy. */
+/** Empties a node's volume if it holds an incomplete copy. Requires the lease. */
 export async function discardIncompleteCopy(member: GateMember, connections: ConnectionPool): Promise<void> {
   const script = `[ ! -e ${marker} ] || { find . -mindepth 1 ! -name ${marker} -delete; rm ${marker}; }`;
   await new Ledger(member, connections).run("clearing", script);

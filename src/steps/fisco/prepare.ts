@@ -52,9 +52,14 @@ export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sour
       // The bootstrap marker is unreliable here: servers that were rebuilt and restored have none.
       const hasData = [...found.kept.values()].some(({ volumes }) => Object.values(volumes).includes("data"));
       if (!hasData && !move && previousVersion === undefined && found.away.size === 0) return;
-      for (const member of reachable)
-        if (found.kept.get(member.server.name)?.volumes[member.volumes[0] ?? ""] === "empty")
-          await discardIncompleteCopy(member, connections);
+      const empty = reachable.filter(
+        ({ server, volumes }) => found.kept.get(server.name)?.volumes[volumes[0] ?? ""] === "empty",
+      );
+      // Without the lease, the copy might belong to an update that is still running.
+      if (empty.length > 0)
+        await withUpLease(() =>
+          Promise.all(empty.map((member) => discardIncompleteCopy(member, connections))),
+        );
       if (membership.nodes.some(({ role, settled }) => role === "free" && !settled))
         await withUpLease(() => removeInactive(membership, secrets, connections));
       if (move) await withUpLease(() => moveNode(move, membership, secrets, connections));

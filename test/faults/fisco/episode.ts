@@ -1,10 +1,18 @@
+import { onHost } from "../../e2e/support/hosts.js";
 import type { Episode } from "../episodes.js";
 import type { ScenarioContext } from "../scenario.js";
+import type { TestEnvironment } from "../test-environment.js";
 import { requireDeclaredChain } from "./invariants.js";
 import { watchChain } from "./watch.js";
 
 /** The longest gap that a change may cause while a quorum is running. It allows for view changes and a failover. */
 export const maxGapSeconds = 30;
+
+/** Sends SIGKILL through Docker, so that the node is not restarted. */
+export async function keepDown(testEnv: TestEnvironment, name: string): Promise<void> {
+  const { server, container } = await testEnv.service(name);
+  await onHost(server, `docker kill ${container}`);
+}
 
 /**
  * Returns an episode whose commands must preserve the quorum and leave the chain as the stack file declares it.

@@ -1,19 +1,11 @@
-import { onHost } from "../../e2e/support/hosts.js";
 import { connectToChain } from "../../support/load/fisco.js";
 import { retryUntil } from "../../support/load/load.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
-import type { TestEnvironment } from "../test-environment.js";
 import { initialNodes, type Nodes, useNodes } from "./environment.js";
-import { maxGapSeconds } from "./episode.js";
+import { keepDown, maxGapSeconds } from "./episode.js";
 import { requireDeclaredChain } from "./invariants.js";
 import { watchChain } from "./watch.js";
-
-/** Sends SIGKILL through Docker, so that the node is not restarted. */
-async function keepDown(testEnv: TestEnvironment, name: string): Promise<void> {
-  const { server, container } = await testEnv.service(name);
-  await onHost(server, `docker kill ${container}`);
-}
 
 /** Runs a command that must fail with these words. */
 async function expectFailure(

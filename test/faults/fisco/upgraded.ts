@@ -7,7 +7,7 @@ import { type Edit, useArchives } from "../edits.js";
 import { type Episode, episodeScenario } from "../episodes.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { initialNodes, labNode, nodeVariant } from "./environment.js";
-import { chainEpisode } from "./episode.js";
+import { chainEpisode, keepDown } from "./episode.js";
 
 const allNodes = Object.keys(initialNodes);
 
@@ -29,17 +29,32 @@ async function failAndRevert(
 }
 
 function upgradeTo(archive: string): Episode[] {
-  const upgraded = chainEpisode("all nodes are upgraded", allNodes, async ({ testEnv, findings }) => {
+  async function upgrade({ findings }: ScenarioContext): Promise<Edit> {
     const { version, description } = await inspectNodeImage(archive, "f6");
     findings.note(`upgrade to ${description}`);
     const folder = cachePath("images", "fisco-bcos-air-upgrade");
     await mkdir(folder, { recursive: true });
     await copyFile(archive, join(folder, "fisco-bcos-air.tar"));
     await copyFile(cachePath("images", "registry.tar"), join(folder, "registry.tar"));
-    await testEnv.configurePermanently((config) => {
+    return (config) => {
       config["consortium:fisco"].version = version;
       useArchives(config, relative(root, folder));
-    });
+    };
+  }
+  const halted: Episode = {
+    title: "an upgrade of a halted chain is refused, and its nodes are started",
+    interrupts: true,
+    async run(stage) {
+      const { testEnv, findings } = stage;
+      for (const name of ["node2", "node3"]) await keepDown(testEnv, name);
+      await testEnv.configure(await upgrade(stage));
+      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "Next: run ./consortium start");
+      await testEnv.stack.consortium("start");
+    },
+  };
+  const upgraded = chainEpisode("all nodes are upgraded", allNodes, async (stage) => {
+    const { testEnv, findings } = stage;
+    await testEnv.configurePermanently(await upgrade(stage));
     await testEnv.up("--skip-preview=false");
     const first = await labNode();
     for (const node of connectToChain(await testEnv.chain())) {
@@ -55,7 +70,7 @@ function upgradeTo(archive: string): Episode[] {
     };
     await failAndRevert(stage, downgrade, "cannot be downgraded");
   });
-  return [upgraded, downgraded];
+  return [halted, upgraded, downgraded];
 }
 
 const newer = process.env.CONSORTIUM_FISCO3_UPGRADE_IMAGE;
