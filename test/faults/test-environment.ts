@@ -227,6 +227,12 @@ export class TestEnvironment {
       );
     this.#deploymentState = "nothing";
     if (this.#onCluster) return waitUntilClusterEmpty();
+    // The command in docs/guides/teardown.md for the servers that nodes have left.
+    const { servers, stack } = await this.plan();
+    await onHosts(
+      `docker volume ls -q --filter label=consortium.stack=${stack} | xargs -r docker volume rm`,
+      this.hosts.filter((host) => servers.every(({ name }) => name !== host)),
+    );
     const left = await onHosts(
       "docker ps -aq; docker volume ls -q; docker network ls -q --filter type=custom; docker images -q",
       this.hosts,
