@@ -4,7 +4,7 @@ import type { WatchedQuorum } from "../specs.js";
 import { type ProbeResult, timeoutForObstacles } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
-/** The shorter timeout that applies while a member is stopped, because no restart policy will start it again. */
+/** The shorter timeout that applies while only the operator can help, e.g. because a member is stopped. */
 const stoppedSeconds = 20;
 
 /** How long a quorum check waits for another member that has no container. The same update may be creating it. */
@@ -41,7 +41,8 @@ export async function waitForHealth(
     const unmet = evaluate(health);
     const containers = unmet.map(({ member }) => health.members[member]?.container);
     const any = (status: string) => containers.some((container) => container?.status === status);
-    const seconds = any("exited") ? stoppedSeconds : stopping && any("absent") && absentSeconds;
+    const needsAction = any("exited") || unmet.some((one) => one.needsAction);
+    const seconds = needsAction ? stoppedSeconds : stopping && any("absent") && absentSeconds;
     const deadline = seconds
       ? { deadlineSeconds: Math.min(seconds, deadlineSeconds) }
       : timeoutForObstacles(containers.map((container) => container?.obstacle));

@@ -45,6 +45,8 @@ export interface UnmetCondition {
   readonly member: string;
   /** The condition and the observed state. */
   readonly condition: string;
+  /** Whether only the operator can meet it, which shortens the wait. */
+  readonly needsAction?: boolean;
 }
 
 /** The impact on a quorum while some members are down. */

@@ -98,7 +98,11 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
   }
   const isWorking = ({ name, role }: RespondingNode) => role === "sealer" && !idle.has(name);
   const ahead = aheadInView(responding.filter(isWorking), weightOf, tolerance);
-  for (const [name, reason] of ahead) idle.set(name, reason);
+  for (const name of ahead)
+    idle.set(
+      name,
+      `has a higher view than the restarted sealers can adopt; run ./consortium restart ${name}`,
+    );
   const working = responding.filter(isWorking);
   const others = Object.keys(chain.sealers)
     .filter((id) => responding.every(({ state }) => state.nodeId !== id))
@@ -113,8 +117,7 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
     .filter((id) => working.some(({ state }) => state.peers.includes(id)))
     .slice(frozen.length);
   return {
-    ...{ newest, chain, tolerance, responding, idle, external },
-    ahead: [...ahead.keys()],
+    ...{ newest, chain, tolerance, responding, idle, ahead, external },
     active: new Set([...working.map(({ state }) => state.nodeId), ...external]),
     missing: others
       .filter((id) => !external.includes(id))
@@ -124,29 +127,27 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
 }
 
 /**
- * Returns the 3.x sealers that the others cannot follow after they restarted, with the reason. A node starts at view 0,
+ * Returns the 3.x sealers that the others cannot follow after they restarted. A node starts at view 0,
  * never returns to a lower view, and adopts a higher one only from more than the tolerated weight.
  */
 function aheadInView(
   sealers: readonly RespondingNode[],
   weightOf: (id: string) => number,
   { mayFail }: FaultTolerance,
-): Map<string, string> {
+): string[] {
   // While no view is agreed, each timeout makes a sealer ask for the next one.
   const halted = sealers.every(({ state }) => state.viewChange !== "none");
   const viewOf = ({ state }: RespondingNode) => state.view + (halted ? (state.timeouts ?? 0) : 0);
-  return new Map(
-    sealers.flatMap((node): [string, string][] => {
+  return sealers
+    .filter((node) => {
       const { nodeId, peers, viewChange } = node.state;
       const behind = sealers.filter((other) => viewOf(node) - viewOf(other) > maxViewLead);
       const level = [...new Set([nodeId, ...peers])].filter((id) =>
         behind.every(({ state }) => state.nodeId !== id),
       );
-      if (viewChange === undefined || sum(level.map(weightOf)) > mayFail) return [];
-      const views = `is at view ${viewOf(node)}, but the other sealers are at view ${Math.max(...behind.map(viewOf))}`;
-      return [[node.name, `${views} after a restart; run ./consortium restart ${node.name}`]];
-    }),
-  );
+      return viewChange !== undefined && sum(level.map(weightOf)) <= mayFail;
+    })
+    .map(({ name }) => name);
 }
 
 /** Checks whether the sealers that take part in consensus can commit a block. */

@@ -137,9 +137,12 @@ describe("after most sealers have restarted", () => {
 
   test("a start that needs the remaining sealer asks for its restart, which is allowed", () => {
     const health = observedChain("1 1 1 1x", { but: one });
-    const condition =
-      "is at view 74, but the other sealers are at view 0 after a restart; run ./consortium restart 1";
-    expect(notInSync(membersOf(health), "2", health, {})).toEqual([{ member: "1", condition }]);
+    const condition = "has a higher view than the restarted sealers can adopt; run ./consortium restart 1";
+    expect(notInSync(membersOf(health), "2", health, {})).toEqual([
+      { member: "1", condition, needsAction: true },
+    ]);
+    const starting = observedChain("1 1 1 1s", { but: one });
+    expect(notInSync(membersOf(starting), "2", starting, {})).toMatchObject([{ needsAction: false }]);
     expect(mayRestart(membersOf(health), health, ["1"]).ok).toBe(true);
   });
 

@@ -85,10 +85,7 @@ export const sealerRules: QuorumRules<SealerResponse> = {
     return [
       ...laggingLedgers(health, name, heightsOf(health, name), target),
       ...unmetConditions(node, consensus, health),
-      ...(hasQuorum(consensus) ? [] : consensus.ahead).map((member) => ({
-        member,
-        condition: consensus.idle.get(member) ?? "",
-      })),
+      ...requiredRestarts(consensus, health),
       ...(recovering && seconds < viewRecoverySeconds
         ? [{ member: name, condition: "has not joined the current view" }]
         : []),
@@ -119,6 +116,18 @@ function waitingForSealers(consensus: Consensus): string[] {
     .filter((node) => node.role === "sealer" && node.state.genesisHash === newest?.genesisHash)
     .filter((node) => unconnectedSealers(node, consensus).length === 0)
     .map(({ name }) => name);
+}
+
+/** Returns the sealers that are too far ahead in their view, if the others have no quorum without them. */
+function requiredRestarts(consensus: Consensus, { members }: SealerHealth): UnmetCondition[] {
+  const { ahead, idle } = consensus;
+  const starting = Object.entries(members).some(
+    ([name, { container, readings }]) =>
+      container.status === "running" && (!readings || (idle.has(name) && !ahead.includes(name))),
+  );
+  return hasQuorum(consensus)
+    ? []
+    : ahead.map((member) => ({ member, condition: idle.get(member) ?? "", needsAction: !starting }));
 }
 
 /** Checks whether a sealer has made no progress since it was first probed. */
