@@ -3,6 +3,7 @@ import type { Finding } from "../src/config/findings.js";
 import { type LoadedStack, loadStack } from "../src/config/load.js";
 import { type FlowOutput, flowsOutput } from "../src/topology/flows.js";
 import { createNetworks, type StackOutputs } from "./networks.js";
+import { runError } from "./run-error.js";
 import { type ConsortiumSettings, plainSettings } from "./settings.js";
 import { type CheckedStack, checkedStack } from "./stack.js";
 
@@ -51,7 +52,7 @@ export class Consortium extends pulumi.ComponentResource {
     const checked = await checkedStack(withFindings(loaded, findings));
     // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
     if (created !== undefined)
-      throw new pulumi.RunError(
+      throw runError(
         `Consortium ${name}: this program already has the consortium ${created}, and their resource names would conflict. Move one of them to a separate program`,
       );
     created = name;

@@ -11,6 +11,7 @@ import {
 } from "../src/topology/genesis-settings.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { runStep } from "./quorum/run-step.js";
+import { runError } from "./run-error.js";
 import { type StepArgs, step } from "./step.js";
 
 /** The genesis handling that is specific to a network type. */
@@ -145,6 +146,5 @@ function recordedGenesis<Values>(
 
 /** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */
 export function rejectGenesisConflicts(stack: string, findings: readonly Finding[]): void {
-  // The engine prints a RunError without a stack trace.
-  if (hasErrors(findings)) throw new pulumi.RunError(new ConfigurationError(stack, findings).message);
+  if (hasErrors(findings)) throw runError(new ConfigurationError(stack, findings).message);
 }

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import resourceProto from "@pulumi/pulumi/proto/resource_pb.js";
 import structProto from "google-protobuf/google/protobuf/struct_pb.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { runError } from "./run-error.js";
 
 type Response = { readonly outputs?: Readonly<Record<string, Pick<StoredResource, "type" | "outputs">>> };
 
@@ -20,8 +21,7 @@ export async function readPreviousState(): Promise<StoredResource[]> {
   request.setArgs(structProto.Struct.fromJavaScript({ stackName }));
   // `pulumi.runtime.invoke` would resolve resource references in the outputs, and fail for those not registered yet.
   const { outputs = {} } = await new Promise<Response>((resolve, reject) => {
-    const fail = (reason: string) =>
-      reject(new pulumi.RunError(`cannot read the state of stack ${stack}: ${reason}`));
+    const fail = (reason: string) => reject(runError(`cannot read the state of stack ${stack}: ${reason}`));
     const monitor = pulumi.runtime.getMonitor();
     if (!monitor) return fail("no connection to the Pulumi engine");
     monitor.invoke(request, (error, response) =>

@@ -10,6 +10,7 @@ import { networkIdIn, storedSteps } from "../src/topology/model/state.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { sha256 } from "../src/topology/sha256.js";
 import { failRun, runStep } from "./quorum/run-step.js";
+import { runError } from "./run-error.js";
 import { setStateCheck, step } from "./step.js";
 
 /** Only three servers store the revision, so that a small change does not connect to all of them. */
@@ -100,7 +101,7 @@ export function revision(
  */
 export async function onlyAfter(output: pulumi.Output<string>): Promise<pulumi.Resource[]> {
   if ((await withoutDependency(output)) === undefined && !pulumi.runtime.isDryRun())
-    throw new pulumi.RunError("the update stopped because an earlier step failed or was not targeted");
+    throw runError("the update stopped because an earlier step failed or was not targeted");
   return [];
 }
 

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { runError } from "./run-error.js";
 
 /** The input of a step. */
 export interface StepArgs {
@@ -28,7 +29,7 @@ export function prepareStepCommands(previous: readonly StoredResource[]): void {
   try {
     createRequire(resolve("package.json")).resolve("consortium/step");
   } catch {
-    throw new pulumi.RunError(
+    throw runError(
       `the package "consortium" cannot be resolved from ${process.cwd()}. Install it under that name. In a checkout of consortium, set "name" in package.json back to "consortium"`,
     );
   }

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
+import { runError } from "../run-error.js";
 
 const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };
 
@@ -139,9 +140,7 @@ function rejectZeroValidity({
 }: tls.LocallySignedCert): pulumi.Output<string> {
   return pulumi.all([certPem, validityStartTime, validityEndTime]).apply(([pem, start, end]) => {
     if (Date.parse(end) - Date.parse(start) < 2000)
-      throw new pulumi.RunError(
-        "certificates.duration: this TLS provider supports only whole hours; use 1h or more",
-      );
+      throw runError("certificates.duration: this TLS provider supports only whole hours; use 1h or more");
     return pem;
   });
 }

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import * as pulumi from "@pulumi/pulumi";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
+import { runError } from "../run-error.js";
 import { type StepArgs, stepCommand } from "../step.js";
 
 /**
@@ -56,5 +57,5 @@ export function resolvedValue<T>(output: pulumi.Output<T>): Promise<T> {
 
 /** Rethrows an error as a `RunError`, which the engine prints without a stack trace. */
 export function failRun(error: unknown): never {
-  throw new pulumi.RunError(messageOf(error));
+  throw runError(messageOf(error));
 }

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
-import * as pulumi from "@pulumi/pulumi";
 import { tryRun } from "../../src/runtime/process.js";
 import type { SshTarget } from "../../src/runtime/ssh/target.js";
+import { runError } from "../run-error.js";
 import { dockerSshOptions } from "./connection.js";
 
 /**
@@ -54,7 +54,7 @@ export async function refuseHarmfulSettings(
       const key = setting.startsWith("controlpath ") ? "controlpath" : setting;
       found.set(key, [...(found.get(key) ?? []), name]);
     }
-  if (found.size > 0) throw new pulumi.RunError(unsafeSettingsMessage(found));
+  if (found.size > 0) throw runError(unsafeSettingsMessage(found));
 }
 
 function unsafeSettingsMessage(found: ReadonlyMap<string, readonly string[]>): string {

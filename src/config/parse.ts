@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { closest } from "./closest.js";
 import type { Finding, Path } from "./findings.js";
 import { findingsOf, valueAt } from "./issues.js";
 import { isOptional, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk.js";
@@ -78,7 +79,13 @@ export function assumeValid(
     const field = schemaAt(schema, path);
     // An enum gets its first value. A misspelt tier thus becomes the smallest, so servers do not seem too small.
     const omitted = field && isOptional(field) && !(unwrap(field) instanceof z.ZodEnum);
+    // A misspelt value of an optional enum becomes the intended one, because its default may cause further findings.
+    const [intended] =
+      field && isOptional(field) && issue.code === "invalid_value"
+        ? closest(String(valueAt(raw, path)), issue.values.map(String))
+        : [];
     if (issue.code === "invalid_key" || omitted) replace(path, undefined);
+    else if (intended !== undefined) replace(path, intended);
     else if (field) replace(path, placeholderFor(field, index));
   });
   return { raw: holder.root, paths };

@@ -100,6 +100,16 @@ test.each([
   ]);
 });
 
+test.each([
+  ["/", "warn"],
+  ["/mnt/disk2", "pass"],
+])("a data directory on the file system %s gets the verdict %s", (mountPoint, verdict) => {
+  const directories = [{ path: "/mnt/disk2", mountPoint, totalMiB: 1000, freeMiB: 900 }];
+  const facts = { ...parseFacts("complete\n"), directories };
+  const rows = checkMachine(preflightSpec(plan, server, undefined), facts, link);
+  expect(rows.filter(({ check }) => check === "data directory")).toMatchObject([{ verdict }]);
+});
+
 test("logs prints a command that reads the latest log file", () => {
   const [title, command = ""] = logFilesNotice({ stack: "prod" }, plan.services).split("\n");
   expect(title).toContain(`${all.join(", ")}: the full log is in /data/log/log_*`);

@@ -8,7 +8,7 @@ const logLevel = z.enum(["trace", "debug", "info", "warning", "error", "fatal"])
 
 const nodePort = (what: string, first: number) =>
   port.optional().meta({
-    description: `${what} Default: ${first}, or the next free port on the server. If \`p2pPort\` is set, the default is ${first} + (\`p2pPort\` - 30300).`,
+    description: `${what} Default: ${first}, or the next free port in steps of 1000. If \`p2pPort\` is set, the default is ${first} + (\`p2pPort\` - 30300).`,
   });
 
 /** `node0: SERVER` is short for `node0: { server: SERVER }`. */
@@ -35,11 +35,11 @@ const node = z
       }),
       p2pPort: port.optional().meta({
         description:
-          "P2P port for connections between nodes. Default: 30300, or the next free port on the server.",
+          "P2P port for connections between nodes. Default: 30300, or the next free port in steps of 1000.",
       }),
       channelPort: nodePort("2.9 only: TLS port for SDKs and the console.", 20200),
       rpcPort: nodePort(
-        "In 3.x, the TLS port for SDKs, with the default of `channelPort`. In 2.9, the JSON-RPC port on loopback.",
+        "In 3.x, the TLS port for SDKs; its defaults start at 20200 instead of 8545. In 2.9, the JSON-RPC port on loopback.",
         8545,
       ),
       logLevel: logLevel.optional().meta({ description: "Log level of this node. Default: `logs.level`." }),

@@ -95,6 +95,13 @@ function checkDirectories({ services }: PreflightSpec, facts: Facts): PreflightR
         "mount the disk there or correct the path",
       );
     const row = checkFreeFraction(found.totalMiB, found.freeMiB);
+    if (found.mountPoint === "/" && row.verdict === "pass")
+      return warn(
+        "data directory",
+        `${path} on /: ${row.found} free`,
+        "a separate disk",
+        "mount the disk there, unless the data belongs on the root file system",
+      );
     return { ...row, check: "data directory", found: `${path} on ${found.mountPoint}: ${row.found} free` };
   });
 }

@@ -85,7 +85,9 @@ function serverLines(answers: CommonAnswers, starter: Starter): string[] {
         hostKey === undefined
           ? `      # hostKey: ssh-ed25519 AAAA…   from: ssh-keyscan -t ed25519 ${address}`
           : `      hostKey: ${hostKey}`,
-        zone === undefined ? "      # zone: a" : `      zone: ${zone}`,
+        zone === undefined
+          ? "      # zone: NAME   servers that can fail together share a zone"
+          : `      zone: ${zone}`,
         ...(answers.user === undefined ? [] : [`      ssh: { user: ${answers.user} }`]),
         `      cpus: ${Math.ceil(needs.cpus)}`,
         `      memory: ${Math.ceil(needs.memoryMiB / 1024)}GiB`,

@@ -201,3 +201,11 @@ test.each<[string, Changes, string[]]>([
   expect(findingsOf(changes, "warning").map(({ rule }) => rule)).toEqual(rules);
   expect(findingsOf({ ...changes, tier: "trial" }, "warning")).toEqual([]);
 });
+
+test.each([
+  ["a1", "observor"],
+  ["a0", "seeler"],
+])("the misspelt role of %s, %s, is the only error", (node, role) => {
+  const errors = findingsOf({ [node]: { server: node, role } }, "error");
+  expect(errors.map(({ rule }) => rule)).toEqual(["not-allowed"]);
+});

@@ -1,0 +1,9 @@
+import * as pulumi from "@pulumi/pulumi";
+
+/**
+ * Returns an error that the engine prints without a stack trace. The SDK omits the trace of a `RunError` only while the
+ * program's module is running; for an error in an `apply`, it prints `stack`.
+ */
+export function runError(message: string): pulumi.RunError {
+  return Object.assign(new pulumi.RunError(message), { stack: message });
+}
