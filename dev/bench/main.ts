@@ -6,6 +6,7 @@ import { availableParallelism, cpus, totalmem } from "node:os";
 import { Command, InvalidArgumentError } from "commander";
 import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
 import { currentLab } from "../lab/lab.js";
+import { ensureProgramsBundle } from "../scripts/setup/programs-bundle.js";
 import { consortium, destroy } from "./consortium.js";
 import { ansible, pyinfra, recipe, shell } from "./contenders.js";
 import {
@@ -81,6 +82,8 @@ async function bench({ resume, runs, ...requested }: Options): Promise<void> {
 async function measureAll(rounds: readonly Round[], resumed: Results | undefined): Promise<Results> {
   const servers = sizes.filter((size) => rounds.some((round) => round.servers === size));
   await setUp([...new Set(rounds.map(({ contender }) => contender))], console.log);
+  // With a stale bundle, every step would load the sources, which doubles the time of a first up.
+  await ensureProgramsBundle();
   await rejectOtherStacks(servers);
   // Start the file only after the checks above, so that a failed check keeps the previous results.
   const results = resumed ?? (await startResults(resultsFile, cachePath("bench", "results-before.csv")));

@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, totalmem } from "node:os";
 import { Command, InvalidArgumentError } from "commander";
 import { requireEngine } from "../../dev/lab/docker.js";
+import { ensureProgramsBundle } from "../../dev/scripts/setup/programs-bundle.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { environmentSpecs } from "./environment-specs.js";
@@ -82,6 +83,7 @@ async function main(options: Options): Promise<void> {
   const chance = seededRandom(options.seed);
   const chosen = selectScenarios(scenarios, options, chance);
   await requireEngine();
+  await ensureProgramsBundle();
   logProgress(`seed ${options.seed}: ${chosen.map(({ name }) => name).join(", ")}`);
   if (options.few !== undefined)
     logProgress(
