@@ -140,8 +140,11 @@ function aheadInView(
   const viewOf = ({ state }: RespondingNode) => state.view + (halted ? (state.timeouts ?? 0) : 0);
   return sealers
     .filter((node) => {
-      const { nodeId, peers, viewChange } = node.state;
-      const behind = sealers.filter((other) => viewOf(node) - viewOf(other) > maxViewLead);
+      const { nodeId, peers, viewChange, height } = node.state;
+      // A slow server is read later. A running chain has then gained more blocks than views.
+      const behind = sealers.filter(
+        (other) => viewOf(node) - viewOf(other) > maxViewLead + Math.max(0, height - other.state.height),
+      );
       const level = [...new Set([nodeId, ...peers])].filter((id) =>
         behind.every(({ state }) => state.nodeId !== id),
       );

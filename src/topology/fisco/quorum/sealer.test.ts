@@ -120,6 +120,8 @@ describe("after most sealers have restarted", () => {
     ["1 1 1 1x", { but: one }, ["1"]],
     ["1 1 1 1", { but: { all: { view: 1 }, 1: survivor } }, ["1"]],
     ["1 1 1 1", { but: { all: { view: 69 }, 1: survivor } }, []],
+    // Node 1 was read later than the others.
+    ["1 1 1 1x", { but: { 1: { view: 14, height: 30 } } }, []],
     ["1 1 1 1x", { but: { ...one, 2: survivor } }, []],
     ["2 1 1 1", { but: one }, []],
     // The view of a connected sealer that does not respond is unknown.
