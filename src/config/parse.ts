@@ -77,7 +77,7 @@ export function assumeValid(
     const path = issue.path as Path;
     paths.push(path);
     const field = schemaAt(schema, path);
-    // An enum gets its first value. A misspelt tier thus becomes the smallest, so servers do not seem too small.
+    // An unknown enum value becomes the first one. For a tier, that is the smallest, so servers do not seem too small.
     const omitted = field && isOptional(field) && !(unwrap(field) instanceof z.ZodEnum);
     // A misspelt value of an optional enum becomes the intended one, because its default may cause further findings.
     const [intended] =

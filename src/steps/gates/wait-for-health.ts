@@ -5,7 +5,7 @@ import { type ProbeResult, timeoutForObstacles } from "./wait.js";
 import { waitOrExplain } from "./wait-or-explain.js";
 
 /** The shorter timeout that applies while only the operator can help, e.g. because a member is stopped. */
-const stoppedSeconds = 20;
+const needsActionSeconds = 20;
 
 /** How long a quorum check waits for another member that has no container. The same update may be creating it. */
 const absentSeconds = 60;
@@ -42,7 +42,7 @@ export async function waitForHealth(
     const containers = unmet.map(({ member }) => health.members[member]?.container);
     const any = (status: string) => containers.some((container) => container?.status === status);
     const needsAction = any("exited") || unmet.some((one) => one.needsAction);
-    const seconds = needsAction ? stoppedSeconds : stopping && any("absent") && absentSeconds;
+    const seconds = needsAction ? needsActionSeconds : stopping && any("absent") && absentSeconds;
     const deadline = seconds
       ? { deadlineSeconds: Math.min(seconds, deadlineSeconds) }
       : timeoutForObstacles(containers.map((container) => container?.obstacle));

@@ -120,7 +120,7 @@ export class AirGroup extends Group {
     );
   }
 
-  /** A distant view is adopted only from more than the tolerated weight. Unlike upstream, the stub seals meanwhile. */
+  /** A view more than 5 ahead needs more than the tolerated weight. A real chain halts until then; the stub does not. */
   #mayAdopt(view: number): boolean {
     const { members } = this.ledger;
     const isDistant = (other: number) => view - other > 5;
