@@ -92,7 +92,8 @@ async function importRoot(folder: string, reference: string, inputs: string): Pr
   }
 }
 
-async function machineRelease(): Promise<Release> {
+/** Returns this machine's release and the mirror that apt uses for it. */
+export async function machineRelease(): Promise<Release> {
   const text = await readFile("/etc/os-release", "utf8").catch(() => "");
   const fields = osRelease(text);
   const codename = fields.get("VERSION_CODENAME");

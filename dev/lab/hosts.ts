@@ -4,8 +4,10 @@ import { checkoutPath, root } from "../../src/cli/checkout.js";
 import { inParallel } from "../../src/runtime/in-parallel.js";
 import { computeChecksum } from "../tools/checksum.js";
 import { ensureAgent } from "./agent.js";
+import { ensureCurrentEngine } from "./current-engine.js";
 import { docker, execInHost, requireEngine, tryDocker } from "./docker.js";
 import { ensureHostImage } from "./host-image.js";
+import { type HostSettings, hostSettings, settingsEnvironment, settingsLabelOf } from "./host-settings.js";
 import { ensureIdentity } from "./identity.js";
 import {
   archOf,
@@ -36,6 +38,7 @@ import {
   parseCapacityLabel,
   type SimulatedCapacity,
 } from "./simulated-capacity.js";
+import { privateAddressOf } from "./subnet.js";
 
 /** Labels of a host container. */
 const nameLabel = "consortium.lab.host";
@@ -43,6 +46,15 @@ const addressLabel = "consortium.lab.address";
 const specLabel = "consortium.lab.spec";
 const diskLabel = "consortium.lab.disk";
 const promiseLabel = "consortium.lab.promise";
+const settingsLabel = "consortium.lab.settings";
+
+/** Files in `host/` and their paths on a host. */
+const hostFiles = {
+  "init.sh": "/usr/local/sbin/lab-init",
+  "network.sh": "/usr/local/sbin/lab-network",
+  "promise.sh": "/usr/local/sbin/lab-promise",
+  "sshd.conf": "/etc/ssh/sshd_config.d/lab.conf",
+};
 
 /** Options of `up`. */
 export interface UpOptions {
@@ -51,6 +63,8 @@ export interface UpOptions {
   readonly disk: string | undefined;
   /** Simulated capacity. If undefined, existing hosts keep their current setting and new hosts report real values. */
   readonly promise: SimulatedCapacity | undefined;
+  /** Settings by host name. Without an entry, an existing host keeps its settings and a new host has the defaults. */
+  readonly settings?: Readonly<Record<string, HostSettings>>;
   readonly logProgress: (line: string) => void;
 }
 
@@ -62,12 +76,25 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
   const subnet = await ensureNetwork(lab);
   await ensureAgent();
   const spec = await computeChecksum(
-    ["init.sh", "promise.sh", "sshd.conf"].map((file) => checkoutPath("dev", "lab", "host", file)),
+    Object.keys(hostFiles).map((file) => checkoutPath("dev", "lab", "host", file)),
     [image.reference, key],
   );
   const present = await presentHosts(lab);
   const promise = options.promise && formatCapacity(options.promise);
-  const steps = planHosts(options.names, present, subnet, spec, promise);
+  const steps = planHosts(options.names, present, subnet, spec, promise, options.settings ?? {});
+  const settingsOf = (name: string) =>
+    options.settings?.[name] ?? present.find((host) => host.name === name)?.settings ?? {};
+  const names = [...options.names, ...present.map((host) => host.name)];
+  for (const name of options.names) {
+    const { jump } = settingsOf(name);
+    if (jump !== undefined && (!names.includes(jump) || settingsOf(jump).jump !== undefined))
+      throw new Error(
+        `host ${name}: ${jump} is not a directly reachable host. Run: npm run lab -- up --names ${jump}`,
+      );
+  }
+  const engineFolder = options.names.some((name) => settingsOf(name).engine)
+    ? await ensureCurrentEngine(options.logProgress)
+    : undefined;
   const rights = [
     ...privilegeArguments(await readFile("/proc/self/status", "utf8")),
     ...cgroupArguments(await cgroupVersion()),
@@ -84,22 +111,30 @@ export async function up(lab: Lab, options: UpOptions): Promise<Inventory> {
       throw new Error(
         `host ${step.name} has a dedicated disk of ${disk}, so it cannot simulate a disk of ${promised.disk}`,
       );
-    await createHost(lab, step, { image: image.reference, key, spec, rights, disk, promised });
+    const settings = settingsOf(step.name);
+    await createHost(lab, step, {
+      ...{ image: image.reference, key, spec, rights, disk, promised, settings },
+      firstAddress: before?.firstAddress ?? step.address,
+      engineFolder: settings.engine && engineFolder,
+    });
   });
   await inParallel(4, steps, (step) => waitReady(lab, step.name));
   return writeInventory(lab);
 }
 
-interface HostSettings {
+interface HostInputs {
   readonly image: string;
   readonly key: string;
   readonly spec: string;
   readonly rights: readonly string[];
   readonly disk: string | undefined;
   readonly promised: SimulatedCapacity;
+  readonly settings: HostSettings;
+  readonly firstAddress: string;
+  readonly engineFolder: string | undefined;
 }
 
-async function createHost(lab: Lab, step: HostStep, settings: HostSettings): Promise<void> {
+async function createHost(lab: Lab, step: HostStep, inputs: HostInputs): Promise<void> {
   const container = containerOf(lab, step.name);
   if (step.action === "replace") await docker(["rm", "--force", container]);
   const volume = volumeOf(lab, step.name);
@@ -119,36 +154,28 @@ async function createHost(lab: Lab, step: HostStep, settings: HostSettings): Pro
     `--label=${labLabel}=${lab.name}`,
     `--label=${homeLabel}=${root}`,
     `--label=${nameLabel}=${step.name}`,
-    `--label=${addressLabel}=${step.address}`,
-    `--label=${specLabel}=${settings.spec}`,
-    `--label=${diskLabel}=${settings.disk ?? ""}`,
-    `--label=${promiseLabel}=${formatCapacity(settings.promised)}`,
-    ...capacityEnvironment(settings.promised).map((line) => `--env=${line}`),
-    `--env=LAB_AUTHORIZED_KEY=${settings.key}`,
+    `--label=${addressLabel}=${inputs.firstAddress}`,
+    `--label=${specLabel}=${inputs.spec}`,
+    `--label=${diskLabel}=${inputs.disk ?? ""}`,
+    `--label=${promiseLabel}=${formatCapacity(inputs.promised)}`,
+    `--label=${settingsLabel}=${settingsLabelOf(inputs.settings)}`,
+    ...[
+      ...capacityEnvironment(inputs.promised),
+      ...settingsEnvironment(inputs.settings, privateAddressOf(inputs.firstAddress)),
+    ].map((line) => `--env=${line}`),
+    ...(inputs.engineFolder === undefined ? [] : [`--volume=${inputs.engineFolder}:/opt/lab-engine:ro`]),
+    `--env=LAB_AUTHORIZED_KEY=${inputs.key}`,
     `--env=LAB_CGROUP_PARENT=/${container}`,
-    ...diskArguments(settings.disk),
-    `--volume=${volume}:${settings.disk === undefined ? "/var/lib/docker" : "/lab-disk"}`,
+    ...diskArguments(inputs.disk),
+    `--volume=${volume}:${inputs.disk === undefined ? "/var/lib/docker" : "/lab-disk"}`,
     "--tmpfs=/run:exec",
     "--stop-timeout=30",
     "--restart=unless-stopped",
-    ...settings.rights,
-    settings.image,
+    ...inputs.rights,
+    inputs.image,
   ]);
-  await docker([
-    "cp",
-    checkoutPath("dev", "lab", "host", "init.sh"),
-    `${container}:/usr/local/sbin/lab-init`,
-  ]);
-  await docker([
-    "cp",
-    checkoutPath("dev", "lab", "host", "promise.sh"),
-    `${container}:/usr/local/sbin/lab-promise`,
-  ]);
-  await docker([
-    "cp",
-    checkoutPath("dev", "lab", "host", "sshd.conf"),
-    `${container}:/etc/ssh/sshd_config.d/lab.conf`,
-  ]);
+  for (const [file, path] of Object.entries(hostFiles))
+    await docker(["cp", checkoutPath("dev", "lab", "host", file), `${container}:${path}`]);
   await docker(["start", container]);
 }
 
@@ -158,22 +185,34 @@ function diskArguments(disk: string | undefined): string[] {
     : ["--env=LAB_DISK=/lab-disk/disk.ext4", `--env=LAB_DISK_SIZE=${disk.replace(/iB$/, "")}`];
 }
 
+/** The parts of `docker inspect` that describe a host. */
+interface HostInspection {
+  readonly State: { readonly Status: string };
+  readonly Config: { readonly Labels: Readonly<Record<string, string>> };
+  readonly NetworkSettings: {
+    readonly Networks: Readonly<
+      Record<string, { readonly IPAMConfig: { readonly IPv4Address: string } | null }>
+    >;
+  };
+}
+
 /** Lists the lab's hosts, including stopped ones. */
 export async function presentHosts(lab: Lab): Promise<PresentHost[]> {
-  const format = `{{.State}}\t{{.Label "${nameLabel}"}}\t{{.Label "${addressLabel}"}}\t{{.Label "${specLabel}"}}\t{{.Label "${diskLabel}"}}\t{{.Label "${promiseLabel}"}}`;
-  const listing = await docker(["ps", "--all", `--filter=label=${labLabel}=${lab.name}`, "--format", format]);
-  return listing
-    .split("\n")
-    .filter((line) => line !== "")
-    .map((line) => {
-      const [state, name = "", address = "", spec = "", disk = "", promise = ""] = line.split("\t");
+  const listing = await docker(["ps", "--all", "--quiet", `--filter=label=${labLabel}=${lab.name}`]);
+  const ids = listing.split("\n").filter((id) => id !== "");
+  const found = ids.length === 0 ? [] : (JSON.parse(await docker(["inspect", ...ids])) as HostInspection[]);
+  return found
+    .map(({ State, Config: { Labels: labels }, NetworkSettings }) => {
+      const firstAddress = labels[addressLabel] ?? "";
       return {
-        name,
-        address,
-        spec,
-        disk: disk === "" ? undefined : disk,
-        promise,
-        running: state === "running",
+        name: labels[nameLabel] ?? "",
+        address: NetworkSettings.Networks[lab.name]?.IPAMConfig?.IPv4Address ?? firstAddress,
+        firstAddress,
+        spec: labels[specLabel] ?? "",
+        disk: labels[diskLabel] || undefined,
+        promise: labels[promiseLabel] ?? "",
+        settings: hostSettings.parse(JSON.parse(labels[settingsLabel] ?? "{}")),
+        running: State.Status === "running",
       };
     })
     .sort((one, other) => addressOrder(one.address) - addressOrder(other.address));
@@ -212,7 +251,12 @@ export async function writeInventory(lab: Lab): Promise<Inventory> {
   const entries = await inParallel(
     4,
     running,
-    async ({ name, address, promise }): Promise<[string, InventoryServer]> => {
+    async ({
+      name,
+      address,
+      promise,
+      settings: { user = "root", jump },
+    }): Promise<[string, InventoryServer]> => {
       const { cpus, memory, disk } = parseCapacityLabel(promise);
       const key = await execInHost(containerOf(lab, name), "cat /etc/ssh/ssh_host_ed25519_key.pub");
       return [
@@ -220,7 +264,7 @@ export async function writeInventory(lab: Lab): Promise<Inventory> {
         {
           address,
           hostKey: withoutComment(key),
-          ssh: { user: "root", port: 22 },
+          ssh: { user, port: 22, ...(jump === undefined ? {} : { jump }) },
           arch: archOf(process.arch),
           zone: zoneOf(name),
           cpus: cpus ?? capacity.cpus,

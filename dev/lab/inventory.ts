@@ -6,7 +6,7 @@ export interface InventoryServer {
   readonly address: string;
   /** `ssh-ed25519 AAAA…` without comment. */
   readonly hostKey: string;
-  readonly ssh: { readonly user: string; readonly port: number };
+  readonly ssh: { readonly user: string; readonly port: number; readonly jump?: string };
   readonly arch: "amd64" | "arm64";
   readonly zone: Zone;
   readonly cpus: number;

@@ -1,12 +1,17 @@
 import { spawn } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { parse } from "yaml";
+import { quote } from "../../src/runtime/ssh/index.js";
 import { ensureAgent } from "./agent.js";
 import type { Inventory } from "./inventory.js";
 import { inventoryFile, knownHostsFile } from "./lab.js";
 
 /** Runs ssh to a host with the lab's key and pinned host keys, in this terminal. Returns its exit status. */
-export async function login(host: string, user: string, command: readonly string[]): Promise<number> {
+export async function login(
+  host: string,
+  user: string | undefined,
+  command: readonly string[],
+): Promise<number> {
   const text = await readFile(inventoryFile, "utf8").catch(() => "{}");
   const inventory = parse(text) as Inventory;
   const server = inventory[host];
@@ -15,12 +20,13 @@ export async function login(host: string, user: string, command: readonly string
       `${inventoryFile} has no host ${host}. Running hosts: ${Object.keys(inventory).join(", ") || "none"}`,
     );
   const { socket } = await ensureAgent();
+  const options = ["-o", `UserKnownHostsFile=${knownHostsFile}`, "-o", "StrictHostKeyChecking=yes"];
+  const jump = inventory[server.ssh.jump ?? ""];
+  const proxy = jump && ["ssh", ...options, "-W", "%h:%p", `${jump.ssh.user}@${jump.address}`].map(quote);
   const args = [
-    "-o",
-    `UserKnownHostsFile=${knownHostsFile}`,
-    "-o",
-    "StrictHostKeyChecking=yes",
-    `${user}@${server.address}`,
+    ...options,
+    ...(proxy ? ["-o", `ProxyCommand=${proxy.join(" ")}`] : []),
+    `${user ?? server.ssh.user}@${server.address}`,
   ];
   const child = spawn("ssh", [...args, ...command], {
     stdio: "inherit",

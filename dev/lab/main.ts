@@ -1,5 +1,6 @@
+import { readFile } from "node:fs/promises";
 import { relative, resolve } from "node:path";
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import { stringify } from "yaml";
 import { root } from "../../src/cli/checkout.js";
 import { handleOutputErrors } from "../../src/cli/output/output.js";
@@ -10,6 +11,7 @@ import { down, downHosts, removeHostImages } from "./down.js";
 import { exportLines, labEnvironment } from "./environment.js";
 import type { FaultOptions } from "./faults/fault.js";
 import { faults, healFaults, injectFault } from "./faults/index.js";
+import { type HostSettings, hostSettings } from "./host-settings.js";
 import { up } from "./hosts.js";
 import { ensureImages } from "./images/build.js";
 import { imageGroupOf, imageGroups } from "./images/catalog.js";
@@ -22,6 +24,14 @@ import { checkNames, hostNames } from "./names.js";
 import { parseCapacityOption } from "./simulated-capacity.js";
 import { status } from "./status.js";
 import { ensureWefePackage } from "./wefe-package/build.js";
+
+interface UpFlags extends Omit<HostSettings, "daemon"> {
+  readonly hosts: string;
+  readonly names?: string;
+  readonly disk?: string;
+  readonly promise?: string;
+  readonly daemonJson?: string;
+}
 
 const lab = currentLab();
 const logProgress = (line: string) => console.error(line);
@@ -39,17 +49,37 @@ program
   .option("--names <list>", "host names, instead of --hosts, e.g. a,b,c")
   .option("--disk <size>", "dedicated disk for each new host, e.g. 4GiB (required by `fault disk-full`)")
   .option("--promise <list>", "simulated capacity that hosts report, e.g. cpus=8,memory=32GiB,disk=300GiB")
-  .action(async (options: { hosts: string; names?: string; disk?: string; promise?: string }) => {
+  .addOption(
+    new Option(
+      "--nat [kind]",
+      "put the hosts behind NAT; only `hairpin` lets a host reach its public address",
+    )
+      .choices(["plain", "hairpin"])
+      .preset("plain"),
+  )
+  .option("--jump <host>", "drop packets from this machine, so that SSH must go through this lab host")
+  .addOption(new Option("--user <name>", "refuse root logins; this user has sudo").choices(["deploy"]))
+  .addOption(
+    new Option("--engine <kind>", "run a current Docker with the containerd image store").choices([
+      "current",
+    ]),
+  )
+  .option("--daemon-json <file>", "the engine's daemon.json")
+  .action(async ({ nat, jump, user, engine, daemonJson, ...options }: UpFlags) => {
     const names =
       options.names === undefined ? hostNames(Number(options.hosts)) : checkNames(options.names.split(","));
     if (options.disk !== undefined && !/^[1-9]\d*(MiB|GiB)$/.test(options.disk)) {
       throw new Error(`--disk ${options.disk}: use MiB or GiB, e.g. 4GiB`);
     }
+    const daemon: unknown = daemonJson && JSON.parse(await readFile(daemonJson, "utf8"));
+    const settings = hostSettings.parse({ nat, jump, user, engine, daemon });
+    const configured = Object.values(settings).some((value) => value !== undefined) ? names : [];
     const begun = Date.now();
     const inventory = await up(lab, {
       names,
       disk: options.disk,
       promise: options.promise === undefined ? undefined : parseCapacityOption(options.promise),
+      settings: Object.fromEntries(configured.map((name) => [name, settings])),
       logProgress,
     });
     const { socket } = await ensureAgent();
@@ -89,6 +119,7 @@ program
       console.log(
         `${host.name.padEnd(8)} ${host.address.padEnd(15)} ${host.state.padEnd(9)} ${host.acceptedLogins} logins`,
       );
+      if (host.privateAddress) console.log(`           behind NAT at ${host.privateAddress}`);
       if (host.promise !== "") console.log(`           simulated capacity: ${host.promise}`);
       for (const container of host.containers) console.log(`           ${container}`);
     }
@@ -148,8 +179,8 @@ program
   .description("log in to a host, or run a command there")
   .argument("<host>")
   .argument("[command...]")
-  .option("--user <name>", "root or deploy", "root")
-  .action(async (host: string, command: string[], options: { user: string }) => {
+  .option("--user <name>", "root or deploy; default: the user in the inventory")
+  .action(async (host: string, command: string[], options: { user?: string }) => {
     process.exitCode = await login(host, options.user, command);
   });
 

@@ -4,14 +4,16 @@ import { type PresentHost, planHosts } from "./plan.js";
 const host = (name: string, address: string, more: Partial<PresentHost> = {}): PresentHost => ({
   name,
   address,
+  firstAddress: address,
   running: true,
   spec: "now",
   disk: undefined,
   promise: "",
+  settings: {},
   ...more,
 });
-const plan = (desired: string[], present: PresentHost[], promise?: string) =>
-  planHosts(desired, present, "10.231.0.0/24", "now", promise).map(
+const plan = (desired: string[], present: PresentHost[], promise?: string, settings = {}) =>
+  planHosts(desired, present, "10.231.0.0/24", "now", promise, settings).map(
     ({ name, address, action }) => `${name} ${address} ${action}`,
   );
 
@@ -44,4 +46,22 @@ test("a host keeps its simulated capacity unless a different one is requested", 
   expect(plan(["a"], present)).toEqual(["a 10.231.0.11 keep"]);
   expect(plan(["a"], present, "cpus=8")).toEqual(["a 10.231.0.11 keep"]);
   expect(plan(["a"], present, "cpus=9")).toEqual(["a 10.231.0.11 replace"]);
+});
+
+test.each([
+  { settings: {}, action: "keep" },
+  { settings: { a: { user: "deploy", nat: "plain" } }, action: "keep" },
+  { settings: { a: { nat: "plain" } }, action: "replace" },
+  { settings: { a: {} }, action: "replace" },
+])(
+  "a host keeps its settings unless others are requested: $settings gives $action",
+  ({ settings, action }) => {
+    const present = [host("a", "10.231.0.11", { settings: { nat: "plain", user: "deploy" } })];
+    expect(plan(["a"], present, undefined, settings)).toEqual([`a 10.231.0.11 ${action}`]);
+  },
+);
+
+test("a new host does not get the address that another host had before it was changed", () => {
+  const moved = host("a", "10.231.0.12", { firstAddress: "10.231.0.11" });
+  expect(plan(["b"], [moved])).toEqual(["b 10.231.0.13 create"]);
 });

@@ -2,11 +2,14 @@ import { inParallel } from "../../src/runtime/in-parallel.js";
 import { execInHost, tryDocker } from "./docker.js";
 import { presentHosts } from "./hosts.js";
 import { containerOf, type Lab } from "./lab.js";
+import { privateAddressOf } from "./subnet.js";
 
 /** The current state of a host. */
 export interface HostStatus {
   readonly name: string;
   readonly address: string;
+  /** The address on its interface if it is behind NAT. */
+  readonly privateAddress: string | undefined;
   /** Simulated capacity, e.g. `cpus=8,memory=32GiB`; empty if none. */
   readonly promise: string;
   readonly state: "up" | "stopped" | "no engine";
@@ -20,8 +23,9 @@ export interface HostStatus {
 export async function status(lab: Lab): Promise<HostStatus[]> {
   if ((await tryDocker(["version"], { timeoutSeconds: 20 })).code !== 0) return [];
   const hosts = await presentHosts(lab);
-  return inParallel(4, hosts, async ({ name, address, running, promise }) => {
-    if (!running) return { name, address, promise, state: "stopped", containers: [], acceptedLogins: 0 };
+  return inParallel(4, hosts, async ({ name, address, firstAddress, running, promise, settings }) => {
+    const host = { name, address, privateAddress: settings.nat && privateAddressOf(firstAddress), promise };
+    if (!running) return { ...host, state: "stopped", containers: [], acceptedLogins: 0 };
     const format = "{{.Names}} ({{.Image}}, {{.Status}})";
     const listing = await tryDocker([
       "exec",
@@ -33,9 +37,7 @@ export async function status(lab: Lab): Promise<HostStatus[]> {
       format,
     ]);
     return {
-      name,
-      address,
-      promise,
+      ...host,
       state: listing.code === 0 ? "up" : "no engine",
       containers: listing.stdout.split("\n").filter((line) => line !== ""),
       acceptedLogins: await acceptedLogins(lab, name),

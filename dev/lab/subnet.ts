@@ -18,3 +18,8 @@ export function hostAddress(subnet: string, index: number): string {
   if (!network) throw new Error(`${subnet}: not an IPv4 network`);
   return addressText(network.first + 11 + index);
 }
+
+/** Returns the address of a host behind NAT. Public addresses are in the lower half of the /24, private ones in the upper. */
+export function privateAddressOf(publicAddress: string): string {
+  return publicAddress.replace(/\d+$/, (last) => String(Number(last) + 128));
+}

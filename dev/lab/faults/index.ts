@@ -8,6 +8,7 @@ import type { Fault, FaultOptions } from "./fault.js";
 import { hostKey } from "./host-key.js";
 import { kill } from "./kill.js";
 import { networkCut } from "./network-cut.js";
+import { newAddress } from "./new-address.js";
 import { powerCut, reboot, stop } from "./power.js";
 import { slowLink } from "./slow-link.js";
 
@@ -17,6 +18,7 @@ export const faults: readonly Fault[] = [
   reboot,
   powerCut,
   networkCut,
+  newAddress,
   slowLink,
   diskFull,
   hostKey,

@@ -1,9 +1,12 @@
 #!/bin/bash
 # Minimal init process of a lab host.
-# LAB_AUTHORIZED_KEY  public key that may log in as root and as deploy
+# LAB_AUTHORIZED_KEY  public key that may log in
+# LAB_USERS           users who may log in (default: root deploy)
+# LAB_DAEMON_JSON     content of /etc/docker/daemon.json (optional)
 # LAB_CGROUP_PARENT   parent cgroup of this host's containers
 # LAB_DISK            disk image to mount at /var/lib/docker, created if missing (optional)
 # LAB_DISK_SIZE       its size, e.g. 4G
+# LAB_NAT, …          see network.sh (optional)
 # LAB_PROMISE_…       simulated capacity, see promise.sh (optional)
 set -u
 
@@ -22,12 +25,21 @@ fi
 
 mkdir -p /run/sshd /run/lab
 ssh-keygen -A > /dev/null
-for home in /root /home/deploy; do
+for home in $(getent passwd ${LAB_USERS:-root deploy} | cut -d: -f6); do
   install -d -m 0700 -o "$(stat -c %u $home)" -g "$(stat -c %g $home)" $home/.ssh
   printf '%s\n' "$LAB_AUTHORIZED_KEY" > $home/.ssh/authorized_keys
   chown "$(stat -c %u:%g $home)" $home/.ssh/authorized_keys
   chmod 0600 $home/.ssh/authorized_keys
 done
+
+bash /usr/local/sbin/lab-network || { say "network.sh exited with status $?"; exit 1; }
+
+# A current Docker, if one is mounted. /usr/local precedes /usr in every PATH.
+[ ! -d /opt/lab-engine ] || ln -sf $(find /opt/lab-engine/usr/{bin,sbin,libexec} -type f 2>/dev/null) /usr/local/bin/
+if [ -n "${LAB_DAEMON_JSON:-}" ] && [ ! -e /etc/docker/daemon.json ]; then
+  mkdir -p /etc/docker
+  printf '%s\n' "$LAB_DAEMON_JSON" > /etc/docker/daemon.json
+fi
 
 if [ -n "${LAB_DISK:-}" ]; then
   for n in $(seq 0 63); do [ -e /dev/loop$n ] || mknod /dev/loop$n b 7 "$n"; done
