@@ -4,8 +4,10 @@
 #   ./consortium validate Pulumi.prod.yaml
 # All keys, defaults and allowed values: docs/reference/configuration.md.
 config:
-  # Sets the minimum hardware and resource limits of each role: trial, economy or production.
+  # Sets the default CPU reservation, memory limit and disk space of each role: trial, economy or production.
   consortium:tier: production
+  # Other sizes and additional environment variables, by role or service name (docs/guides/resources.md).
+  # consortium:overrides: { peer: { cpus: 8, memory: 16GiB } }
   # Volumes are protected: pulumi destroy fails, and pulumi destroy --exclude-protected removes everything else.
   consortium:data: keep
 
@@ -150,8 +152,8 @@ config:
         kafka4: { server: k4, id: 4 }
       # Clients connect to orderer0 as orderer0.example.com, and must resolve that name to the server's address.
       orderers: { orderer0: o1, orderer1: o2, orderer2: o3 }
-      # Block cutting parameters, recorded in the genesis block.
-      batch: { timeout: 2s, maxMessageCount: 10, absoluteMaxBytes: 10MiB, preferredMaxBytes: 512KiB }
+      # Block cutting parameters, from Fabric's performance and Kafka guides. A change updates every channel.
+      batch: { timeout: 2s, maxMessageCount: 500, absoluteMaxBytes: 10MiB, preferredMaxBytes: 1MiB }
     organizations:
       Org1:
         domain: org1.example.com

@@ -47,9 +47,9 @@ export class Consortium extends pulumi.ComponentResource {
     settings: ConsortiumSettings,
     { stack = pulumi.getStack(), ...opts }: ConsortiumOptions = {},
   ): Promise<Consortium> {
-    const { raw, password, findings } = plainSettings(settings);
+    const { raw, password, secretEnv, findings } = plainSettings(settings);
     const loaded = loadStack(raw, { stack, directory: process.cwd() });
-    const checked = await checkedStack(withFindings(loaded, findings));
+    const checked = { ...(await checkedStack(withFindings(loaded, findings))), secretEnv };
     // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
     if (created !== undefined)
       throw runError(

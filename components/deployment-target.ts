@@ -14,6 +14,8 @@ import type { StepArgs } from "./step.js";
 /** The inputs of a deployment target. */
 export interface DeploymentTargetArgs {
   readonly stack: CheckedStack;
+  /** The secret environment values. Any service may refer to them, in addition to its network's material. */
+  readonly secretEnv: Material;
   /**
    * Returns the stack's network ID as an output that resolves only after every network's configuration has been
    * validated against its genesis record. No server is changed before then.

@@ -9,6 +9,7 @@ import { rejectGenesisConflicts } from "./genesis-state.js";
 import { KubernetesTarget } from "./kubernetes/target.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
 import { revision } from "./revision.js";
+import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
@@ -48,6 +49,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
   const args: DeploymentTargetArgs = {
     stack: { ...stack, plan },
+    secretEnv: secretEnvMaterial(stack.secretEnv ?? new Map(), parent ? { parent } : {}),
     founded: (id) => networks.reduce((known, { network }) => network.afterGenesisCheck?.(known) ?? known, id),
     revision: (network, checked) =>
       revision(

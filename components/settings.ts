@@ -1,16 +1,29 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Finding, formatPath, type Path } from "../src/config/findings.js";
-import type { StackInput } from "../src/config/schema.js";
+import { valueAt } from "../src/config/issues.js";
+import { environment, secretPlaceholder } from "../src/config/overrides.js";
+import { type StackInput, stackSchema } from "../src/config/schema.js";
+import { schemaAt, unwrap } from "../src/config/schema-walk.js";
+import { secretEnvName } from "../src/topology/overrides.js";
+import type { SecretEnv } from "./service/material.js";
 
 type Images = NonNullable<StackInput["images"]>;
 type Credentials = NonNullable<Images["credentials"]>;
 
+type WithEnvInputs<T> = T extends object
+  ? {
+      [Key in keyof T]: Key extends "env"
+        ? Readonly<Record<string, pulumi.Input<string>>> | undefined
+        : WithEnvInputs<T[Key]>;
+    }
+  : T;
+
 /**
  * The settings under `consortium:` in a stack file, as an object. Everything is planned before any resource is
- * registered, so every value must be a plain value. Only the registry password may be an Output, such as a secret or
- * another resource's output.
+ * registered, so every value must be a plain value. Only the registry password and the values in `env` may be Outputs,
+ * such as secrets or other resources' outputs. They are treated as secrets.
  */
-export type ConsortiumSettings = Omit<StackInput, "images"> & {
+export type ConsortiumSettings = WithEnvInputs<Omit<StackInput, "images">> & {
   readonly images?:
     | (Omit<Images, "credentials"> & {
         readonly credentials?:
@@ -22,10 +35,11 @@ export type ConsortiumSettings = Omit<StackInput, "images"> & {
 
 /** The settings, split into plain values that the schema can validate and unresolved Outputs or Promises. */
 export interface PlainSettings {
-  /** The settings without unresolved values. The registry password is replaced by a placeholder. */
+  /** The settings without unresolved values. The registry password and secret variables are replaced by placeholders. */
   readonly raw: Readonly<Record<string, unknown>>;
   /** The registry's password, if it is not known yet. */
   readonly password: pulumi.Input<string> | undefined;
+  readonly secretEnv: SecretEnv;
   /** A finding for every other value that is not known yet. */
   readonly findings: readonly Finding[];
 }
@@ -33,6 +47,7 @@ export interface PlainSettings {
 /** Separates the values that are known only after resources are registered. */
 export function plainSettings(settings: ConsortiumSettings): PlainSettings {
   const findings: Finding[] = [];
+  const secretEnv = new Map<string, pulumi.Input<string>>();
   let password: pulumi.Input<string> | undefined;
 
   function plain(value: unknown, path: Path): unknown {
@@ -40,6 +55,10 @@ export function plainSettings(settings: ConsortiumSettings): PlainSettings {
       if (path.join(".") === "images.credentials.password") {
         password = value as pulumi.Input<string>;
         return "known later";
+      }
+      if (isEnvValue(path)) {
+        secretEnv.set(secretEnvName(path), value as pulumi.Input<string>);
+        return secretPlaceholder;
       }
       findings.push(unresolvedFinding(path));
       return undefined;
@@ -52,7 +71,36 @@ export function plainSettings(settings: ConsortiumSettings): PlainSettings {
   }
 
   const raw = plain(settings, []) as Readonly<Record<string, unknown>> | undefined;
-  return { raw: raw ?? {}, password, findings };
+  return { raw: raw ?? {}, password, secretEnv, findings };
+}
+
+/**
+ * Replaces the secret environment values of a configuration key by placeholders, and adds them to `found`. The engine
+ * only reports that a key contains a secret somewhere. A value is therefore public only if the stack file shows it.
+ * @param written the same part of the stack file, with its secrets masked. Undefined if it is configured elsewhere
+ */
+export function hideSecretEnv(
+  value: unknown,
+  written: unknown,
+  path: Path,
+  found: Map<string, pulumi.Input<string>>,
+): unknown {
+  if (typeof value === "string" && value !== written && isEnvValue(path)) {
+    found.set(secretEnvName(path), value);
+    return secretPlaceholder;
+  }
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, inner]) => [
+      key,
+      hideSecretEnv(inner, valueAt(written, [key]), [...path, key], found),
+    ]),
+  );
+}
+
+function isEnvValue(path: Path): boolean {
+  const map = schemaAt(stackSchema, path.slice(0, -1));
+  return map !== undefined && unwrap(map) === environment;
 }
 
 function isUnresolved(value: unknown): boolean {
@@ -65,7 +113,7 @@ function unresolvedFinding(path: Path): Finding {
     rule: "not-known-yet",
     severity: "error",
     message: "the value is an Output or a Promise, but the network is planned before such values resolve",
-    allowed: "a plain value; only images.credentials.password may be an Output",
+    allowed: "a plain value; only images.credentials.password and the values in `env` may be Outputs",
     remedy:
       "use a literal value, or await the Promise. To use a resource's output, create the resource in another stack and read the output with StackReference.getOutputDetails",
   };

@@ -9,6 +9,7 @@ import {
   type LoadedSettings,
   type LoadedStack,
   loadStack,
+  readStackFile,
   throwOnErrors,
 } from "../src/config/load.js";
 import { locate } from "../src/config/servers.js";
@@ -38,6 +39,8 @@ import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import type { RegistryLogin } from "./server/server.js";
 import { refuseHarmfulSettings } from "./server/ssh-settings.js";
+import type { SecretEnv } from "./service/material.js";
+import { hideSecretEnv } from "./settings.js";
 import { prepareStepCommands } from "./step.js";
 
 /** A validated stack, with its plan and resolved images. */
@@ -52,6 +55,7 @@ export interface CheckedStack {
   readonly record: DeploymentRecord;
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
+  readonly secretEnv?: SecretEnv;
 }
 
 /** Invalid settings. The engine prints the message without a stack trace. */
@@ -87,9 +91,17 @@ function parsed(value: string): unknown {
  * Loads, checks and plans the running program's stack, before any resource is registered.
  * @throws SettingsError with all findings.
  */
-export function loadCheckedStack(): Promise<CheckedStack> {
+export async function loadCheckedStack(): Promise<CheckedStack> {
   const where = { stack: pulumi.getStack(), directory: process.cwd() };
-  return checkedStack(loadStack(rawConfiguration(), where));
+  // The SDK exports this function, but omits it from its type declarations.
+  const { isConfigSecret } = pulumi.runtime as unknown as { isConfigSecret(key: string): boolean };
+  const secretEnv = new Map<string, pulumi.Input<string>>();
+  const raw = Object.entries(rawConfiguration()).map(([key, value]) => {
+    if (!isConfigSecret(`${namespace}${key}`)) return [key, value];
+    const written = readStackFile(`Pulumi.${where.stack}.yaml`).raw[key];
+    return [key, hideSecretEnv(value, written, [key], secretEnv)];
+  });
+  return { ...(await checkedStack(loadStack(Object.fromEntries(raw), where))), secretEnv };
 }
 
 /**

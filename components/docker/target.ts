@@ -49,12 +49,14 @@ export class DockerTarget implements DeploymentTarget {
   readonly end: command.local.Command;
   readonly #images: Images;
   readonly #keep: boolean;
+  readonly #secretEnv: Material;
   readonly #servers: ReadonlyMap<string, Server>;
   readonly #bridges: ReadonlyMap<string, docker.Network>;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
   readonly #gates = new Map<PlannedService, command.local.Command>();
 
-  constructor({ stack, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
+  constructor({ stack, secretEnv, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
+    this.#secretEnv = secretEnv;
     this.#previous = stack.previous;
     const { plan, login } = stack;
     this.#keep = plan.data === "keep";
@@ -127,7 +129,8 @@ export class DockerTarget implements DeploymentTarget {
         images: stack.images,
         server: this.server.bind(this),
         network,
-        registry: registryService && access && { service: registryService, access, after: [this.end] },
+        registry: registryService &&
+          access && { service: registryService, access, secretEnv, after: [this.end] },
       },
       stackResourceOptions(stateParent, "images"),
     );
@@ -171,7 +174,7 @@ export class DockerTarget implements DeploymentTarget {
         service,
         network,
         imageId: this.imageOf(service),
-        material,
+        material: new Map([...material, ...this.#secretEnv]),
         sidecars: own.map((one) => one.described.spec),
       });
       const volumes = dataVolumes(service, network, server, {
@@ -220,7 +223,7 @@ export class DockerTarget implements DeploymentTarget {
       service,
       network: this.network,
       imageId: this.imageOf(service),
-      material,
+      material: new Map([...material, ...this.#secretEnv]),
       ...(network ? { bridge: network.name } : {}),
     });
   }

@@ -7,6 +7,7 @@ import { deliveryName, imageResourceName } from "../../src/topology/images/deliv
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
+import type { Material } from "../service/material.js";
 import { createContainer, dataVolumes, describeContainer } from "../service/service.js";
 import { step } from "../step.js";
 import type { RegistryAccess } from "./registry.js";
@@ -15,6 +16,7 @@ import type { RegistryAccess } from "./registry.js";
 export interface OwnRegistry {
   readonly service: PlannedService;
   readonly access: RegistryAccess;
+  readonly secretEnv: Material;
   /** The registry's volume and container are created after these resources and deleted before them. */
   readonly after: readonly pulumi.Resource[];
 }
@@ -89,7 +91,10 @@ export class Images extends pulumi.ComponentResource {
     }
   }
 
-  #fillRegistry(name: string, { service, access, after }: OwnRegistry): command.local.Command | undefined {
+  #fillRegistry(
+    name: string,
+    { service, access, secretEnv, after }: OwnRegistry,
+  ): command.local.Command | undefined {
     const { network } = this.#args;
     const server = this.#args.server(service.server);
     const registry: RegistryEndpoint = {
@@ -108,7 +113,7 @@ export class Images extends pulumi.ComponentResource {
       service,
       network,
       imageId: this.idFor(service),
-      material: access.material,
+      material: new Map([...access.material, ...secretEnv]),
     });
     const container = createContainer(service, described, server, {
       parent: this,

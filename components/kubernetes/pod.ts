@@ -2,13 +2,13 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import { fileKey } from "../../src/topology/kubernetes/containers.js";
+import { envKey, fileKey } from "../../src/topology/kubernetes/containers.js";
 import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import { sha256 } from "../../src/topology/sha256.js";
-import type { Material } from "../service/material.js";
+import { type Material, requireMaterial, secretEnvDigest } from "../service/material.js";
 import { contentOf } from "../service/service.js";
 import type { Namespace } from "./namespace.js";
 
@@ -17,6 +17,8 @@ export interface PodContext {
   readonly plan: ClusterPlan;
   readonly namespace: Namespace;
   readonly images: PodImages;
+  /** The secret environment values. */
+  readonly secretEnv: Material;
   /** The image pull Secret, if any. */
   readonly login: readonly pulumi.Resource[];
 }
@@ -32,7 +34,7 @@ export interface DescribedPod {
 
 /** Describes a pod. @param options resource options of its PersistentVolumeClaims */
 export function describePod(
-  { plan, namespace, images, login }: PodContext,
+  { plan, namespace, images, secretEnv, login }: PodContext,
   pod: PlannedPod,
   material: Material,
   options: { readonly parent: pulumi.Resource; readonly hooks?: pulumi.ResourceHookBinding },
@@ -70,11 +72,18 @@ export function describePod(
       ),
     ]),
   );
+  const variables = services.flatMap((service) =>
+    Object.entries(service.secrets?.env ?? {}).map(([variable, name]) => [
+      envKey(service, variable),
+      requireMaterial(secretEnv, name, service.name).apply((value) => Buffer.from(value).toString("base64")),
+    ]),
+  );
+  const hidden = services.flatMap((service) => secretEnvDigest(service, secretEnv));
   // The hash covers the PVCs' UIDs, so that the quorum's gate reruns and can reject a recreated PVC.
   // The hash is not secret, because it reveals nothing about high-entropy keys.
   const hash = pulumi.unsecret(
     pulumi
-      .all([...Object.values(data), ...claims.map(({ metadata }) => metadata.uid)])
+      .all([...Object.values(data), ...claims.map(({ metadata }) => metadata.uid), ...hidden])
       .apply((parts) => sha256(JSON.stringify([pod.labels, podSpec(plan, pod, images), parts])).slice(0, 16)),
   );
   const metadata = namespace.metadata(pod.name, pod.labels);
@@ -88,7 +97,15 @@ export function describePod(
         ...claims,
         new k8s.networking.v1.NetworkPolicy(pod.name, { metadata, spec: policySpec(pod) }, opts),
         new k8s.core.v1.Service(pod.name, { metadata, spec: serviceSpec(pod) }, opts),
-        ...(files.length > 0 ? [new k8s.core.v1.Secret(pod.name, { metadata, data }, opts)] : []),
+        ...(files.length + variables.length > 0
+          ? [
+              new k8s.core.v1.Secret(
+                pod.name,
+                { metadata, data: { ...data, ...Object.fromEntries(variables) } },
+                opts,
+              ),
+            ]
+          : []),
       ];
     },
   };

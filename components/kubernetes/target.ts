@@ -50,7 +50,7 @@ export class KubernetesTarget implements DeploymentTarget {
 
   constructor(
     plan: ClusterPlan,
-    { stack, founded, revision }: DeploymentTargetArgs,
+    { stack, secretEnv, founded, revision }: DeploymentTargetArgs,
     { name, parent }: StateParent,
   ) {
     this.#previous = stack.previous;
@@ -86,6 +86,7 @@ export class KubernetesTarget implements DeploymentTarget {
       plan,
       namespace,
       images,
+      secretEnv,
       login: stack.login ? [pullSecret(stack.login, namespace)] : [],
     };
     const exposed = podsOf(plan).flatMap((pod) => {

@@ -10,7 +10,7 @@ import { sha256 } from "../../src/topology/sha256.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
 import { withStateCheck } from "../step.js";
-import type { Material } from "./material.js";
+import { type Material, requireMaterial, secretEnvDigest } from "./material.js";
 import { bindArgs, extraUlimits, healthcheckArgs, packageArgs } from "./package-args.js";
 
 /** The inputs for describing a service's container. */
@@ -43,13 +43,6 @@ function labels(network: NetworkIdentity, service: PlannedService): docker.types
 /** Returns the content of a planned file. Keys are secret. */
 export function contentOf({ path, source }: PlannedFile, material: Material): pulumi.Output<string> {
   return source.kind === "text" ? pulumi.output(source.text) : requireMaterial(material, source.name, path);
-}
-
-/** @param user the file or service that needs the material, for the error message */
-function requireMaterial(material: Material, name: string, user: string): pulumi.Output<string> {
-  const content = material.get(name);
-  if (!content) throw new Error(`${user}: no material named ${name}`);
-  return content;
 }
 
 /**
@@ -131,10 +124,19 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
   );
   const placed = uploadDigest(service, args.material);
   const plan = containerSpecV1(service);
+  const { cpuLimit, cpuWeight } = service.limits;
+  const hidden = secretEnvDigest(service, args.material);
   // A digest of high-entropy keys reveals nothing about them, so it may be shown.
   const spec = pulumi.unsecret(
     pulumi
-      .all([args.imageId, uploads, network.id, ...(service.placedMaterial ? [placed] : []), ...sidecars])
+      .all([
+        args.imageId,
+        uploads,
+        network.id,
+        ...(service.placedMaterial ? [placed] : []),
+        ...sidecars,
+        ...hidden,
+      ])
       .apply((parts) => sha256(JSON.stringify([plan, ...parts])).slice(0, 16)),
   );
   return {
@@ -161,9 +163,8 @@ export function describeContainer(args: ServiceArgs): DescribedContainer {
       ...(service.files.length > 0 ? { uploads } : {}),
       memory: service.limits.memoryMiB,
       memorySwap: service.limits.memoryMiB,
-      ...(service.limits.cpuWeight === undefined
-        ? { cpus: cpusText(service.limits.cpus) }
-        : { cpuShares: service.limits.cpuWeight }),
+      ...(cpuLimit === undefined ? {} : { cpus: cpusText(cpuLimit) }),
+      ...(cpuWeight === undefined ? {} : { cpuShares: cpuWeight }),
       ulimits: [
         { name: "nofile", soft: service.limits.openFiles, hard: service.limits.openFiles },
         ...extraUlimits(service),
@@ -213,7 +214,7 @@ export function createContainer(
   });
 }
 
-/** Container fields that may hold a password from a vendor's package. Each whole field is marked as secret. */
+/** Container fields that may hold a secret. Each whole field is marked as secret. */
 const secretFields = ["envs", "command", "entrypoints", "healthcheck"] as const;
 
 /** Returns container fields with passwords filled in. They replace the planned fields, which omit passwords. */

@@ -28,7 +28,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 256MiB
       openFiles: 16384
     ports:
@@ -58,7 +58,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 256MiB
       openFiles: 16384
     ports:
@@ -123,7 +123,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.5
+      cpuWeight: 512
       memory: 512MiB
       openFiles: 16384
     ports:
@@ -189,7 +189,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 128MiB
       openFiles: 16384
     ports:

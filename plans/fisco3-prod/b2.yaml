@@ -23,7 +23,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 8
+      cpuWeight: 8192
       memory: 28GiB
       openFiles: 100000
     ports:

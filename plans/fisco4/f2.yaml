@@ -23,7 +23,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 1
+      cpuWeight: 1024
       memory: 1GiB
       openFiles: 16384
     ports:

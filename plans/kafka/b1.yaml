@@ -26,7 +26,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 256MiB
       openFiles: 16384
     ports:
@@ -63,7 +63,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 512MiB
       heap: 256MiB
       openFiles: 16384
@@ -126,7 +126,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 0.75
+      cpuWeight: 768
       memory: 1GiB
       heap: 512MiB
       openFiles: 16384
@@ -182,7 +182,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 256MiB
       openFiles: 16384
     ports:

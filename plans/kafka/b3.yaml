@@ -32,7 +32,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 512MiB
       heap: 256MiB
       openFiles: 16384
@@ -95,7 +95,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 0.75
+      cpuWeight: 768
       memory: 1GiB
       heap: 512MiB
       openFiles: 16384
@@ -151,7 +151,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 256MiB
       openFiles: 16384
     ports:
@@ -222,7 +222,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.5
+      cpuWeight: 512
       memory: 512MiB
       openFiles: 16384
     ports:
@@ -290,7 +290,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 128MiB
       openFiles: 16384
     ports:

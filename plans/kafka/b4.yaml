@@ -37,7 +37,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 0.75
+      cpuWeight: 768
       memory: 1GiB
       heap: 512MiB
       openFiles: 16384
@@ -97,7 +97,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.5
+      cpuWeight: 512
       memory: 512MiB
       openFiles: 16384
     ports:
@@ -165,7 +165,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 128MiB
       openFiles: 16384
     ports:

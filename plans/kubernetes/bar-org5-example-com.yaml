@@ -79,7 +79,6 @@ StatefulSet:
           cpu: 250m
           memory: 512Mi
         limits:
-          cpu: 500m
           memory: 512Mi
       securityContext:
         allowPrivilegeEscalation: false
@@ -115,7 +114,6 @@ StatefulSet:
           cpu: 250m
           memory: 512Mi
         limits:
-          cpu: 500m
           memory: 512Mi
       securityContext:
         allowPrivilegeEscalation: false

@@ -80,7 +80,6 @@ StatefulSet:
           cpu: 125m
           memory: 256Mi
         limits:
-          cpu: 250m
           memory: 256Mi
       securityContext:
         allowPrivilegeEscalation: false
@@ -116,7 +115,6 @@ StatefulSet:
           cpu: 125m
           memory: 256Mi
         limits:
-          cpu: 250m
           memory: 256Mi
       securityContext:
         allowPrivilegeEscalation: false

@@ -51,7 +51,6 @@ Deployment:
           cpu: 125m
           memory: 128Mi
         limits:
-          cpu: 250m
           memory: 128Mi
       securityContext:
         allowPrivilegeEscalation: false

@@ -35,7 +35,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 0.75
+      cpuWeight: 768
       memory: 1GiB
       heap: 512MiB
       openFiles: 16384

@@ -30,7 +30,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 512MiB
       heap: 256MiB
       openFiles: 16384

@@ -35,7 +35,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 2
+      cpuWeight: 2048
       memory: 6GiB
       heap: 2GiB
       openFiles: 100000

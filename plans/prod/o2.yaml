@@ -23,7 +23,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 1
+      cpuWeight: 1024
       memory: 2GiB
       openFiles: 100000
     ports:

@@ -29,7 +29,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 3
+      cpuWeight: 3072
       memory: 6GiB
       openFiles: 100000
     ports:
@@ -97,7 +97,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.5
+      cpuWeight: 512
       memory: 512MiB
       openFiles: 100000
     ports:

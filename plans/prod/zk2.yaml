@@ -30,7 +30,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 1
+      cpuWeight: 1024
       memory: 2GiB
       heap: 1GiB
       openFiles: 100000

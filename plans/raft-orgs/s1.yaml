@@ -25,7 +25,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 256MiB
       openFiles: 16384
     ports:
@@ -92,7 +92,7 @@ services:
     restart: unless-stopped
     stopAfter: 30s
     limits:
-      cpus: 0.5
+      cpuWeight: 512
       memory: 512MiB
       openFiles: 16384
     ports:
@@ -157,7 +157,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 128MiB
       openFiles: 16384
     ports:

@@ -29,7 +29,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 256MiB
       openFiles: 16384
     ports:
@@ -59,7 +59,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 1
+      cpuWeight: 256
       memory: 1GiB
       openFiles: 16384
     ports:
@@ -105,7 +105,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 1
+      cpuWeight: 256
       memory: 1GiB
       openFiles: 16384
     ports:
@@ -151,7 +151,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 512MiB
       openFiles: 16384
     ports: {}

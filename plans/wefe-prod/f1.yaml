@@ -23,7 +23,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 4
+      cpuWeight: 4096
       memory: 8GiB
       openFiles: 100000
     ports:

@@ -29,7 +29,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.25
+      cpuWeight: 256
       memory: 512MiB
       openFiles: 100000
     ports:
@@ -59,7 +59,7 @@ services:
     restart: unless-stopped
     stopAfter: 60s
     limits:
-      cpus: 4
+      cpuWeight: 256
       memory: 5GiB
       openFiles: 100000
     ports:
@@ -105,7 +105,7 @@ services:
     restart: unless-stopped
     stopAfter: 10s
     limits:
-      cpus: 0.5
+      cpuWeight: 512
       memory: 1GiB
       openFiles: 100000
     ports: {}

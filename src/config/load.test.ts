@@ -30,6 +30,7 @@ test("defaults are applied and units are parsed", () => {
     tier: "production",
     data: "keep",
     jumpHosts: {},
+    overrides: {},
     accept: [],
     images: { references: {} },
     servers: {

@@ -102,8 +102,8 @@ function tierTables(): string {
   const tables = tier.options.map((name) => `### ${name}\n\n${tierTable(name)}\n`);
   return `## Tiers
 
-A tier sets the container limits, JVM heap size and required disk space of each role. A server must provide the sum
-for all its services plus the system reserve.
+A tier sets the default CPU reservation, memory limit, JVM heap size and disk space of each role. A server must provide
+the sum for all its services plus the system reserve. You can [override the defaults](../guides/resources.md).
 
 ${tables.join("\n")}`;
 }

@@ -3,13 +3,14 @@ import { cluster } from "./cluster-schema.js";
 import { dataPolicy, tier } from "./enums.js";
 import { images } from "./images-schema.js";
 import { networkSchemas } from "./networks.js";
+import { overrides } from "./overrides.js";
 import { host, hostKey, name, port, server, user } from "./server-schema.js";
 
 /** The complete `consortium:` configuration of a stack. Unknown keys are errors. */
 export const stackSchema = z.strictObject({
   tier: tier.default("production").meta({
     description:
-      "Sets the minimum hardware and resource limits of each role. `trial`, `economy` and `production` apply to every network type. `professional` and `enterprise` match the editions of the same names in Huawei Cloud Blockchain Service (BCS), and apply only to the network type that BCS offers.",
+      "Sets the default CPU reservation, memory limit and disk space of each role. `trial`, `economy` and `production` apply to every network type. `professional` and `enterprise` match the editions of the same names in Huawei Cloud Blockchain Service (BCS), and apply only to the network type that BCS offers.",
   }),
   data: dataPolicy.default("keep").meta({
     description:
@@ -41,6 +42,7 @@ export const stackSchema = z.strictObject({
       description: "Bastion hosts that servers reference in `ssh.jump`, each with a pinned host key.",
     }),
   images,
+  overrides,
   accept: z.array(z.string().min(1)).default([]).meta({
     description: "Rule IDs of warnings to suppress. Errors cannot be suppressed.",
   }),

@@ -1,13 +1,11 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { type Finding, suggestion } from "./findings.js";
+import { secretPlaceholder } from "./overrides.js";
 import { stackNameFindings, stackOfFile } from "./stack-name.js";
 import { parseYaml, readYaml } from "./yaml-file.js";
 
 const namespace = "consortium";
-
-/** The placeholder for a `secure:` value, which only Pulumi's engine can decrypt. */
-const secretPlaceholder = "[secret]";
 
 /** The `consortium` configuration in a stack file. */
 export interface StackFile {

@@ -4,7 +4,7 @@ import type { CommonTier, Edition } from "./enums.js";
 export interface RoleLimits {
   /** Container memory limit. For a JVM it is well above the heap, to allow for page cache and JVM overhead. */
   readonly memoryMiB: number;
-  /** CPUs, as in Docker's `--cpus`. */
+  /** Reserved CPUs. A service may use more while CPUs are idle. */
   readonly cpus: number;
   /** JVM heap (`-Xmx`), for roles that run on a JVM. */
   readonly heapMiB?: number;

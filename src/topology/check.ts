@@ -8,6 +8,7 @@ import { plannableNetworks } from "./placement/in-pods.js";
 import { type PlanOptions, planStack, type StackPlan } from "./plan.js";
 import { applyAcceptList } from "./rules/accept.js";
 import { checkPlan, checkSettings } from "./rules/index.js";
+import { overrideTarget } from "./rules/overrides.js";
 
 /** A stack after all offline checks. */
 export interface CheckedStack {
@@ -57,7 +58,9 @@ function planValidServices(settings: LoadedSettings, options: PlanOptions): Stac
     ...plannableNetworks(settings),
   );
   try {
-    return planStack(rest, options);
+    const planned = planStack(rest, options);
+    // An override may name a service that was left out.
+    return { ...planned, findings: planned.findings.filter(({ rule }) => rule !== overrideTarget.id) };
   } catch {
     // The planner failed on errors that are already reported.
     return undefined;

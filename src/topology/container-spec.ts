@@ -54,6 +54,9 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       cpuWeight: limits.cpuWeight,
       openFiles: limits.openFiles,
       heapMiB: limits.heapMiB,
+      // Without a weight, `cpus` has always stood for the limit.
+      cpuLimit:
+        limits.cpuWeight === undefined && limits.cpuLimit === limits.cpus ? undefined : limits.cpuLimit,
     },
     ...{ stopSeconds, id },
     ...Object.fromEntries(specV1.roleFields.map((field) => [field, service[field]])),

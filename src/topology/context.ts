@@ -53,10 +53,19 @@ export function openFilesFor(tier: Tier): number {
   return tier === "trial" ? 16_384 : 100_000;
 }
 
-/** Returns the limits of a role in the stack's tier. */
+/** Docker's CPU shares for one reserved CPU. Kubernetes converts requests at the same rate. */
+export const sharesPerCpu = 1024;
+
+/** Returns the default limits of a role in the stack's tier. */
 export function limitsOf({ tier }: Pick<StackContext, "tier">, role: string): Limits {
   const { memoryMiB, cpus, heapMiB } = limitsFor(tier, role);
-  return { memoryMiB, cpus, openFiles: openFilesFor(tier), ...(heapMiB === undefined ? {} : { heapMiB }) };
+  return {
+    memoryMiB,
+    cpus,
+    cpuWeight: Math.round(cpus * sharesPerCpu),
+    openFiles: openFilesFor(tier),
+    ...(heapMiB === undefined ? {} : { heapMiB }),
+  };
 }
 
 /** Returns a service's data volume with its immutable settings. */

@@ -15,26 +15,24 @@ export interface ServerNeeds {
 
 type Planned = Pick<Plan, "tier" | "services" | "networks">;
 
-/** Returns a server's requirements: the tier sizes of its services, plus any totals that a network declares. */
+/** Returns a server's requirements: the sizes of its services, plus any totals that a network declares. */
 export function needsOf(plan: Planned, server: string): ServerNeeds {
   const own = networkTypes.map((kind) => kind.needs?.(plan, server)).find((needs) => needs !== undefined);
   const covered = new Set(own?.covers ?? []);
-  const alike = groupedBy(
-    servicesOn(plan.services, server).filter(({ role }) => !covered.has(role) && hasRow(role)),
-    ({ role, limits, volumes }) =>
-      `${role} ${Math.max(limitsFor(plan.tier, role).memoryMiB, limits.memoryMiB)} ${hasOwnDisk(volumes)}`,
+  const each = servicesOn(plan.services, server)
+    .filter(({ role }) => !covered.has(role) && hasRow(role))
+    .map(
+      ({ role, limits, volumes }): NeedRow => ({
+        name: limits.defaults ? `overridden ${role}` : rowName(plan.tier, role),
+        count: 1,
+        cpus: limits.cpus,
+        diskMiB: hasOwnDisk(volumes) ? 0 : (limits.diskMiB ?? limitsFor(plan.tier, role).diskMiB),
+        memoryMiB: limits.memoryMiB,
+      }),
+    );
+  const rows = [...groupedBy(each, (row) => JSON.stringify(row)).values()].flatMap((alike) =>
+    alike.slice(0, 1).map((row) => ({ ...row, count: alike.length })),
   );
-  const rows = [...alike.values()].flatMap(([service, ...more]): NeedRow[] => {
-    if (!service) return [];
-    const { role, limits, volumes } = service;
-    const { cpus, memoryMiB, diskMiB } = limitsFor(plan.tier, role);
-    // A chaincode's memory limit may exceed the size that its tier defines.
-    const memory = Math.max(memoryMiB, limits.memoryMiB);
-    const disk = hasOwnDisk(volumes) ? 0 : diskMiB;
-    return [
-      { name: rowName(plan.tier, role), count: 1 + more.length, cpus, diskMiB: disk, memoryMiB: memory },
-    ];
-  });
   return own
     ? { rows: [...own.rows, ...rows], system: "included", dataRoot: own.dataRoot }
     : { rows, system: "besides" };
@@ -48,6 +46,7 @@ function hasOwnDisk(volumes: readonly PlannedVolume[]): boolean {
 /** Returns the sum of all rows. */
 export function sumOfRows(rows: readonly NeedRow[]): Pick<NeedRow, "cpus" | "memoryMiB" | "diskMiB"> {
   const sum = (of: "cpus" | "memoryMiB" | "diskMiB") =>
-    rows.reduce((total, row) => total + row.count * row[of], 0);
+    // Rounded, so that fractional CPUs that add up to a server's CPUs fit it.
+    Number(rows.reduce((total, row) => total + row.count * row[of], 0).toFixed(6));
   return { cpus: sum("cpus"), memoryMiB: sum("memoryMiB"), diskMiB: sum("diskMiB") };
 }

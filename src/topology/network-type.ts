@@ -14,6 +14,7 @@ import type { RoleTraits } from "./model/role-traits.js";
 import type { PlannedBridge } from "./model/server.js";
 import type { Limits, PlannedService } from "./model/service.js";
 import type { StoredResource } from "./model/stored-resource.js";
+import type { Override } from "./overrides.js";
 import type { PackageSecrets } from "./package-secrets.js";
 import type { QuorumRules } from "./quorum/rules.js";
 import type { Named, RequiredImage, RuleGroup } from "./rules/rule.js";
@@ -25,6 +26,8 @@ export interface NetworkPart {
   readonly quorums: readonly PlannedQuorum[];
   readonly bridges: readonly PlannedBridge[];
   readonly own: Networks;
+  /** The entries of the stack file that declare services, by service name. They may hold overrides. */
+  readonly entries?: ReadonlyMap<string, Override>;
   /** Connections between servers that cannot be derived from the services' host entries. */
   readonly dials?: readonly (readonly [from: string, to: string])[];
   /** Passwords from locally read files, by their names in the plan. */

@@ -1,5 +1,6 @@
 import { parseCpuType } from "../config/cpu-type.js";
 import type { Finding } from "../config/findings.js";
+import { networkKeys } from "../config/networks.js";
 import type { ServerSettings, StackSettings } from "../config/schema.js";
 import type { SshTarget } from "../runtime/ssh/target.js";
 import type { Packages, StackBase, StackContext } from "./context.js";
@@ -12,11 +13,14 @@ import { byName, sortedEntries } from "./names.js";
 import { needsOf, sumOfRows } from "./needs.js";
 import type { NetworkPart } from "./network-type.js";
 import { networkTypes, phases, traitsOf } from "./networks.js";
+import { overridesOf, withOverrides } from "./overrides.js";
 import { mergedSecrets, type PackageSecrets } from "./package-secrets.js";
 import { inPods } from "./placement/in-pods.js";
 import { onCluster, planCluster } from "./placement/kubernetes.js";
 import { onServers } from "./placement/servers.js";
 import { PortPlan } from "./ports.js";
+import { overrideRules, overrideTarget } from "./rules/overrides.js";
+import { runRules } from "./rules/rule.js";
 import { servicesOn } from "./services-on.js";
 
 const mebibyte = 1024 ** 2;
@@ -120,10 +124,25 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
     packages,
   };
   const registry = planRegistry(context);
-  const { services: ofNetworks, quorums, bridges, own, dials, secrets, findings } = planNetworks(context);
-  const services = [...(registry ? [withLeastPrivilege(registry)] : []), ...ofNetworks].sort(
-    (a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || byName(a.name, b.name),
-  );
+  const networks = planNetworks(context);
+  const { bridges, own, dials, secrets, entries } = networks;
+  const overridesFor = (service: PlannedService) => overridesOf(settings, service, entries.get(service.name));
+  const planned = [...(registry ? [withLeastPrivilege(registry)] : []), ...networks.services];
+  // The service names of a network whose package was not read are unknown.
+  const complete = networkKeys.every((key) => settings[key] === undefined || key in own);
+  const findings = [
+    ...networks.findings,
+    ...runRules(
+      overrideRules.filter(({ id }) => complete || id !== overrideTarget.id),
+      { settings, services: planned.map((service) => ({ service, overrides: overridesFor(service) })) },
+    ),
+  ];
+  const rejected = findings.map(({ path }) => path);
+  const overridden = (service: PlannedService) => withOverrides(service, overridesFor(service), rejected);
+  const services = planned
+    .map(overridden)
+    .sort((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || byName(a.name, b.name));
+  const quorums = networks.quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(overridden) }));
   const plan: Plan = {
     stack,
     tier: settings.tier,
@@ -159,7 +178,12 @@ function planNetworks(stack: StackBase): Required<NetworkPart> {
     return part;
   });
   const finished = (service: PlannedService) =>
-    withLeastPrivilege({ ...service, container: stack.placement.containerOf(service) });
+    withLeastPrivilege({
+      ...service,
+      container: stack.placement.containerOf(service),
+      // A pod requests half of the tier's CPUs by default, because it can use the idle CPUs of a large node.
+      ...(stack.settings.cluster ? { limits: { ...service.limits, cpus: service.limits.cpus / 2 } } : {}),
+    });
   return {
     services: parts.flatMap(({ services }) => services.map(finished)),
     quorums: parts.flatMap(({ quorums }) =>
@@ -167,6 +191,7 @@ function planNetworks(stack: StackBase): Required<NetworkPart> {
     ),
     bridges: parts.flatMap(({ bridges }) => bridges),
     own,
+    entries: new Map(parts.flatMap(({ entries = [] }) => [...entries])),
     dials: parts.flatMap(({ dials = [] }) => dials),
     secrets: mergedSecrets(parts.flatMap(({ secrets = [] }) => secrets)),
     findings: parts.flatMap(({ findings = [] }) => findings),

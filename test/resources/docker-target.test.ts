@@ -31,7 +31,8 @@ beforeAll(async () => {
           previous: [],
           record: { digest: "", identities: [], imageIds: {} },
         },
-        founded: (id) => id,
+        secretEnv: new Map(),
+ founded: (id) => id,
         revision: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
       },
       { name: "network" },
@@ -124,7 +125,7 @@ test("a service gets its package's settings, and a label with the digest of its 
 
 test("a service without options gets only the default arguments", () => {
   expect(Object.keys(named(container, "prod-redis").inputs).sort()).toEqual([
-    "cpus",
+    "cpuShares",
     "destroyGraceSeconds",
     "envs",
     "hosts",

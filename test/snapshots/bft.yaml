@@ -32,15 +32,15 @@ command:local:Command:
   orderer2.example.com-quorum-check: a51d46d56bea83cb
   orderer3.example.com-in-sync: e6f5640d365aceb1
   orderer3.example.com-quorum-check: 3258939630e2a668
-  orderers-formed: 3ce2072268c0ea8c
-  orderers-ready: b4e6b02a6073f330
+  orderers-formed: f4178b662e649123
+  orderers-ready: 59e3cb5921d4a09d
   peer0.org1.example.com-in-sync: 256412866a1d0a2f
   peer0.org1.example.com-quorum-check: 24df649e8afaaba4
-  peers-Org1-formed: 20047ba3b24eb005
-  peers-Org1-ready: fe67b397d5fdeed5
-  peers-Org5-formed: 0573479fbbf849c7
-  peers-Org5-ready: ba4928664d3dd418
-  preflight: a3cd98434bbda60b
+  peers-Org1-formed: 3dfdfa4a887cad2f
+  peers-Org1-ready: 592c5807d7784a49
+  peers-Org5-formed: 4d18b86437c89ceb
+  peers-Org5-ready: 0925c7569fd93bf5
+  preflight: d4f31c0f8be84bce
   revision: debde48527b782a9
   revision-publish: dd868c812ad1448f
   s4-load-images: 9a8dc009daf5aef5
@@ -50,17 +50,17 @@ command:remote:Command:
   s3-prepare: cef2345fa75e5805
   s4-prepare: fb58927885d683db
 docker:index/container:Container:
-  bft-bar.org5.example.com: 6c3990e59fbdbe97 spec 4b4eb748997ef9c0
-  bft-foo27.org5.example.com: 36d9e4ae311498ff spec 4cbd0e581789e6cc
-  bft-mycc-23664-mychannel-bar.org5.example.com: 0749bf9cf957f3ad spec 41446cea4403218f
-  bft-mycc-23664-mychannel-foo27.org5.example.com: 714d73c418026a1c spec 5c2d4b8f8585ed62
-  bft-mycc-23664-mychannel-peer0.org1.example.com: 61c13c2d3726da77 spec 7be669e8422a1e3b
-  bft-orderer0.example.com: 9d846fe3391aba2c spec 48134179fa8739f3
-  bft-orderer1.example.com: 6860fb871f260cd0 spec 1b9d9d33621b2367
-  bft-orderer2.example.com: 2d9ba74460e0967e spec 0cb6de7aa5a460ce
-  bft-orderer3.example.com: fc7474450f16d40d spec 9cd819554e0ec102
-  bft-peer0.org1.example.com: a7dd8c3342d866ed spec f8638eaaa4aab3f3
-  bft-registry: 5ace94a49bd09d5f spec 89e7ed324e25099b
+  bft-bar.org5.example.com: f3ada6014e55916e spec 6a831fe1012ec993
+  bft-foo27.org5.example.com: 70bc9c7e248d6bd2 spec d9fd1ac7e2d77d5f
+  bft-mycc-23664-mychannel-bar.org5.example.com: 4d6a28dd46b0a410 spec 09827d363b739d4d
+  bft-mycc-23664-mychannel-foo27.org5.example.com: d6b2349eb0564f35 spec c56aac45ab740a89
+  bft-mycc-23664-mychannel-peer0.org1.example.com: 9fd6af96c2e4f7ea spec be6a93ec9948b1b3
+  bft-orderer0.example.com: 6429b470f7fe3e32 spec 97d83e034c5a6a0f
+  bft-orderer1.example.com: 85538c16911372b3 spec 74c7499823d81769
+  bft-orderer2.example.com: 145add7d296d1212 spec 95be5ce732bacca0
+  bft-orderer3.example.com: 9c8d137b1afbd22a spec 844ed62bf3a1b910
+  bft-peer0.org1.example.com: fa787a0fc9bb7ccc spec 079b48aafd27370e
+  bft-registry: f998f4adf997b228 spec 619d3725ec050597
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461
   bft-chaincode-on-s3: 2c622b328c02e461

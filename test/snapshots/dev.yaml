@@ -30,15 +30,15 @@ command:local:Command:
   orderer1.example.com-quorum-check: f2fdb396f808d5a6
   orderer2.example.com-in-sync: eb1b6e459a59459f
   orderer2.example.com-quorum-check: e003015a602a66dd
-  orderers-formed: f59c112e9299e43b
-  orderers-ready: 9730369aca71f050
+  orderers-formed: de48995baa9b66fc
+  orderers-ready: 1497cf147249678b
   peer0.org1.example.com-in-sync: 5c64d5874d75e0aa
   peer0.org1.example.com-quorum-check: c2e6cf6a3d3decfb
-  peers-Org1-formed: 932b2885ad6f420a
-  peers-Org1-ready: c098492fe6160d5f
-  peers-Org5-formed: 6133aab6d820b1af
-  peers-Org5-ready: 440cb8d10ab05519
-  preflight: 39563f0bb92c2859
+  peers-Org1-formed: 254290dd8d08bc82
+  peers-Org1-ready: 5bc80c460829d511
+  peers-Org5-formed: 77be9bc8f971dbb8
+  peers-Org5-ready: d62ba03e53d9c0c6
+  preflight: 45f18cf1b9b47e34
   revision: a55594440f0b393f
   revision-publish: 4ecc47127fe884c9
   s1-load-images: 5d2205728ec07232
@@ -48,16 +48,16 @@ command:remote:Command:
   s3-prepare: 0c86d541fffd959b
   s4-prepare: 5f9dbbd39dc46a6e
 docker:index/container:Container:
-  dev-bar.org5.example.com: 25b77b2baf8814dc spec e86b4f1456dc10fb
-  dev-foo27.org5.example.com: 5390c203f1904d9e spec dd1188bcc71462e2
-  dev-mycc-23664-mychannel-bar.org5.example.com: 26ee3791b9e2e853 spec 7712e8184136d8d8
-  dev-mycc-23664-mychannel-foo27.org5.example.com: 8c7f5e3648b0e60f spec 663cf89645da22d6
-  dev-mycc-23664-mychannel-peer0.org1.example.com: f2d721f48893ecec spec dca7c426b14cd97d
-  dev-orderer0.example.com: d3030a76fb6e35d0 spec 40a06bf1b5144746
-  dev-orderer1.example.com: dc0441222ccb9098 spec 1f8df78b4adbe061
-  dev-orderer2.example.com: 75cd54e8026db53a spec 180528596d388d48
-  dev-peer0.org1.example.com: fa2070a59f988e8f spec e680c9b9ebca5235
-  dev-registry: 795b5aa97f20ca74 spec cbeba82a93fc2749
+  dev-bar.org5.example.com: a0a438ec9e359041 spec 7f170916ec45e7f6
+  dev-foo27.org5.example.com: d1be4612416371ec spec de02d4fafc7a4e58
+  dev-mycc-23664-mychannel-bar.org5.example.com: bef16dec56c1ba32 spec 12d046165f70c104
+  dev-mycc-23664-mychannel-foo27.org5.example.com: 7d250979d8848929 spec e8e20500257cc57b
+  dev-mycc-23664-mychannel-peer0.org1.example.com: cd33dc3370a0049d spec d61d3906989b8d14
+  dev-orderer0.example.com: 022f327fe48b8587 spec d2e02b0aae591f3d
+  dev-orderer1.example.com: 64eaf89f51a27eeb spec e5f12ed347b070e0
+  dev-orderer2.example.com: 426d9561f91be2b6 spec f712358080868d63
+  dev-peer0.org1.example.com: 0e57865c111aced2 spec 6b61dd4c3a26dd90
+  dev-registry: 3e8ae318f716843c spec 04f2a31c4cac6e86
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff
   dev-chaincode-on-s3: 64de3d4c8fdc52ff

@@ -11,17 +11,17 @@ command:local:Command:
   exchange0-quorum-check: 6d79970f121e2d6f
   exchange1-in-sync: e07bcdb442679abe
   exchange1-quorum-check: a875d6172f70c81c
-  fisco-formed: 1699d810b56887bf
+  fisco-formed: d13c78ba5232ae7c
   fisco-founding: a6bf2ed4ce62b96e
   fisco-membership: ef92781cdc4aa5dd
-  fisco-ready: 233377a3d330a5d0
+  fisco-ready: 8618f703074f5a06
   fisco-record: b2dc449249c1690c
   insurer0-in-sync: 75a92214bc40793d
   insurer0-quorum-check: 7b4e0ae253af21ed
   insurer1-in-sync: 888677916f02d6db
   insurer1-quorum-check: 348ee11582ed0668
   network-teardown: 07aa59142056c600
-  preflight: c4ee5e3439cabdf5
+  preflight: 40a7be9adf1ba50e
   revision: 2d017f38087a628c
   revision-publish: e0c2db940fbffdee
 command:remote:Command:
@@ -34,14 +34,14 @@ command:remote:Command:
   d1-prepare: a4b4654e13715025
   d2-prepare: 7deab3d376313306
 docker:index/container:Container:
-  fisco3-prod-auditor0: 259d07e6ebe4cdd2 spec 225ff4f754c895c5
-  fisco3-prod-auditor1: 6c4ddfaacf95a0a6 spec f74fd7489161f13c
-  fisco3-prod-bank0: c6a781c83a548b75 spec 403a1103e61cecd1
-  fisco3-prod-bank1: 4cbd5648a4038ddf spec 5298a643373b203e
-  fisco3-prod-exchange0: 7ab7f4a5f5162c65 spec 3c396b64986b350b
-  fisco3-prod-exchange1: 866dd3207b4aeaa0 spec ff3f1488ab2d0766
-  fisco3-prod-insurer0: 5546edb785142b87 spec c4988bf047475041
-  fisco3-prod-insurer1: 5e79d2f3bae08ed7 spec f30040afafac5d93
+  fisco3-prod-auditor0: cd3bb5b0db87e7c4 spec 792f16220cd12f38
+  fisco3-prod-auditor1: afd05827215dfbb3 spec 04a12f04ec0ebb6c
+  fisco3-prod-bank0: 00180c430ee0e95a spec f6b6cdb663ba542a
+  fisco3-prod-bank1: 33617d6d60572107 spec d9d4a166a04109b6
+  fisco3-prod-exchange0: d8fa404a06fc2b54 spec 1fb6143f9a1bd84b
+  fisco3-prod-exchange1: 88c6bde4694fff0c spec c907d6ef5d631f95
+  fisco3-prod-insurer0: f27b0f7193330d66 spec 402c85db1f3c3239
+  fisco3-prod-insurer1: 2284ed49fe5e118f spec e732bec748a5b89c
 docker:index/remoteImage:RemoteImage:
   fiscobcos-821e6d3d-on-a1: 6ce38e2a23516033
   fiscobcos-821e6d3d-on-a2: 6ce38e2a23516033

@@ -1,9 +1,9 @@
 command:local:Command:
   a1-load-images: 71efef37a2095474
-  fisco-formed: b2d27eaacb7c55ea
+  fisco-formed: acc5e486bbe5bff0
   fisco-founding: 87bbfbdc91247811
   fisco-membership: 1e7a62aca11aaba0
-  fisco-ready: 32bbc7548fe6ba6e
+  fisco-ready: 66df92994d862367
   fisco-record: b6e91dd45edb872e
   images-push: 12f2bc11c7efa077
   images-registry-ready: 3b9075c1127bfefb
@@ -18,7 +18,7 @@ command:local:Command:
   node3-quorum-check: 5e2bbb42f6ef76c1
   node4-in-sync: 13c10ff2b00711f7
   node4-quorum-check: c664308d2ab7161a
-  preflight: 9665370cfcc1d377
+  preflight: cb75b60c4b790844
   revision: 0c380cd87d888871
   revision-publish: a939cc5f95b2c3d2
 command:remote:Command:
@@ -27,12 +27,12 @@ command:remote:Command:
   a3-prepare: b5d602b1a5f49ebf
   a4-prepare: d887de668a25b85e
 docker:index/container:Container:
-  fisco3-node0: 982bd13bd0342813 spec 4dadf496a4198b2c
-  fisco3-node1: 4f401f32c39e6e56 spec 574e1365a42fdd54
-  fisco3-node2: 81b8b5e28af694e4 spec e539adc805b95327
-  fisco3-node3: 95b9ed6561c8f2ee spec a7db1b3e926b3eb4
-  fisco3-node4: 2b76bdca499255f3 spec 1800b4887374f7a4
-  fisco3-registry: 5a2e756956768ed9 spec 640205c7fb8de413
+  fisco3-node0: 3d90d7e0d7d70de0 spec 1c75ffb37f3dd495
+  fisco3-node1: 0505649fe49da6bd spec 5897f66bec8bf4cc
+  fisco3-node2: f48f05cc7fb11ec3 spec b652e6c2439fc816
+  fisco3-node3: 52dcbd8f845926d5 spec 7d37437aa817619d
+  fisco3-node4: 714f30644077138c spec 272294b311cd5bb6
+  fisco3-registry: 9df47654ea85b244 spec 2f8eaa6340ab6605
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-air-ee026edd-on-a1: 4ae54f077c4a1cd3
   fisco-bcos-air-ee026edd-on-a2: 4ae54f077c4a1cd3

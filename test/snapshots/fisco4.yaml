@@ -1,10 +1,10 @@
 command:local:Command:
   f1-load-images: 709ffaa1a0aa27a8
   fisco-console-ready: e69c99cf49d898e3
-  fisco-formed: 69efa2ebcbc432d0
+  fisco-formed: 87069a8a687064d0
   fisco-founding: 04c3883155da384e
   fisco-membership: c4e853f3455e9762
-  fisco-ready: b702293e4f9a5034
+  fisco-ready: 8c71216f4a507e4e
   fisco-record: b203131c16b8db40
   images-push: 4de526eb47f3dbce
   images-registry-ready: fdc784f48a9f2650
@@ -17,7 +17,7 @@ command:local:Command:
   node2-quorum-check: b9f1ae6d8860bdc9
   node3-in-sync: d07892cce11325ee
   node3-quorum-check: 9f9ed6941a6b6bb2
-  preflight: e525496b0bfe7ee9
+  preflight: ce523db9576345ca
   revision: 26fd09ec209c8e46
   revision-publish: b7432c6b0d1c7c79
 command:remote:Command:
@@ -26,12 +26,12 @@ command:remote:Command:
   f3-prepare: 7e8fc6caa320b703
   f4-prepare: 46bcf26e5e9242b1
 docker:index/container:Container:
-  fisco4-fisco-console: 8afd9d792798fd26 spec 2976120986a74001
-  fisco4-node0: cd7640c9363a21c2 spec 4e28d61001dd770b
-  fisco4-node1: d5f10a952d211b0b spec fd763ad6e675c53a
-  fisco4-node2: 18cc3418a8c24e19 spec da818d519747e1a3
-  fisco4-node3: ff949c3069c22178 spec a08c437a25ab5bb8
-  fisco4-registry: 80bb34ed15ec7a7e spec 1bf33db36093de57
+  fisco4-fisco-console: 844a7226414d966d spec bbfa1607dd2b8774
+  fisco4-node0: 0ef381e66542e9d0 spec 2361dba2436cf944
+  fisco4-node1: 1bc83da218fe15fd spec 5d3f475ecdc34632
+  fisco4-node2: 009e916b499ec89e spec 188ca2e531554150
+  fisco4-node3: 273856e9654ca980 spec 15e4c3e4cf10df90
+  fisco4-registry: 669d7d3b1b00bd19 spec 1f03822a244ecf4f
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-9f6b26a0-on-f1: cf75f76284a271f2
   fisco-bcos-9f6b26a0-on-f2: cf75f76284a271f2

@@ -8,8 +8,8 @@ command:local:Command:
   foo27.org5.example.com-quorum-check: 75a52a8e39ac0cad
   images-push: 114c40fd227951d5
   images-registry-ready: dd0d371665da301f
-  kafka-formed: 4832da32370cf692
-  kafka-ready: 9feec02eb7e2a157
+  kafka-formed: d12a4a34d8d89253
+  kafka-ready: 801d57bf995c8393
   kafka1-in-sync: 7b45976274cd277e
   kafka1-quorum-check: 0547c57963489860
   kafka2-in-sync: 9402cddb25f1535c
@@ -41,22 +41,22 @@ command:local:Command:
   orderer1.example.com-quorum-check: 201dea21b8ab715f
   orderer2.example.com-in-sync: a4f361dbef0a4852
   orderer2.example.com-quorum-check: 83b4cc1497636cbd
-  orderers-formed: 9833b37358d36361
-  orderers-ready: b48c807005458c86
+  orderers-formed: ad5338ef950f1063
+  orderers-ready: b9462236caa2ad6c
   peer0.org1.example.com-in-sync: fa6595590bca60d6
   peer0.org1.example.com-quorum-check: 594efe7d3fbcbccd
-  peers-Org1-formed: 47f64b0b5b60af38
-  peers-Org1-ready: 3a10b97486ce5524
-  peers-Org5-formed: 25bd05af8cb24f24
-  peers-Org5-ready: 8702cc22bed039f8
-  preflight: e743d14c80bd06b6
+  peers-Org1-formed: 7204964a5b0b6354
+  peers-Org1-ready: 69248125b91658bc
+  peers-Org5-formed: 12721764439f2d68
+  peers-Org5-ready: 65fd25f4dcc90a55
+  preflight: 13a972dd694a2a2e
   revision: 9244ce673a950d26
   revision-publish: 02eecdbe7a7ff1af
   system-channel-config: 80877bd672eaef35
   system-channel-genesis-hash: 65be4b8600f7764d
   system-channel-managed: 685e3502b0fce6f1
-  zookeeper-formed: d37f623d4bcbc222
-  zookeeper-ready: 50bd8fbc0015c699
+  zookeeper-formed: 1a2bf7888e519321
+  zookeeper-ready: ee559d7455748d6c
   zookeeper1-in-sync: d39f93ddf4def74c
   zookeeper1-quorum-check: cca40d229a99d2c8
   zookeeper2-in-sync: d575af3f51e8f772
@@ -69,23 +69,23 @@ command:remote:Command:
   b3-prepare: 498fb5473da29c47
   b4-prepare: 97ed47d361441a08
 docker:index/container:Container:
-  kafka-bar.org5.example.com: a724fbf4c3d38884 spec 03fa3477f0b17274
-  kafka-foo27.org5.example.com: 4ec161caa2256610 spec 4b4f0db560a449b7
-  kafka-kafka1: 45eee8511f738d5f spec c860ed203ccf0154
-  kafka-kafka2: 1c8504f74359b32c spec ac2e5673301a4779
-  kafka-kafka3: 74cc823eed41b754 spec 4b74bf54bd586d31
-  kafka-kafka4: f17d5e758337e917 spec f9d5a4cafa936775
-  kafka-mycc-23664-mychannel-bar.org5.example.com: b956c4f2f7dcb6d4 spec dd2ea7f4046a56a5
-  kafka-mycc-23664-mychannel-foo27.org5.example.com: 35e63d795b670278 spec 1c9c72e907c705e2
-  kafka-mycc-23664-mychannel-peer0.org1.example.com: 3fa3f00472c7e433 spec e694edb3d70d0028
-  kafka-orderer0.example.com: 7237d92d3e76c3ad spec 82a50fdfa092327d
-  kafka-orderer1.example.com: fcc32d23466340dc spec de876051da0deb89
-  kafka-orderer2.example.com: 42aedaad60350b74 spec 1ba432a6f0818b2d
-  kafka-peer0.org1.example.com: fc3ea66054fd24fc spec 5d210b769af76d07
-  kafka-registry: df38b49d69b6db74 spec 834055ffe291b2b8
-  kafka-zookeeper1: 1ba593e7bfbeb53e spec ac993eb03ce8b2bb
-  kafka-zookeeper2: c83f561953fce181 spec 4bbf9e0b8e6cdd62
-  kafka-zookeeper3: 26a4e584d33453b0 spec 43fdb2520a4b28d9
+  kafka-bar.org5.example.com: f8bcbdc615087007 spec b76872d1df87fa78
+  kafka-foo27.org5.example.com: bcecda30c2fad54d spec 3c097805f31567f5
+  kafka-kafka1: 7c9b551a32063d3b spec cca04f59eefe5fd0
+  kafka-kafka2: bf8939d912e10c37 spec 307a16d33ddee8d1
+  kafka-kafka3: 3810348098fddb18 spec 940b717652162487
+  kafka-kafka4: f402d23e0329799c spec 05529b031d7cf38e
+  kafka-mycc-23664-mychannel-bar.org5.example.com: 814c55dfba8518f7 spec 54d7ff46f748ab31
+  kafka-mycc-23664-mychannel-foo27.org5.example.com: f030f17040fed700 spec eedf2f6c70ab04b2
+  kafka-mycc-23664-mychannel-peer0.org1.example.com: 5c8d4b23164d3320 spec 02afe02ce2bd8b92
+  kafka-orderer0.example.com: 0eb83b1a04fe4bc8 spec 8cefeab6280d3461
+  kafka-orderer1.example.com: a1e54cddc4c577e5 spec fc2531526ed7759a
+  kafka-orderer2.example.com: c5f08c12f46cf2db spec ae7590407ceab5a8
+  kafka-peer0.org1.example.com: 83ea95267eec5f9d spec ce82400907a35a4f
+  kafka-registry: ce724986d5c98bcf spec 14383c465555da25
+  kafka-zookeeper1: d7392d39341abf58 spec 960b87195dcee223
+  kafka-zookeeper2: 0e21afe10ecb0709 spec 3774177e5c346760
+  kafka-zookeeper3: c815036bb6f5edaf spec a649a0489c6ed418
 docker:index/network:Network:
   kafka-chaincode-on-b2: 95f9435b99f3d71c
   kafka-chaincode-on-b3: 95f9435b99f3d71c

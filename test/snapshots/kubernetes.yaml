@@ -1,14 +1,14 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 43d644d0bddd2544
-  bar.org5.example.com-pod: 0502f5b54dd1a82d
+  bar.org5.example.com-pod: ca65dc9354175384
   bar.org5.example.com-quorum-check: 2be8f646459aff0d
   fabric-genesis: 096000d4add5cdcd
   foo27.org5.example.com-in-sync: 66e7b727aeba8049
-  foo27.org5.example.com-pod: 487dff7bb1327bbb
+  foo27.org5.example.com-pod: 1d2152be206989d5
   foo27.org5.example.com-quorum-check: 7591cf634edfc121
-  mycc-23664-mychannel-bar.org5.example.com-ready: 82171e90db9027ef
-  mycc-23664-mychannel-foo27.org5.example.com-ready: 3b5a20b175e68ebd
-  mycc-23664-mychannel-peer0.org1.example.com-ready: 287e591531b97608
+  mycc-23664-mychannel-bar.org5.example.com-ready: 70136af8ea856bfc
+  mycc-23664-mychannel-foo27.org5.example.com-ready: fba8df6369c4c4f3
+  mycc-23664-mychannel-peer0.org1.example.com-ready: 3c7a0641e0835b03
   mychannel-anchors-Org1: bce8147d82619e29
   mychannel-anchors-Org5: 1def2b4c0fd9500a
   mychannel-config: 879f89d7302fbe2f
@@ -25,37 +25,37 @@ command:local:Command:
   mychannel-smoke: 7144a3d4b30bfe06
   namespace-claim: 90436857b9232fe2
   orderer0.example.com-in-sync: 0e62d204fbf644c2
-  orderer0.example.com-pod: 09e388aaedea10dd
+  orderer0.example.com-pod: ab13d1274b21f36d
   orderer0.example.com-quorum-check: 6c19a8e443143f07
   orderer1.example.com-in-sync: 9206704e16fabc04
-  orderer1.example.com-pod: 91c43a044e438338
+  orderer1.example.com-pod: fe976df431936990
   orderer1.example.com-quorum-check: 970d3a15d4785be6
   orderer2.example.com-in-sync: 664e212dcfd606e5
-  orderer2.example.com-pod: eef268f7889f063e
+  orderer2.example.com-pod: 234e31dc239d349b
   orderer2.example.com-quorum-check: f27103754b0bf962
-  orderers-formed: 89f6920052bbbfa0
-  orderers-ready: c6a84a92e6bb9b3d
+  orderers-formed: 4d45cf4b29dba56b
+  orderers-ready: 2830534729fad8e0
   peer0.org1.example.com-in-sync: 5f0dc0f99e6197a4
-  peer0.org1.example.com-pod: 051424718ce5ca27
+  peer0.org1.example.com-pod: 13e5ab29474c9385
   peer0.org1.example.com-quorum-check: cf1e36178ff36ad3
-  peers-Org1-formed: d7e5637a74ef85f0
-  peers-Org1-ready: bc037563d0f89544
-  peers-Org5-formed: c5ece2b3a6f4b961
-  peers-Org5-ready: 7070a9cd27c42e24
-  preflight: df94c5e4f944ab81
+  peers-Org1-formed: d653d83f6a987278
+  peers-Org1-ready: 7ae67562ab21aa1c
+  peers-Org5-formed: f2a8d05dca15a715
+  peers-Org5-ready: af3dff044e4b10ae
+  preflight: d433e75a71838892
   revision: 62f440b5c7162112
   revision-publish: 345c16a78b16b871
 kubernetes:apps/v1:Deployment:
-  bar-org5-example-com-23664: 720bf76f45f95388
-  foo27-org5-example-com-23664: 7354f8e91c64284a
-  peer0-org1-example-com-23664: 73905b7ba47a3df3
+  bar-org5-example-com-23664: 41d40a01b00324df
+  foo27-org5-example-com-23664: ff6cd91145ed0f8a
+  peer0-org1-example-com-23664: c5c106a3669857a8
 kubernetes:apps/v1:StatefulSet:
-  bar-org5-example-com: d5e6ee9ea71a4b8e
-  foo27-org5-example-com: ff38cf7b5555def5
-  orderer0-example-com: 09739e607f046638
-  orderer1-example-com: c4a55e95b8ea48b5
-  orderer2-example-com: 96f55ca8ab4a0e13
-  peer0-org1-example-com: d74908ae52ffe096
+  bar-org5-example-com: e8703a33ebdc4a1c
+  foo27-org5-example-com: 7c9fcec870283a6a
+  orderer0-example-com: d01efb390808bce7
+  orderer1-example-com: 490152ff22923db8
+  orderer2-example-com: 15ba8949ec11353a
+  peer0-org1-example-com: 15c070d47dd3e44f
 kubernetes:core/v1:Namespace:
   namespace: 7ae5ffa44d1ba857
 kubernetes:core/v1:PersistentVolumeClaim:
@@ -107,13 +107,13 @@ pulumi:index:Stash:
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:
-  bar-org5-example-com-revision: 5b0f3fc624ad589a
+  bar-org5-example-com-revision: 3128f5c940e183aa
   fabric-id: f81e1c90af57c961
-  foo27-org5-example-com-revision: 49d8edb09c10c62e
-  orderer0-example-com-revision: 5d5fc67015e3db67
-  orderer1-example-com-revision: 8ab840aad789f64d
-  orderer2-example-com-revision: 91a53aa4006d2c77
-  peer0-org1-example-com-revision: 35b0b854a1fb7d1a
+  foo27-org5-example-com-revision: b5ba7b37a9e009c1
+  orderer0-example-com-revision: 6697d80b7dfb1975
+  orderer1-example-com-revision: 98a56583f7b35402
+  orderer2-example-com-revision: db1a835fc308cd67
+  peer0-org1-example-com-revision: da35473d6d864d9d
 tls:index/certRequest:CertRequest:
   Admin@example.com-request: 465e57a9dce86f2b
   Admin@org1.example.com-request: b8a1799997eab104

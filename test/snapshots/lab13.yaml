@@ -7,8 +7,8 @@ command:local:Command:
   foo27.org5.example.com-quorum-check: 1e763cae9c2fe916
   images-push: c05e948a92a7ff9c
   images-registry-ready: 83edfb82f28ffb98
-  kafka-formed: 4d1c0ce2d86d539e
-  kafka-ready: cdd6e7d54432b9a3
+  kafka-formed: 4b46fab785f55dd3
+  kafka-ready: 3e8af8551804a5c1
   kafka-rights: 8e398c8b8adbc5ae
   kafka1-in-sync: b40be9cb506a96bc
   kafka1-quorum-check: 60b7b8e186d63917
@@ -42,22 +42,22 @@ command:local:Command:
   orderer1.example.com-quorum-check: 54a813eccfac7aa5
   orderer2.example.com-in-sync: 299552ea51994050
   orderer2.example.com-quorum-check: 9da923d2c762a2d2
-  orderers-formed: bc7268655940ea63
-  orderers-ready: 107f8725c56ad455
+  orderers-formed: 5afae54ec1132d18
+  orderers-ready: bb1faab7789bbe54
   peer0.org1.example.com-in-sync: cfd95618e13af9f5
   peer0.org1.example.com-quorum-check: 30dadbfd83e48f20
-  peers-Org1-formed: 29c59ea12e2407ae
-  peers-Org1-ready: 265849d9e8e0acbf
-  peers-Org5-formed: 5736c71dbf69c305
-  peers-Org5-ready: 29efea5d4d408919
-  preflight: 6a6d7c0ce641738b
+  peers-Org1-formed: 5c7f2e6935c408c2
+  peers-Org1-ready: d11557e447a8bb19
+  peers-Org5-formed: 4e7c81fee50ae633
+  peers-Org5-ready: 615c24e731b2e11c
+  preflight: a6c117585d882fb3
   revision: d80b69501813c857
   revision-publish: 4b21157dcc622902
   system-channel-config: 60fa3d3e7c4900bc
   system-channel-genesis-hash: dbb2b7a60cbfc39f
   system-channel-managed: 685e3502b0fce6f1
-  zookeeper-formed: 8c4c88ecf1f1e6c5
-  zookeeper-ready: 76af4ed0587230ea
+  zookeeper-formed: db36cfa975e7df96
+  zookeeper-ready: 711eb9bff9be2de4
   zookeeper1-in-sync: 3bd0df8b0ab13ced
   zookeeper1-quorum-check: a735c79127e7c47b
   zookeeper2-in-sync: 58b0f39c3ef38324
@@ -79,23 +79,23 @@ command:remote:Command:
   zk2-prepare: 4e20bbdc996330b8
   zk3-prepare: b51c1d6b3ddf5fb4
 docker:index/container:Container:
-  lab13-bar.org5.example.com: ae41317d18ab9ec1 spec 3ea6b6c313e80ba9
-  lab13-foo27.org5.example.com: a0bce2ff9966dc48 spec d8779e525daf30f4
-  lab13-kafka1: e98a30f73b1d8b0e spec 44a2458c3ed312a7
-  lab13-kafka2: d520c5d7e92245a1 spec e8f5edb83a372f2b
-  lab13-kafka3: a07b4485d5e0fecb spec b7625602e32a04fb
-  lab13-kafka4: 811d647b22f3610b spec 49b7e12815d87eab
-  lab13-mycc-23664-mychannel-bar.org5.example.com: 7c300ed3292b8030 spec 5c85f192f4de56ba
-  lab13-mycc-23664-mychannel-foo27.org5.example.com: 1c4fac68b4bd8a54 spec 72611c145dfe3f1d
-  lab13-mycc-23664-mychannel-peer0.org1.example.com: 50ff270b91efc8f8 spec 60261fe2e5260a3f
-  lab13-orderer0.example.com: 841dc86e66dfdbaf spec cfff17aa81162d8b
-  lab13-orderer1.example.com: f561e9fbad319668 spec a65d5371b6e8115b
-  lab13-orderer2.example.com: d41d640a1707311c spec 1bc2b8a349393447
-  lab13-peer0.org1.example.com: b6928ab87bfb2461 spec 2eb20a9bfac4acc1
-  lab13-registry: 11eee5009cfdbaaa spec 1ca991296f1c86b1
-  lab13-zookeeper1: f15747b49a6cd9c9 spec fb4b57a991324011
-  lab13-zookeeper2: 905c468a4cdce148 spec 28a1678dc0a003e1
-  lab13-zookeeper3: 6108cb1d8fb61133 spec c6484beff9266bd1
+  lab13-bar.org5.example.com: 9c1b9407a0ee4bda spec 57d75c4ae6618c0f
+  lab13-foo27.org5.example.com: f0cb9e5600a7575f spec 11c8c5c5161d13ee
+  lab13-kafka1: 7a4aee25ed6be761 spec 59798c412388f19e
+  lab13-kafka2: 54b4acedc9519c78 spec 16f1272014388f4b
+  lab13-kafka3: 88eb40e81a9fc739 spec b804d86411e64a6b
+  lab13-kafka4: 13777bf0feaf66c1 spec f605000b498ef488
+  lab13-mycc-23664-mychannel-bar.org5.example.com: 316eedc8b9cd3feb spec f064436e38ccccd1
+  lab13-mycc-23664-mychannel-foo27.org5.example.com: 15fe05cde83f1336 spec e84ce7375699f19d
+  lab13-mycc-23664-mychannel-peer0.org1.example.com: f5dab1fcdd38ac33 spec dec39baeea2cf8ac
+  lab13-orderer0.example.com: a3d0dda6c6725a77 spec 7085e79d2a385642
+  lab13-orderer1.example.com: 99299cdbae196800 spec 225aa2441dee9910
+  lab13-orderer2.example.com: d0f00060a1b8f61f spec f1acb34d4085f0cf
+  lab13-peer0.org1.example.com: 83f8c40e25f1fc47 spec 5519768ad4e2cb1a
+  lab13-registry: 340193727019d590 spec 85f019a3eb491092
+  lab13-zookeeper1: 7a43e696a25c5fa4 spec de4b045552b655cf
+  lab13-zookeeper2: 5dbaf90c1712a431 spec 0b171abe459e9f42
+  lab13-zookeeper3: 3cd330bdd7454dd1 spec 9b70ab23dd1e4f49
 docker:index/network:Network:
   lab13-chaincode-on-p1: 52002e3701848d2c
   lab13-chaincode-on-p2: 52002e3701848d2c

@@ -1,12 +1,12 @@
 command:local:Command:
   bar.org5.example.com-in-sync: 95cbabf71ec8e7a4
   bar.org5.example.com-quorum-check: ab78987eaca0c5ff
-  fabric-genesis: 5877a1dcc80c3cb2
+  fabric-genesis: 3a418c586324c2f1
   fabric-teardown: "2981717049115409"
   foo27.org5.example.com-in-sync: afe76cfaf992b522
   foo27.org5.example.com-quorum-check: 70d8c0f3d125487d
-  kafka-formed: 40bb52252a905db3
-  kafka-ready: f9b51c6bd46106ee
+  kafka-formed: 8adb7d52319265c9
+  kafka-ready: c88f4eefc773d780
   kafka-rights: 8f983ebe4c80f12b
   kafka1-in-sync: 2767249027c205d7
   kafka1-quorum-check: 06e04c2593941d1b
@@ -22,11 +22,11 @@ command:local:Command:
   mychannel-anchors-Org1: 176d241fa1774b5a
   mychannel-anchors-Org5: 467bdd4f2802e05d
   mychannel-channel: 7c4a4de1de82f255
-  mychannel-config: ce43a2fbfe0a3a9d
+  mychannel-config: 084c873a376861f0
   mychannel-genesis-hash: 6d98e7d7301a4996
   mychannel-join-Org1: 43c9eadbae731e3e
   mychannel-join-Org5: b1454338aca9c266
-  mychannel-managed: ed24efb73a492e39
+  mychannel-managed: 11420b59fa5f5eb0
   mychannel-mycc-approve-Org1: c8cf508c99865cf8
   mychannel-mycc-approve-Org5: 6ab4b03812e581aa
   mychannel-mycc-commit: 9b2658c186fe2733
@@ -39,22 +39,22 @@ command:local:Command:
   orderer1.example.com-quorum-check: b47df90dd8f2e688
   orderer2.example.com-in-sync: 78d8a55d15266477
   orderer2.example.com-quorum-check: 72192272a5d4e6d7
-  orderers-formed: 9ebfa161f209fa00
-  orderers-ready: 0bc774da1cc2a589
+  orderers-formed: 66309b33ab0949af
+  orderers-ready: ee62aa195ee5ca58
   peer0.org1.example.com-in-sync: a754d7d496a95417
   peer0.org1.example.com-quorum-check: 72d620f07c2c413b
-  peers-Org1-formed: ee39cf9136a6c546
-  peers-Org1-ready: b837a39ce74c377d
-  peers-Org5-formed: a6970c5b92920aa6
-  peers-Org5-ready: 2a42eb0c6085b027
-  preflight: c6aabd93fdf19b32
+  peers-Org1-formed: c5d9d825f657d983
+  peers-Org1-ready: 92333eb95cf3df37
+  peers-Org5-formed: b22a475385d8681d
+  peers-Org5-ready: 95bbfaa50f7f048e
+  preflight: f149e6ab4ea05176
   revision: c088fc1fb0a8589d
   revision-publish: f40b701a631f53da
-  system-channel-config: 5da2ece604fd5183
+  system-channel-config: 2d7f419ec3826da8
   system-channel-genesis-hash: a353493e91440b21
-  system-channel-managed: 685e3502b0fce6f1
-  zookeeper-formed: 2231f097671c6050
-  zookeeper-ready: 36ed9d1d938728ff
+  system-channel-managed: b646c722c93b40c9
+  zookeeper-formed: c2a27332a7afac6e
+  zookeeper-ready: d76587f5803e5264
   zookeeper1-in-sync: 4135507b904cd2ec
   zookeeper1-quorum-check: a873fc1276cfd1b6
   zookeeper2-in-sync: eef5ed4b3db0fb37
@@ -76,22 +76,22 @@ command:remote:Command:
   zk2-prepare: ad0bab2164fc0e79
   zk3-prepare: 799f7379f0a6daf6
 docker:index/container:Container:
-  prod-bar.org5.example.com: 0e05996429aa611d spec 5845cea93872cd55
-  prod-foo27.org5.example.com: db90ca706a39095d spec 650fda726c7cc87f
-  prod-kafka1: f86d6260609c0243 spec 5bb68fa1e11a9fd8
-  prod-kafka2: 89cec698c13bd0c4 spec 79ee46c6aae3e891
-  prod-kafka3: 38150bd31c258893 spec bd08f84ffd5b96bc
-  prod-kafka4: 7329a52c25c19bf3 spec 066792aff6f17e1d
-  prod-mycc-23125-mychannel-bar.org5.example.com: 5f0a45962d1bcc1a spec 9bb89ecf56672c92
-  prod-mycc-23125-mychannel-foo27.org5.example.com: 30fb3740f8f1ca7e spec 398636d064a81195
-  prod-mycc-23125-mychannel-peer0.org1.example.com: 7121bea52310427d spec bc2fa07963902269
-  prod-orderer0.example.com: 4b07246c25ed4bc6 spec c77e964d2d807b75
-  prod-orderer1.example.com: c224839c9e93b2a5 spec 92ef70247646fbe3
-  prod-orderer2.example.com: 25e3b69fe60a61f3 spec 9cfa7136d784a64f
-  prod-peer0.org1.example.com: d9f20ccc60285c86 spec 68a88ebf7bf84ec3
-  prod-zookeeper1: b09cece1e986faab spec 5b98095bd75f743f
-  prod-zookeeper2: 5da871b06a32cfc0 spec 453156db68fcc3b4
-  prod-zookeeper3: 2c791674929384a7 spec c6da8207d8439ab1
+  prod-bar.org5.example.com: 40df6c6bd503b71e spec 3e03e258631563ea
+  prod-foo27.org5.example.com: 7f06e75a159962c4 spec a03be6b2a9a18272
+  prod-kafka1: f913ce6739faf566 spec a85697066ca99bc5
+  prod-kafka2: 257cb6df1a6d7ef6 spec 01d546b3f65d9ed1
+  prod-kafka3: 232df71732dd231e spec ba1809a0c2a942c1
+  prod-kafka4: 61221cca023cd460 spec 6deb93d89a6d4fbe
+  prod-mycc-23125-mychannel-bar.org5.example.com: ae87ce3fdf3e1442 spec 17293e635d2ebfcb
+  prod-mycc-23125-mychannel-foo27.org5.example.com: fc06252d5835c1ea spec 49fcc35c82fdc28d
+  prod-mycc-23125-mychannel-peer0.org1.example.com: b7b4ba0edc22d3c8 spec 765b6f91b3744dc3
+  prod-orderer0.example.com: cf993c0adf9d63c8 spec 0fc6d4a33dbc938f
+  prod-orderer1.example.com: d70ebe22d76f83f2 spec 0a83c9083feb6d5d
+  prod-orderer2.example.com: aa471b934fdb7b13 spec 9af113166af53b53
+  prod-peer0.org1.example.com: a27247c95f17d277 spec ba46cb568ff65577
+  prod-zookeeper1: 288ef5b1b4ab3ef3 spec 97707d572f0685b9
+  prod-zookeeper2: e716b8d87b3f0f2d spec 7f4b3c74d128aaf4
+  prod-zookeeper3: 7e9328c2efcaaad4 spec 35df2fa63cabac77
 docker:index/network:Network:
   prod-chaincode-on-p1: a1868cb727015e4d
   prod-chaincode-on-p2: a1868cb727015e4d

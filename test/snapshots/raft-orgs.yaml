@@ -30,15 +30,15 @@ command:local:Command:
   orderer0.org1.example.com-quorum-check: 7ffe7878f102347b
   orderer1.example.com-in-sync: d58ff0a666fd4901
   orderer1.example.com-quorum-check: ea442487a2789a72
-  orderers-formed: c32ed1fc11ad4130
-  orderers-ready: 8e810f3930c6de53
+  orderers-formed: dfc150f5499c0980
+  orderers-ready: 3e60f09d4010030a
   peer0.org1.example.com-in-sync: 2ebb01dee7b30a9b
   peer0.org1.example.com-quorum-check: 35f0f6729171981a
-  peers-Org1-formed: e0a1b08d2c23a4b3
-  peers-Org1-ready: 9d3a41e3a52c0785
-  peers-Org5-formed: e41f5da343dd7d35
-  peers-Org5-ready: d31f42ab93a8e06b
-  preflight: 43ee236294574c55
+  peers-Org1-formed: 57587cf33427ab59
+  peers-Org1-ready: 58882e951a44ffc7
+  peers-Org5-formed: 05a06dea7766a055
+  peers-Org5-ready: 4d35f4b787a6b6c5
+  preflight: 429cd8983f1a5f43
   revision: f3eb358c91ac5f56
   revision-publish: 71f973d9e9693828
   s4-load-images: 9a8dc009daf5aef5
@@ -48,16 +48,16 @@ command:remote:Command:
   s3-prepare: a508b15dc98662bf
   s4-prepare: 996bfb458f27267b
 docker:index/container:Container:
-  raft-orgs-bar.org5.example.com: aae38143ee7b99a4 spec 6f45a9df8da04505
-  raft-orgs-foo27.org5.example.com: 2f3286614f158bca spec b77e575d2b7ef851
-  raft-orgs-mycc-23664-mychannel-bar.org5.example.com: 55fabfbc84e3577e spec 0e8f7607779ead37
-  raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: fc029c8b0ba6bc3b spec 7dc2a7a353b2dd1c
-  raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: ab8e59bfeb2b5a1e spec 29c96ff131023200
-  raft-orgs-orderer0.example.com: 9f87bf57cf43b96c spec cd1dd55f9e73accb
-  raft-orgs-orderer0.org1.example.com: c0af1adc71da490b spec f9da8e6f8f1425d5
-  raft-orgs-orderer1.example.com: e68624e0aab4c3d6 spec b96cfad28b2ee9ea
-  raft-orgs-peer0.org1.example.com: 4064fae7477ed83b spec be7aacc6b14a3695
-  raft-orgs-registry: 05d605fce444c66a spec fd717acde251bb72
+  raft-orgs-bar.org5.example.com: 15d295d99f5f0389 spec 7a10cd8ec24841d6
+  raft-orgs-foo27.org5.example.com: 65f2183655fa5740 spec 3dba3bab4d3d6ffc
+  raft-orgs-mycc-23664-mychannel-bar.org5.example.com: 4c975c2229303a9a spec 23e294ce0c7254cb
+  raft-orgs-mycc-23664-mychannel-foo27.org5.example.com: 496b7d1e668dfac0 spec 0a0566c7c9da15fd
+  raft-orgs-mycc-23664-mychannel-peer0.org1.example.com: 24965378759717a9 spec c760b198c3598a6f
+  raft-orgs-orderer0.example.com: 20881397d4e70b73 spec 4ea79afa38e9a74d
+  raft-orgs-orderer0.org1.example.com: b8130fcb368c474c spec c6a5117ad1ba309b
+  raft-orgs-orderer1.example.com: d3f328bc60685857 spec 6feec95a40fcc9ed
+  raft-orgs-peer0.org1.example.com: 28c885a73bfc681f spec f0f54e913df60693
+  raft-orgs-registry: 592cf7dbcf898e1e spec 8590ecf648e78fe1
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976
   raft-orgs-chaincode-on-s3: 7395b9f133dad976

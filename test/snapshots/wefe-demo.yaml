@@ -14,10 +14,10 @@ command:local:Command:
   alpha-welab-gateway-ready: d2758fd5e898dc34
   alpha-welab-iam-ready: 6dcf671e7ed5d723
   fisco-console-ready: aef7c088394f7277
-  fisco-formed: d6e99706473139ba
+  fisco-formed: d3435f4aeeb824fd
   fisco-founding: 4dc4345358230c40
   fisco-membership: 9caf170e13624279
-  fisco-ready: e5b883a48cdcc77a
+  fisco-ready: 193c1362d16d4ada
   fisco-record: 301e45988d7f2d12
   images-push: b1347f7981bcea3f
   images-registry-ready: aa2b7a7c229b68a3
@@ -27,7 +27,7 @@ command:local:Command:
   node0-quorum-check: 86393c130589aad4
   node1-in-sync: 05cf934b621b0f3e
   node1-quorum-check: 947672ebcf6042af
-  preflight: 102dac9613084e20
+  preflight: 2fc07af57c1dcc43
   revision: e2283122794443c4
   revision-publish: a3900e093e46703c
   u1-load-images: a2ef508fccb45ed7
@@ -56,10 +56,10 @@ docker:index/container:Container:
   wefe-demo-alpha-wefe-serving-website: 3f34580114fe66f2 spec 2bd69cf932bf4379
   wefe-demo-alpha-welab-gateway: fa4d8be6c9f73205 spec 44a34d19b1e42d51
   wefe-demo-alpha-welab-iam: c16baa02891f6e12 spec 56282cb9a5ab1d75
-  wefe-demo-fisco-console: fd124dd290071329 spec 19cdbe0e90778d98
-  wefe-demo-node0: e6539503d5346569 spec 44172f714137b462
-  wefe-demo-node1: d95b74945634756e spec 5c614031185ac39e
-  wefe-demo-registry: 888325f2d11ac2af spec 3f8b0c627d5fbd32
+  wefe-demo-fisco-console: 267eb6c70c67a92e spec 8a2c97c944c04357
+  wefe-demo-node0: 73d5175508411048 spec 8c7ba9ffb6f56c42
+  wefe-demo-node1: dfe9805417c5c8b1 spec 386228537eaa8a5a
+  wefe-demo-registry: 05fba0f7ef4bd54c spec 59fc54d17079101f
   wefe-demo-union-mongo: 11400efb53fd1013 spec ed8e01940ae2d85a
   wefe-demo-union-wefe-blockchain-data-sync: b94b5b1f18ebfa62 spec e53d203c1b709bf6
   wefe-demo-union-wefe-manager-service: 20205539cfc52484 spec 4dd828d4637d8724

@@ -28,10 +28,10 @@ command:local:Command:
   beta-welab-gateway-ready: aa484a137e79e1ca
   beta-welab-iam-ready: a857348ddae10af0
   fisco-console-ready: 987b1d7ff5e13834
-  fisco-formed: a809633e963d7eae
+  fisco-formed: ef0ea23b368853e1
   fisco-founding: e6766770c19df055
   fisco-membership: c0742cee0ac1161e
-  fisco-ready: ebec4d8047b94ce9
+  fisco-ready: eb4f8f2b2cbb5d2e
   fisco-record: def0fa56fd09c0aa
   gamma-clickhouse-ready: b241124579b011b4
   gamma-iam-portal-web-ready: 4deb391be4af1d70
@@ -60,7 +60,7 @@ command:local:Command:
   node2-quorum-check: 08495b0ac8a99b95
   node3-in-sync: 15b445d7a2f63bed
   node3-quorum-check: 03f6edc1e4c69dd8
-  preflight: c8caa87725524301
+  preflight: f3038faf414c4e5f
   revision: a50a24c83cf04e65
   revision-publish: 777d8dab348676d4
   u1-wefe-files: c865d77bbbcd31cc
@@ -107,7 +107,7 @@ docker:index/container:Container:
   wefe-prod-beta-wefe-gateway: fb5a6b4af1d4f615 spec 578d70a20bb2fc4c
   wefe-prod-beta-welab-gateway: 2949b6d73718a2db spec 216256c3644810db
   wefe-prod-beta-welab-iam: 19cc74765c6ae342 spec 7d926ceab4f414a3
-  wefe-prod-fisco-console: 092b54b366d51517 spec d9af618164caa645
+  wefe-prod-fisco-console: 846c417298b7def7 spec f84d22692b97e5cc
   wefe-prod-gamma-clickhouse: 4de4e868ace68e2f spec 7137c83aaaae40d3
   wefe-prod-gamma-iam-portal-web: bcb30e4835773617 spec b58f480b6e514a82
   wefe-prod-gamma-iam-web: c2da5e2365b710d0 spec 77f6102e5886ecc2
@@ -120,11 +120,11 @@ docker:index/container:Container:
   wefe-prod-gamma-wefe-gateway: 0d1efecd37904867 spec 1b350aeb1eb71dbc
   wefe-prod-gamma-welab-gateway: a35020f32ee0b058 spec 338330f59ab5f333
   wefe-prod-gamma-welab-iam: d077f818848dbba3 spec f8b08eb231326ea8
-  wefe-prod-node0: b5b0e30b8d0df59a spec b99059512a7044f5
-  wefe-prod-node1: bda35f744ebc7fee spec 1c1da61d12d5978c
-  wefe-prod-node2: 05265ce6742f5d26 spec b81573726c7fea0c
-  wefe-prod-node3: 39ec258d091878de spec 3c56650eddf2bf6e
-  wefe-prod-registry: c81c8a595642db18 spec 9ae938ca713373f8
+  wefe-prod-node0: 7c3cefa889bbf453 spec f8677e0e267347b8
+  wefe-prod-node1: 20e3a238eb486132 spec 5ab5aca8386d7656
+  wefe-prod-node2: e0d1c948b053a942 spec 3a53fa2625fcbf6f
+  wefe-prod-node3: 9299f5fe8a0ea937 spec e6520e8abe5fe19c
+  wefe-prod-registry: 8b3c986d34714b70 spec 0ecceabbefe91eb7
   wefe-prod-union-mongo: da7832ddbd91c700 spec e6fa1cf101687d4e
   wefe-prod-union-wefe-blockchain-data-sync: 1cb7904934d4c426 spec e062ddb67559f9d0
   wefe-prod-union-wefe-manager-service: e570a01449c0ce2b spec 780ca29c9ed0e372

@@ -58,7 +58,7 @@ start() { # HOST
   genesis > "$1/config.genesis"
   config "$1" > "$1/config.ini"
   tar -C "$1" -cf - . | remote "$1" "set -e
-    id=\$(docker create --label consortium.stack=$stack --network host --restart unless-stopped --cpus 1 --memory 1g \
+    id=\$(docker create --label consortium.stack=$stack --network host --restart unless-stopped --cpu-shares 1024 --memory 1g \
       --volume $stack-data:/data --workdir /data --entrypoint /usr/local/bin/fisco-bcos \$(docker images -q) \
       -c config.ini -g config.genesis)
     docker cp - \$id:/data

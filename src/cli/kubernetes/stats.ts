@@ -19,7 +19,7 @@ export async function measurePods(plan: ClusterPlan, services: readonly PlannedS
     try {
       if (!(await livePod(pod))) return [];
       const { stdout } = await runInPod(pod, container, ["sh", "-c", script]);
-      const configured = { cpusLimit: limits.cpus, memoryLimitBytes: limits.memoryMiB * 1024 ** 2 };
+      const configured = { cpusLimit: limits.cpuLimit ?? 0, memoryLimitBytes: limits.memoryMiB * 1024 ** 2 };
       return [{ service, server, container, ...configured, ...readCounters(stdout) }];
     } catch (error) {
       // An image may have no shell, as is usual for chaincodes.

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { overrideFields } from "../overrides.js";
 import { name, port } from "../server-schema.js";
 
 /** Fabric accepts each level only in all lower case or all upper case (common/flogging/levels.go). */
@@ -35,6 +36,7 @@ export const numberedMemberSchema = z.strictObject({
   port: port.optional().meta({
     description: "Client port. Default: the role's standard port, or the next free port on the server.",
   }),
+  ...overrideFields,
 });
 
 /** `orderer0: o1` is short for `orderer0: { server: o1 }`. */
@@ -47,6 +49,7 @@ export const placedNodeSchema = z
         description: "Listen port. Default: the role's standard port, or the next free port on the server.",
       }),
       logLevel: logLevel.default("info"),
+      ...overrideFields,
     }),
   )
   .meta({ description: "`NAME: SERVER` is short for `NAME: { server: SERVER }`." });

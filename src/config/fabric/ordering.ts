@@ -15,9 +15,13 @@ const batch = z
     timeout: milliseconds
       .prefault("2s")
       .meta({ description: "Maximum time to wait before cutting a block." }),
-    maxMessageCount: count.default(10).meta({ description: "Maximum number of transactions in a block." }),
+    maxMessageCount: count
+      .default(10)
+      .meta({ description: "Maximum number of transactions in a block. Use 500 in production." }),
     absoluteMaxBytes: bytes.prefault("10MiB").meta({ description: "Maximum block size." }),
-    preferredMaxBytes: bytes.prefault("512KiB").meta({ description: "Size at which a block is cut." }),
+    preferredMaxBytes: bytes
+      .prefault("512KiB")
+      .meta({ description: "Size at which a block is cut. Use 2MiB in production, or 1MiB with Kafka." }),
   })
   .prefault({})
   .meta({

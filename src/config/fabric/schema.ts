@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { imageReference } from "../images-schema.js";
-import { bytes, domain, name, port } from "../server-schema.js";
+import { overrideFields } from "../overrides.js";
+import { domain, name, port } from "../server-schema.js";
 import { certificates, revocation } from "./certificates.js";
 import { mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
@@ -162,25 +163,12 @@ export const chaincode = z.strictObject({
       description: "CouchDB indexes for rich queries, by name. Applied on peers that use CouchDB.",
       examples: [{ byOwner: { fields: ["docType", "owner"] } }],
     }),
-  env: z
-    .record(
-      z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and _, not starting with a digit"),
-      z.string(),
-    )
-    .default({})
-    .meta({
-      description:
-        "Environment variables, as strings. The values are shown in plans, so do not include secrets.",
-      examples: [{ CORE_CHAINCODE_LOGGING_LEVEL: "info" }],
-    }),
-  memory: bytes
-    .refine((size) => size >= 32 * 1024 ** 2, "32MiB or more")
-    .optional()
-    .meta({
-      description:
-        "Memory limit of each chaincode container. Default: set by the tier and sized for Go. Java needs 512MiB.",
-      examples: ["512MiB"],
-    }),
+  ...overrideFields,
+  memory: overrideFields.memory.meta({
+    description:
+      "Memory limit of each chaincode container. Default: set by the tier and sized for Go. Java needs 512MiB.",
+    examples: ["512MiB"],
+  }),
   port: port.max(65_534).optional().meta({
     description:
       "Loopback port of the chaincode on each peer's server. Each time `sequence` is incremented, the chaincode switches between this port and this port + 1. Default: a separate port for each version, image and environment.",

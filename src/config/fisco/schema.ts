@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { overrideFields } from "../overrides.js";
 import { bytes, diskDirectory, milliseconds, name, port } from "../server-schema.js";
 
 const mebibyte = 1024 ** 2;
@@ -43,6 +44,7 @@ const node = z
         8545,
       ),
       logLevel: logLevel.optional().meta({ description: "Log level of this node. Default: `logs.level`." }),
+      ...overrideFields,
     }),
   )
   .meta({ description: "`NAME: SERVER` is short for `NAME: { server: SERVER }`." });

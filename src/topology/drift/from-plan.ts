@@ -53,8 +53,8 @@ function containerByPlan(service: PlannedService): DesiredContainer {
       volumes: Object.fromEntries(volumes.map(({ name, path }) => [path, name])),
       ...connectionOf(service),
       memoryMiB: limits.memoryMiB,
-      // Services with a CPU weight have no CPU limit, so Docker reports 0.
-      cpus: limits.cpuWeight === undefined ? Number(cpusText(limits.cpus)) : 0,
+      // Without a CPU limit, Docker reports 0.
+      cpus: limits.cpuLimit === undefined ? 0 : Number(cpusText(limits.cpuLimit)),
       restart: "unless-stopped",
     },
     files: Object.fromEntries(

@@ -89,7 +89,7 @@ test("a chaincode's memory setting sets its limit and counts towards the server'
   const own = plan.services.filter(({ role }) => role === "chaincode");
   expect(own.map(({ limits }) => limits.memoryMiB)).toEqual([1024, 1024, 1024]);
   expect(needsOf(plan, "p1").rows).toContainEqual(
-    expect.objectContaining({ name: "trial/chaincode", count: 1, memoryMiB: 1024 }),
+    expect.objectContaining({ name: "overridden chaincode", count: 1, memoryMiB: 1024 }),
   );
 });
 

@@ -4,17 +4,16 @@ import type { PlannedBridge } from "../model/server.js";
 import type { Limits, PlannedService } from "../model/service.js";
 import { byName, defaultMspId, sortedEntries } from "../names.js";
 import { sha256 } from "../sha256.js";
-import { serverEnvironment } from "./chaincode-env.js";
 import { chaincodePort } from "./chaincode-port.js";
 import type { FabricContext } from "./context.js";
 import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
 import type { PeerMember } from "./peer.js";
 import type { PeerOnServer, PlannedChaincode, PlannedChannel } from "./types.js";
 
-/** Returns the resource limits of each chaincode server. */
-function limitsOfChaincode(context: FabricContext, { memory }: ChaincodeSettings): Limits {
-  const limits = limitsOf(context, "chaincode");
-  return memory === undefined ? limits : { ...limits, memoryMiB: Math.floor(memory / 1024 ** 2) };
+/** Returns the sizes that select a build's port. Changing their form would move every chaincode to a new port. */
+function sizesOfBuild(context: FabricContext, { memory }: ChaincodeSettings): Limits {
+  const { memoryMiB, cpus, openFiles } = limitsOf(context, "chaincode");
+  return { memoryMiB: memory === undefined ? memoryMiB : Math.floor(memory / 1024 ** 2), cpus, openFiles };
 }
 
 function planChaincode(
@@ -28,11 +27,11 @@ function planChaincode(
     ...{ channel, name, version },
     image: context.settings.images.references[image] ?? image,
     imageId: context.packages.imageIds?.[image] || undefined,
-    env: sortedEntries(settings.env),
+    env: sortedEntries(settings.env ?? {}),
   };
   const port = chaincodePort(settings, {
     ...build,
-    limits: limitsOfChaincode(context, settings),
+    limits: sizesOfBuild(context, settings),
     ...(Object.keys(indexes).length > 0 ? { indexes: sortedEntries(indexes) } : {}),
   });
   const packaged = chaincodePackage({
@@ -123,6 +122,30 @@ export function chaincodeBridges(
   }));
 }
 
+/** The parameters of a chaincode server. */
+interface ServedChaincode {
+  readonly port: number;
+  readonly packageId: string;
+  /** MSP id of the peer's organisation. */
+  readonly mspId: string;
+}
+
+/**
+ * Returns the environment of a chaincode server. Go programs and Node's start command read `CHAINCODE_ID`; the Java
+ * shim reads `CORE_CHAINCODE_ID_NAME`. In all three shims, `getMspId` returns `CORE_PEER_LOCALMSPID`.
+ *
+ * Source: Fabric docs, cc_basic.md; fabric-chaincode-java, ChaincodeBase.java; fabric-chaincode-node, stub.js;
+ * fabric-chaincode-go, shim/stub.go.
+ */
+function serverEnvironment({ port, packageId, mspId }: ServedChaincode) {
+  return {
+    CHAINCODE_SERVER_ADDRESS: `0.0.0.0:${port}`,
+    CHAINCODE_ID: packageId,
+    CORE_CHAINCODE_ID_NAME: packageId,
+    CORE_PEER_LOCALMSPID: mspId,
+  } satisfies Readonly<Record<string, string>>;
+}
+
 /** Plans one service per chaincode and channel peer. Only that peer connects to it. */
 export function planChaincodeServices(
   context: FabricContext,
@@ -153,14 +176,11 @@ export function planChaincodeServices(
             ),
             image: settings.image,
             command: [],
-            env: {
-              ...serverEnvironment({ port, packageId, mspId }),
-              ...Object.fromEntries(sortedEntries(settings.env)),
-            },
+            env: serverEnvironment({ port, packageId, mspId }),
             hosts: {},
             volumes: [],
             files: [],
-            limits: limitsOfChaincode(context, settings),
+            limits: limitsOf(context, "chaincode"),
             stopSeconds: 10,
             ready: [{ kind: "listens", port }],
           };

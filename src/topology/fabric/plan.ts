@@ -1,9 +1,14 @@
+import { valueAt } from "../../config/issues.js";
+import type { OverrideSettings } from "../../config/overrides.js";
 import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
 import type { PlannedQuorum } from "../model/quorum.js";
+import { nodeName } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
+import type { Override } from "../overrides.js";
 import { chaincodeBridges, planChaincodeServices, planChannels } from "./chaincode.js";
 import type { FabricContext } from "./context.js";
 import { planCouchDB } from "./couchdb.js";
+import { clustersOf } from "./ordering/clusters.js";
 import type { Consensus } from "./ordering/consensus.js";
 import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
@@ -11,7 +16,7 @@ import { everyOrganization } from "./organizations.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
 import { withLocalCrls } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
-import type { PeerOnServer, PlannedOrganization } from "./types.js";
+import type { PeerOnServer, PlannedChannel, PlannedOrganization } from "./types.js";
 
 /** Plans every organisation, starting with the orderer-only one, if any. */
 function planOrganizations(
@@ -78,6 +83,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   const part = {
     services: [...consensus.services, ...orderers, ...couchdbs.values(), ...peers, ...chaincodes],
     quorums,
+    entries: entriesOf(fabric, channels),
     bridges: chaincodeBridges(context, chaincodes),
     ...(consensus.orderersDialEachOther ? { dials: dialsOfOrderers(orderers, peers) } : {}),
     own: {
@@ -97,6 +103,30 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     },
   } satisfies NetworkPart;
   return withLocalCrls(part, part.own.fabric);
+}
+
+/** Returns the entry that declares each service, by service name. */
+function entriesOf(
+  fabric: FabricContext["fabric"],
+  channels: readonly PlannedChannel[],
+): Map<string, Override> {
+  const members = clustersOf(fabric.ordering).flatMap(([role, byName]) =>
+    Object.keys(byName).map((name) => ({ name, path: ["ordering", role, name] })),
+  );
+  const nodes = everyOrganization(fabric).flatMap(({ domain, nodes: own }) =>
+    own.map(({ name, path }) => ({ name: nodeName(name, domain), path })),
+  );
+  const chaincodes = channels
+    .flatMap((channel) => channel.chaincodes)
+    .flatMap(({ channel, name: chaincode, services }) =>
+      services.map((name) => ({ name, path: ["channels", channel, "chaincodes", chaincode] })),
+    );
+  return new Map(
+    [...members, ...nodes, ...chaincodes].map(({ name, path }) => [
+      name,
+      { path: ["fabric", ...path], settings: valueAt(fabric, path) as OverrideSettings },
+    ]),
+  );
 }
 
 function lifetimeOf({ certificates: { duration, renewBefore } }: FabricContext["fabric"]): Lifetime {

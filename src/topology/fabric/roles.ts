@@ -1,4 +1,5 @@
 import type { RoleTraits } from "../model/role-traits.js";
+import { couchdbEnv, javaServerEnv, ordererEnv, peerEnv } from "./reserved-env.js";
 
 /** The default ports of each role, main port first. They apply unless another service on the server uses them. */
 export const rolePorts = {
@@ -20,6 +21,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     dials: ["zookeeper"],
     dataPaths: () => ["/data", "/datalog"],
     reverseLookup: true,
+    reservedEnv: javaServerEnv,
     capabilities: switchesUser,
   },
   kafka: {
@@ -27,6 +29,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { client: ["kafka", "orderer"] },
     dials: ["zookeeper", "kafka"],
     dataPaths: ({ properties }) => [properties?.["log.dirs"] ?? "/tmp/kafka-logs"],
+    reservedEnv: javaServerEnv,
     capabilities: switchesUser,
   },
   orderer: {
@@ -37,6 +40,8 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     // /healthz is unsuitable: on Kafka each call writes to the topic, and on Raft it checks nothing.
     health: { port: "operations", path: "/version" },
     dataPaths: ({ env }) => [env.ORDERER_FILELEDGER_LOCATION ?? "/var/hyperledger/production/orderer"],
+    reservedEnv: ordererEnv,
+    tunableEnv: /^ORDERER_KAFKA_RETRY_/,
   },
   couchdb: {
     title: "CouchDB",
@@ -47,6 +52,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     rewrites: ["/opt/couchdb/etc/local.d/docker.ini"],
     writes: ["/opt/couchdb/etc/local.d"],
     asked: true,
+    reservedEnv: couchdbEnv,
   },
   // Peers gossip by address.
   peer: {
@@ -59,6 +65,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     // CORE_VM_ENDPOINT, but in that version any value of CORE_VM overrides the whole `vm` section of core.yaml.
     podEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },
     dataPaths: ({ env }) => [env.CORE_PEER_FILESYSTEMPATH ?? "/var/hyperledger/production"],
+    reservedEnv: peerEnv,
   },
   chaincode: { title: "Chaincode", hostOnly: ["chaincode"] },
 };

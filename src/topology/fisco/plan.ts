@@ -27,6 +27,9 @@ function fiscoPart(context: FiscoContext): NetworkPart {
     quorums: [{ name: sealerQuorum, kind: "sealer", members }],
     bridges: [],
     own: { fisco },
+    entries: new Map(
+      placementsOf(context.fisco).map(({ name, path, settings }) => [name, { path, settings }]),
+    ),
   };
 }
 

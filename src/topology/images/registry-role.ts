@@ -10,5 +10,12 @@ export const registryPhase = "registry";
 export const registryTraits: RoleTraits = {
   title: "Registry",
   callers: { registry: ["everyone"] },
+  reservedEnv: [
+    {
+      pattern: /^REGISTRY_(STORAGE|AUTH|HTTP_(ADDR|NET|HOST|PREFIX|TLS)|CONFIGURATION_PATH)|^REGISTRY_HTTP=/,
+      reason: "the servers depend on the registry's address, certificate, account and stored images",
+    },
+  ],
+  tunableEnv: /^OTEL_/,
   dataPaths: () => ["/var/lib/registry"],
 };

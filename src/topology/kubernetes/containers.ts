@@ -34,10 +34,18 @@ export function mountName({ container, volumes }: PlannedService, volume: Planne
   return `${container}-${volumes.indexOf(volume)}`;
 }
 
-/** Requests the full memory limit but only half the CPU limit, because a CPU shortage only slows a pod down. */
-function resourcesOf({ limits: { cpus, memoryMiB } }: PlannedService) {
+/** Returns the key of a secret environment variable in its pod's Secret. */
+export function envKey({ container }: PlannedService, variable: string): string {
+  return `env.${container}.${variable}`;
+}
+
+/** Requests the full memory limit, because memory cannot be reclaimed from a running service. */
+function resourcesOf({ limits: { cpus, cpuLimit, memoryMiB } }: PlannedService) {
   const memory = sizeQuantity(memoryMiB);
-  return { requests: { cpu: cpuQuantity(cpus / 2), memory }, limits: { cpu: cpuQuantity(cpus), memory } };
+  return {
+    requests: { cpu: cpuQuantity(cpus), memory },
+    limits: { ...(cpuLimit === undefined ? {} : { cpu: cpuQuantity(cpuLimit) }), memory },
+  };
 }
 
 /** Returns the container spec of a service. */
@@ -49,9 +57,15 @@ export function containerOf(service: PlannedService, image: PodImage) {
     ...(service.options?.entrypoint ? { command: service.options.entrypoint.map(escapeDollars) } : {}),
     ...(service.command.length > 0 ? { args: service.command.map(escapeDollars) } : {}),
     // The pod's user has no home directory in the image.
-    env: sortedEntries({ HOME: "/tmp", ...service.env, ...podEnv }).map(([name, value]) =>
-      value === "" ? { name } : { name, value: escapeDollars(value) },
-    ),
+    env: [
+      ...sortedEntries({ HOME: "/tmp", ...service.env, ...podEnv }).map(([name, value]) =>
+        value === "" ? { name } : { name, value: escapeDollars(value) },
+      ),
+      ...Object.keys(service.secrets?.env ?? {}).map((name) => ({
+        name,
+        valueFrom: { secretKeyRef: { name: service.server, key: envKey(service, name) } },
+      })),
+    ],
     ports: service.ports.map(({ name, port }) => ({ name, containerPort: port })),
     ...probesOf(service),
     volumeMounts: [

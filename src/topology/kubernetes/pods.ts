@@ -48,7 +48,8 @@ export function labelValue(name: string): string {
 }
 
 /** Returns the size of each volume of a service, in MiB. */
-export function volumeMiB({ tier, cluster }: ClusterPlan, { role, volumes }: PlannedService): number {
+export function volumeMiB({ tier, cluster }: ClusterPlan, { role, volumes, limits }: PlannedService): number {
+  if (limits.diskMiB !== undefined) return Math.ceil(limits.diskMiB / volumes.length);
   const written = cluster.disks[role];
   return Math.ceil(
     written === undefined ? limitsFor(tier, role).diskMiB / volumes.length : written / 1024 ** 2,

@@ -3,6 +3,16 @@ import type { PlannedService } from "./service.js";
 /** A remote caller of a port: a role, `clients` (applications) or `everyone`. */
 export type Caller = string;
 
+/** Environment variables that the user must not set. */
+export interface ReservedEnv {
+  /** Matches `NAME=value`. */
+  readonly pattern: RegExp;
+  /** Why not, as a clause that follows "because". */
+  readonly reason: string;
+  /** The setting that has the intended effect, if there is one. */
+  readonly instead?: string;
+}
+
 /** Properties shared by all services of a role. Each network type defines them for its roles. */
 export interface RoleTraits {
   /** Group title in the diagram, e.g. `Orderers`. */
@@ -49,6 +59,10 @@ export interface RoleTraits {
   readonly reverseLookup?: true;
   /** Environment variables needed only in a pod. */
   readonly podEnv?: Readonly<Record<string, string>>;
+  /** Variables that the user must not set. The first match applies. Variables that the plan sets are reserved too. */
+  readonly reservedEnv?: readonly ReservedEnv[];
+  /** Matches the names of variables that the plan sets only as defaults. */
+  readonly tunableEnv?: RegExp;
   /** HTTP health endpoint, by port name and path. Default: a TCP check on its first port. */
   readonly health?: { readonly port: string; readonly path: string };
 }

@@ -142,18 +142,24 @@ export interface ContainerOptions {
 
 export interface Limits {
   readonly memoryMiB: number;
-  /** CPUs, as in Docker's `--cpus`. With `cpuWeight`, this is a planning value and not a limit. */
+  /** Reserved CPUs. The reservations on a server must not exceed its CPUs. */
   readonly cpus: number;
+  /** Maximum CPUs, as in Docker's `--cpus`. Default: no limit. */
+  readonly cpuLimit?: number;
   /** Share under CPU contention, as in Docker's `--cpu-shares`. */
   readonly cpuWeight?: number;
   /** JVM heap size, if applicable. */
   readonly heapMiB?: number;
   /** Maximum number of open files and connections (`nofile`). */
   readonly openFiles: number;
+  /** Disk space for the service's data, if it differs from the tier's. */
+  readonly diskMiB?: number;
+  /** The sizes that the service would have without overrides. Absent if no size is overridden. */
+  readonly defaults?: Pick<Limits, "cpus" | "memoryMiB">;
 }
 
 /**
- * The parts of a vendor service that contain a password. Each field names the material that stores the complete value.
+ * The parts of a service that contain a secret. Each field names the material that stores the complete value.
  * Commands are stored as JSON arrays. The plan shows such commands masked and omits such environment variables.
  */
 export interface ServiceSecrets {

@@ -46,7 +46,8 @@ function networkOf({ services, quorums, networks }: Plan): unknown {
         command,
         volumes,
         files,
-        limits,
+        // A pod requests half of the CPUs.
+        limits: { ...limits, cpus: undefined },
       })),
   };
   return JSON.parse(JSON.stringify(network), (key, value) => {

@@ -140,9 +140,10 @@ export function imageText(images: ImageSettings, image: string): string {
   return images.references[image] ?? `${images.archives ?? "archives"}/${image}.tar`;
 }
 
-function limitsText({ cpus, cpuWeight, memoryMiB, heapMiB, openFiles }: Limits): Record<string, unknown> {
+function limitsText({ cpuLimit, cpuWeight, memoryMiB, heapMiB, openFiles }: Limits): Record<string, unknown> {
   return {
-    ...(cpuWeight === undefined ? { cpus } : { cpuWeight }),
+    ...(cpuWeight === undefined ? {} : { cpuWeight }),
+    ...(cpuLimit === undefined ? {} : { cpuLimit }),
     memory: formatMiB(memoryMiB),
     ...(heapMiB === undefined ? {} : { heap: formatMiB(heapMiB) }),
     openFiles,

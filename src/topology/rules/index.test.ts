@@ -40,6 +40,7 @@ test("exactly these warnings can be accepted", () => {
     "orderer-zones",
     "overlay-missing",
     "overlay-twice",
+    "override-memory",
     "preferred-size",
     "public-address",
     "registry-unused",

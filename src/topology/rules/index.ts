@@ -13,6 +13,7 @@ import { clusterRules } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
 import { archiveArchitecture, imageSource, registryUnused } from "./images.js";
 import { nameTwice, networkMissing, serviceTwice } from "./names.js";
+import { overrideRules } from "./overrides.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
 import { type Rule, type RuleGroup, runRules } from "./rule.js";
 import { jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
@@ -48,6 +49,7 @@ const describedRules: readonly RuleDescription[] = [
   ...stackRules,
   ...placementRules,
   ...networkRuleGroups.flatMap(({ rules }) => rules),
+  ...overrideRules,
   ...planRules,
   ...plannerRules,
   ...schemaRules,
@@ -62,6 +64,7 @@ export const ruleGroups: readonly RuleGroup[] = [
   { title: "Servers and stack", rules: [...stackRules, accepting, acceptUnused] },
   { title: "Placement and images", rules: placementRules },
   ...networkRuleGroups,
+  { title: "Resources and environment", rules: overrideRules },
   { title: "Generated plan", rules: [...planRules, ...plannerRules] },
   { title: "Image archives, checked by pulumi preview and up", rules: imageRules },
   { title: "Changes to a deployed stack, checked by pulumi preview and up", rules: [identityRule] },

@@ -87,12 +87,12 @@ describe("server fits", () => {
   });
 
   test.each([
-    { tier: "production", remedy: "or choose a lower tier than production" },
-    { tier: "trial", remedy: "or use a larger server" },
+    { tier: "production", remedy: "choose a lower tier than production" },
+    { tier: "trial", remedy: "use a larger server" },
   ])("in tier $tier, the remedy includes $remedy", ({ tier, remedy }) => {
     const settings = settingsWith({ tier, "servers.p1.memory": "600MiB" });
     const [finding] = runRules([serverFits], planNetwork(settings, { stack: "test" }));
-    expect(finding?.remedy).toMatch(new RegExp(`${remedy}$`));
+    expect(finding?.remedy).toContain(`${remedy}, or set a lower \`memory\` for its services in consortium:overrides`);
   });
 });
 

@@ -61,12 +61,12 @@ const figures = [
   { key: "disk", of: "diskMiB", show: formatMiB, what: "disk" },
 ] as const;
 
-/** Compares the total tier sizes of a server's services with the server's declared capacity. */
+/** Compares the total sizes of a server's services with the server's declared capacity. */
 export const serverFits: Rule<Plan> = {
   id: "server-fits",
   severity: "error",
   holds:
-    "each server must have enough CPUs, memory and disk for its services in the selected tier, plus the system reserve",
+    "each server must have enough CPUs, memory and disk for its services, as sized by the tier and the overrides, plus the system reserve",
   source: "the tier tables in configuration.md, which list their sources",
   check(plan, at) {
     return plan.servers.flatMap((server) => {
@@ -83,10 +83,7 @@ export const serverFits: Rule<Plan> = {
           message: `not enough ${what} for the server's services`,
           found: show(server[of]),
           allowed: `${show(needed)} or more: ${sumOf(rows, of, show)}${kept}`,
-          remedy:
-            plan.tier === "trial"
-              ? "move a service to another server, or use a larger server"
-              : `move a service to another server, use a larger server, or choose a lower tier than ${plan.tier}`,
+          remedy: `move a service to another server, use a larger server, ${plan.tier === "trial" ? "" : `choose a lower tier than ${plan.tier}, `}or set a lower \`${key}\` for its services in consortium:overrides`,
         });
       });
     });

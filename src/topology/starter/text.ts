@@ -47,7 +47,7 @@ export function starterText(answers: CommonAnswers, starter: Starter, to: Destin
     `#   ./consortium validate ${to.file}`,
     "# All keys, defaults and allowed values: docs/reference/configuration.md.",
     "config:",
-    "  # Minimum hardware and resource limits of each role: trial, economy or production.",
+    "  # Default CPU reservation, memory limit and disk space of each role: trial, economy or production.",
     `  consortium:tier: ${tier}`,
     "  # keep: volumes are protected, so pulumi destroy fails. delete: pulumi destroy removes the data.",
     `  consortium:data: ${data}`,

@@ -24,7 +24,7 @@ export const bridgedService: PlannedService = {
     { name: "mysql", port: 13306, target: 3306, exposure: "private", address: "10.0.0.21" },
     { name: "admin", port: 33060, exposure: "loopback", address: "127.0.0.1" },
   ],
-  limits: { memoryMiB: 1024, cpus: 1, openFiles: 16_384 },
+  limits: { memoryMiB: 1024, cpus: 1, cpuLimit: 1, openFiles: 16_384 },
   stopSeconds: 30,
   bridge: { network: "prod-wefe", aliases: ["mysql.service", "db"] },
   binds: [
@@ -66,7 +66,7 @@ export const plainService: PlannedService = {
   volumes: [],
   files: [],
   ports: [{ name: "redis", port: 6379, exposure: "private", address: "10.0.0.21" }],
-  limits: { memoryMiB: 256, cpus: 0.5, openFiles: 16_384 },
+  limits: { memoryMiB: 256, cpus: 0.5, cpuLimit: 0.5, openFiles: 16_384 },
   stopSeconds: 10,
 };
 

@@ -1,6 +1,7 @@
 import { unionSpareMemoryMiB, type WefeSide, wefeNeeds } from "../../config/wefe/tiers.js";
 import type { PlannedService } from "../model/service.js";
 import type { NeedRow, OwnNeeds } from "../network-type.js";
+import { servicesOn } from "../services-on.js";
 import type { WefePlan, WefeSidePlan } from "./types.js";
 
 /** Docker's data root in the vendor's package (WeFe deployment manual, 2.2; `.archives/docker.daemon.json`). */
@@ -38,13 +39,36 @@ export function wefeNeedsOf(
   );
   const union = sides.find(({ side }) => side === "union");
   return {
-    rows: [row, ...optional, ...(union ? excessOverUnionSizing(union, services) : [])],
+    rows: [
+      row,
+      ...optional,
+      ...overridden(sides, servicesOn(services, server)),
+      ...(union ? excessOverUnionSizing(union, services) : []),
+    ],
     covers: union ? rolesInUnionSizing : [],
     dataRoot: wefeDataRoot,
   };
 }
 
-/** Returns the memory that the chain, console and registry need beyond the union's sizing. CPUs are shared. */
+/** Returns what overrides add to WeFe's sizing. Lowering one service makes room for another. */
+function overridden(sides: readonly WefeSidePlan[], services: readonly PlannedService[]): NeedRow[] {
+  const optional = sides.flatMap((side) => side.optional);
+  const own = services.filter(
+    ({ name, role, limits }) => limits.defaults && role.startsWith("wefe-") && !optional.includes(name),
+  );
+  const added = (of: "cpus" | "memoryMiB") =>
+    Math.max(
+      0,
+      own.reduce((sum, { limits }) => sum + limits[of] - (limits.defaults?.[of] ?? 0), 0),
+    );
+  const diskMiB = own.reduce((sum, { limits }) => sum + (limits.diskMiB ?? 0), 0);
+  const name = `overrides of ${own.map((service) => service.name).join(", ")}`;
+  return own.length === 0
+    ? []
+    : [{ name, count: 1, cpus: added("cpus"), memoryMiB: added("memoryMiB"), diskMiB }];
+}
+
+/** Returns what the chain, console and registry need beyond the union's sizing. Their default CPUs are shared. */
 function excessOverUnionSizing(
   { server, tier }: WefeSidePlan,
   services: readonly PlannedService[],
@@ -53,9 +77,11 @@ function excessOverUnionSizing(
     ({ role, server: at }) => at === server && rolesInUnionSizing.includes(role),
   );
   const memoryMiB = beside.reduce((sum, { limits }) => sum + limits.memoryMiB, 0) - unionSpareMemoryMiB(tier);
-  if (memoryMiB <= 0) return [];
+  const added = beside.reduce((sum, { limits }) => sum + limits.cpus - (limits.defaults ?? limits).cpus, 0);
+  if (memoryMiB <= 0 && added <= 0) return [];
   const names = beside.map(({ name }) => name).join(", ");
-  return [{ name: `${names}: excess over the union's sizing`, count: 1, cpus: 0, memoryMiB, diskMiB: 0 }];
+  const excess = { cpus: Math.max(0, added), memoryMiB: Math.max(0, memoryMiB), diskMiB: 0 };
+  return [{ name: `${names}: excess over the union's sizing`, count: 1, ...excess }];
 }
 
 /** Returns the display name of one server's sizing, e.g. `trial/wefe union + trial/wefe member`. */

@@ -1,6 +1,6 @@
 import { commonTier } from "../../config/enums.js";
 import type { StackSettings } from "../../config/schema.js";
-import { chainNodeMiB } from "../../config/wefe/tiers.js";
+import { chainNodeMiB, wefeHardware } from "../../config/wefe/tiers.js";
 import type { Shared } from "../context.js";
 import type { FiscoPlan } from "../fisco/types.js";
 import type { PlannedIdentity } from "../identities.js";
@@ -25,7 +25,18 @@ import { wefeText } from "./text.js";
  */
 const wefeRoles: Readonly<Record<string, RoleTraits>> = {
   // Only services on the same server connect to a data service (WeFe deployment manual, 3.3, 5, 7.13).
-  "wefe-data": { title: "WeFe data", packaged: true, published: "on its server" },
+  "wefe-data": {
+    title: "WeFe data",
+    packaged: true,
+    published: "on its server",
+    reservedEnv: [
+      {
+        pattern:
+          /^((MYSQL|MARIADB|MONGO_INITDB)_\w*(USER|USERNAME|PASSWORD|DATABASE|HOST|PORT)|CLICKHOUSE_(DB|USER|PASSWORD|CONFIG))\w*=/,
+        reason: "the package's other services depend on this database's accounts, names and address",
+      },
+    ],
+  },
   "wefe-service": {
     title: "WeFe services",
     packaged: true,
@@ -149,6 +160,11 @@ export function limitsOnUnionServer(
 ): Limits {
   if (role !== "fisco-node") return limits;
   if (!wefe || wefe.union.server !== server) return limits;
-  const memoryMiB = chainNodeMiB(wefe.union.tier ?? commonTier(tier), beside);
-  return { ...limits, memoryMiB: Math.min(limits.memoryMiB, memoryMiB) };
+  const unionTier = wefe.union.tier ?? commonTier(tier);
+  return {
+    ...limits,
+    memoryMiB: Math.min(limits.memoryMiB, chainNodeMiB(unionTier, beside)),
+    // Among WeFe's services, a weight of 1024 is the whole server.
+    cpuWeight: Math.round((1024 * limits.cpus) / wefeHardware(unionTier, "union").cpus),
+  };
 }

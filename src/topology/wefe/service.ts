@@ -219,7 +219,7 @@ function limitsOf({ vendor, side, catalogue }: SideService): Limits {
   return {
     memoryMiB: Math.min(memoryMiB, share.memoryMiB),
     // The CPU share is applied as a weight, not as a limit. If the vendor's file sets a CPU limit, that limit is kept.
-    ...(cpus === undefined ? { cpus: share.cpus, cpuWeight: share.cpuWeight } : { cpus }),
+    ...(cpus === undefined ? { cpus: share.cpus, cpuWeight: share.cpuWeight } : { cpus, cpuLimit: cpus }),
     openFiles: written ?? openFilesFor(side.tier),
   };
 }

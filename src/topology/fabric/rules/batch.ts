@@ -1,6 +1,7 @@
 import type { OrderingSettings } from "../../../config/fabric/ordering.js";
 import { formatSize } from "../../../config/units.js";
 import type { Rule } from "../../rules/rule.js";
+import { clustersOf } from "../ordering/clusters.js";
 
 const MiB = 1024 ** 2;
 
@@ -54,14 +55,15 @@ export const batchSizes: Rule<OrderingSettings> = {
   },
 };
 
-/** Blocks are cut at 1 MiB or less: larger ones use more memory in Kafka and the orderers without more throughput. */
+/** With Kafka, blocks are cut at 1 MiB or less: larger ones use more memory without more throughput. */
 export const batchPreferred: Rule<OrderingSettings> = {
   id: "preferred-size",
   severity: "warning",
-  holds: "`preferredMaxBytes` must be 1 MiB or less",
+  holds: "with Kafka, `preferredMaxBytes` must be 1 MiB or less",
   source: "Fabric docs, kafka.rst",
-  check({ batch: { preferredMaxBytes } }, at) {
-    if (preferredMaxBytes <= largestPreferred) return [];
+  check(ordering, at) {
+    const { preferredMaxBytes } = ordering.batch;
+    if (clustersOf(ordering).length === 0 || preferredMaxBytes <= largestPreferred) return [];
     return at(["batch", "preferredMaxBytes"], {
       message: "the preferred block size is larger than Fabric recommends for Kafka",
       found: formatSize(preferredMaxBytes),

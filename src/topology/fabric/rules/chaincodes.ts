@@ -1,46 +1,6 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
-import { redactCredentials } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
-import { serverEnvironment } from "../chaincode-env.js";
 import { everyChaincode } from "./stack.js";
-
-/** Variables that the plan sets for every chaincode. */
-const own = Object.keys(serverEnvironment({ port: 0, packageId: "", mspId: "" }));
-
-/** Variable names that indicate a secret. */
-const secretName = /password|passwd|secret|token|credential|private_?key/i;
-
-/**
- * A chaincode's environment must not override the variables that its peer relies on, or contain secrets. Every channel
- * member runs the same chaincode, so no value would stay secret.
- */
-export const chaincodeEnv: Rule<FabricSettings> = {
-  id: "chaincode-env",
-  severity: "error",
-  holds: `a chaincode's \`env\` must not contain secrets or set ${own.join(", ")}`,
-  source: "project rule: these variables are derived from the chaincode's package, port and organisation",
-  check(fabric, at) {
-    return everyChaincode(fabric).flatMap((chaincode) =>
-      Object.entries(chaincode.env).flatMap(([name, value]) => {
-        const path = [...chaincode.path, "env", name];
-        if (own.includes(name))
-          return at(path, {
-            message: "this variable is reserved, because the stack sets it for every chaincode",
-            found: name,
-            allowed: "any other name",
-            remedy: "remove the variable; the plan shows the value that the stack sets",
-          });
-        if (!secretName.test(name) && redactCredentials(value) === value) return [];
-        return at(path, {
-          message: "this variable holds a secret",
-          found: "(not shown)",
-          allowed: "non-sensitive values, because they appear in the plan and in the container's environment",
-          remedy: "remove the variable, and change the secret if this file was committed",
-        });
-      }),
-    );
-  },
-};
 
 /** A chaincode's indexes refer to an existing CouchDB and collection. Otherwise peers silently ignore them. */
 export const chaincodeIndex: Rule<FabricSettings> = {

@@ -14,7 +14,7 @@ import { revocationRules } from "../pki/revocation.js";
 import { batchPreferred, batchSizes } from "./batch.js";
 import { certificateLifetime, revokedOrganization } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
-import { chaincodeEnv, chaincodeIndex } from "./chaincodes.js";
+import { chaincodeIndex } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
@@ -66,7 +66,6 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   channelAccess,
   stateDatabaseMixed,
   chaincodePolicy,
-  chaincodeEnv,
   chaincodeIndex,
   collectionShape,
   policySatisfiable,

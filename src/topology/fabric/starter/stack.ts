@@ -10,6 +10,8 @@ export function starterFabric({ topology, domain, organizations }: Answers, plac
   const service = {
     organization: { name: "OrdererOrg", mspId: "OrdererMSP", domain },
     orderers: fromZero("orderer", placement.orderers),
+    // Fabric docs: performance.md recommends 500 transactions and 2 MB, and kafka.rst at most 1 MiB.
+    batch: { maxMessageCount: 500, preferredMaxBytes: topology === "raft" ? "2MiB" : "1MiB" },
   };
   return {
     version: "2.5",

@@ -40,6 +40,8 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
     ...consensusLines(ordering),
     `      # Clients connect to orderer0 as orderer0.${domain} and must resolve that name to its server's address.`,
     `      orderers: ${flow(ordering.orderers)}`,
+    "      # A block is cut at either size, or after 2s.",
+    `      batch: ${flow(ordering.batch)}`,
     "    organizations:",
     ...Object.entries(organizations).flatMap(([organization, one]) => [
       `      ${word(organization)}:`,
@@ -87,7 +89,7 @@ function consensusLines(ordering: ReturnType<typeof starterFabric>["ordering"]):
   ];
 }
 
-function flow(entries: Readonly<Record<string, string>>): string {
+function flow(entries: Readonly<Record<string, string | number>>): string {
   const pairs = Object.entries(entries).map(([key, value]) => `${key}: ${value}`);
   return `{ ${pairs.join(", ")} }`;
 }

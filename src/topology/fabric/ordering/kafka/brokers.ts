@@ -1,6 +1,7 @@
 import { containerOf, dataVolume, limitsOf } from "../../../context.js";
 import type { PlannedService } from "../../../model/service.js";
 import { sortedEntries } from "../../../names.js";
+import { heapMiBOf } from "../../../overrides.js";
 import { rolePorts } from "../../roles.js";
 import type { KafkaContext } from "./context.js";
 import { javaServer, propertiesFile } from "./java-server.js";
@@ -57,14 +58,13 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
   const everyBrokerHasZone = brokers.every((b) => zoneOf(b.server) !== undefined);
   const hosts = placement.hostEntries([...zookeeper, ...brokers]);
   const messageMaxBytes = String(batch.absoluteMaxBytes + headerBytes);
-  const limits = limitsOf(context, "kafka");
-  const { heapMiB = 512 } = limits;
 
   const tls = usesMessagingTls(context.tier, context.fabric.ordering);
   const names = brokers.map(({ name }) => name);
   const protocol = tls ? "SSL" : "PLAINTEXT";
 
   return brokers.map((broker): KafkaMember => {
+    const heapMiB = heapMiBOf(context.settings, { name: broker.name, role: "kafka" }, kafka[broker.name]);
     const part = tls ? brokerPart(broker.name, names, context.fabric.ordering.organization.domain) : noPart;
     return {
       name: broker.name,
@@ -112,7 +112,7 @@ export function planKafka(context: KafkaContext, zookeeper: readonly ZooKeeperMe
       }),
       hosts,
       ports: [{ ...placement.sharedPort("client", broker.server, broker.client), ...part.clientPort }],
-      limits,
+      limits: limitsOf(context, "kafka"),
       // A controlled shutdown hands over the broker's partitions first (measured: 1.6-3.3 s without load).
       stopSeconds: 60,
       clientPort: broker.client,

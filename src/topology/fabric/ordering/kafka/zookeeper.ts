@@ -1,6 +1,7 @@
 import { containerOf, dataVolume, limitsOf } from "../../../context.js";
 import type { PlannedService } from "../../../model/service.js";
 import { sortedEntries } from "../../../names.js";
+import { heapMiBOf } from "../../../overrides.js";
 import { secondaryPort } from "../../../ports.js";
 import { rolePorts } from "../../roles.js";
 import type { KafkaContext } from "./context.js";
@@ -62,10 +63,10 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
     ]),
   );
   const hosts = placement.hostEntries(members);
-  const limits = limitsOf(context, "zookeeper");
-  const { heapMiB = 256 } = limits;
 
   return members.map((member): ZooKeeperMember => {
+    const entry = context.fabric.ordering.zookeeper[member.name];
+    const heapMiB = heapMiBOf(context.settings, { name: member.name, role: "zookeeper" }, entry);
     const part = tls ? zookeeperPart(member.name, member.address, member.client) : noPart;
     return {
       name: member.name,
@@ -103,7 +104,7 @@ export function planZooKeeper(context: KafkaContext): ZooKeeperMember[] {
         placement.sharedPort("quorum", member.server, member.quorum),
         placement.sharedPort("election", member.server, member.election),
       ],
-      limits,
+      limits: limitsOf(context, "zookeeper"),
       stopSeconds: 30,
       clientPort: member.client,
     };

@@ -1,8 +1,8 @@
 import { BlockList, isIPv6 } from "node:net";
 import type { KafkaOrderingSettings } from "../../../../../config/fabric/ordering.js";
 import type { Finding } from "../../../../../config/findings.js";
-import { limitsFor, rowName } from "../../../../../config/tiers.js";
 import { formatSize } from "../../../../../config/units.js";
+import { heapMiBOf } from "../../../../overrides.js";
 import { type Rule, type RuleGroup, repeated, runRules } from "../../../../rules/rule.js";
 import { placementsOf } from "../../../placements.js";
 import type { FabricStack } from "../../../rules/stack.js";
@@ -148,15 +148,18 @@ export const kafkaHeap: Rule<KafkaStack> = {
   severity: "warning",
   holds: "a broker's heap must fit 16 maximum-size messages",
   source: "project rule; Fabric docs, kafka.rst: 1 GiB for messages of 10 MiB",
-  check({ tier, fabric: { ordering } }, at) {
-    const heapMiB = limitsFor(tier, "kafka").heapMiB ?? 0;
+  check(stack, at) {
+    const { ordering } = stack.fabric;
+    const heapMiB = Math.min(
+      ...Object.entries(ordering.kafka).map(([name, own]) => heapMiBOf(stack, { name, role: "kafka" }, own)),
+    );
     const { absoluteMaxBytes } = ordering.batch;
     if ((absoluteMaxBytes + MiB) * messagesInHeap <= heapMiB * MiB) return [];
     return at(["fabric", "ordering", "batch", "absoluteMaxBytes"], {
       message: "a few concurrent blocks of this size would exhaust a broker's heap",
-      found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB (${rowName(tier, "kafka")})`,
-      allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB in this tier`,
-      remedy: "lower absoluteMaxBytes, use a higher tier, or add kafka-heap to consortium:accept",
+      found: `${formatSize(absoluteMaxBytes)} with a heap of ${heapMiB} MiB`,
+      allowed: `at most ${Math.floor(heapMiB / messagesInHeap) - 1}MiB with this heap`,
+      remedy: "lower absoluteMaxBytes, raise overrides.kafka.memory, or add kafka-heap to consortium:accept",
     });
   },
 };

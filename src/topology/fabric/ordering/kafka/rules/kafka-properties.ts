@@ -47,7 +47,7 @@ function isSecret(property: string, value: string): boolean {
 
 function originOf(property: string): string | undefined {
   // These are not broker properties. Only Kafka's start script reads them, as KAFKA_…_OPTS, and it is not used.
-  if (/(^|\.)opts$/.test(property)) return "the tier (JVM options cannot be set)";
+  if (/(^|\.)opts$/.test(property)) return "the broker's `memory`, and JAVA_TOOL_OPTIONS in its `env`";
   return managed[property] ?? (managedTls.test(property) ? "ordering.tls" : undefined);
 }
 
