@@ -1,17 +1,19 @@
 /**
- * Loads the entry points of this checkout. It uses the bundle that `npm run setup` builds, which loads much faster,
- * and falls back to the TypeScript sources if any of them has changed since the bundle was built.
+ * Loads the entry points. An installed package has them in dist/. A checkout uses the bundle that `npm run setup`
+ * builds, which loads much faster, and falls back to the TypeScript sources if any of them has changed since.
+ *
+ * This file and src/cli/run.mjs use only the syntax of Node.js 12, so that it too reaches the version check.
  */
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 
-const bundle = new URL(".cache/bundle/", import.meta.url);
+const at = (path) => new URL(path, import.meta.url);
 
 /** Checks that every input of the bundle still has the size and modification time that the set-up recorded. */
 function isFresh() {
   try {
-    const inputs = JSON.parse(readFileSync(new URL("inputs.json", bundle), "utf8"));
+    const inputs = JSON.parse(readFileSync(at(".cache/bundle/inputs.json"), "utf8"));
     return inputs.every(({ path, size, modified }) => {
-      const now = statSync(new URL(path, import.meta.url));
+      const now = statSync(at(path));
       return now.size === size && now.mtimeMs === modified;
     });
   } catch {
@@ -19,12 +21,30 @@ function isFresh() {
   }
 }
 
+function fail(message) {
+  console.error(`consortium: ${message}`);
+  process.exit(2);
+}
+
 /**
  * Loads an entry point.
  * @param {"index" | "cli/main" | "steps/main"} program The source path, without `src/` and `.ts`.
  */
 export async function load(program) {
-  if (isFresh()) return import(new URL(`${program.replace("/", "-")}.mjs`, bundle).href);
+  const [major, minor] = process.versions.node.split(".").map(Number);
+  // As `engines` in package.json, which npm does not enforce.
+  if (!(major > 22 || (major === 22 && minor >= 2) || (major === 20 && minor >= 19)))
+    fail(
+      `Node.js ${process.versions.node} is not supported. Install 20.19+ or 22.2+ from https://nodejs.org`,
+    );
+  const file = `${program.replace("/", "-")}.mjs`;
+  if (!existsSync(at("index.ts"))) {
+    if (existsSync(at(`dist/${file}`))) return import(at(`dist/${file}`).href);
+    fail(
+      "the package was installed without its build. Install a release archive, or one from `npm run package`. A Git URL is built only if npm may run install scripts",
+    );
+  }
+  if (isFresh()) return import(at(`.cache/bundle/${file}`).href);
   const { register } = await import("tsx/esm/api");
   register();
   return import(program === "index" ? "./index.ts" : `./src/${program}.ts`);

@@ -1,7 +1,9 @@
+import { writeFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import type { Finding } from "../src/config/findings.js";
 import { type LoadedStack, loadStack } from "../src/config/load.js";
 import { type FlowOutput, flowsOutput } from "../src/topology/flows.js";
+import { componentType, settingsFileVariable } from "../src/topology/model/component.js";
 import { createNetworks, type StackOutputs } from "./networks.js";
 import { runError } from "./run-error.js";
 import { type ConsortiumSettings, plainSettings } from "./settings.js";
@@ -32,9 +34,10 @@ export class Consortium extends pulumi.ComponentResource {
   readonly outputs: ConsortiumOutputs;
 
   private constructor(name: string, stack: CheckedStack, opts: pulumi.ComponentResourceOptions) {
-    super("consortium:index:Consortium", name, {}, opts);
+    super(componentType, name, {}, opts);
     this.outputs = { ...createNetworks(stack, this), flows: flowsOutput(stack.plan.flows) };
-    this.registerOutputs({});
+    // The CLI reads them here, because the program might not export them.
+    this.registerOutputs({ ...this.outputs });
   }
 
   /**
@@ -48,6 +51,13 @@ export class Consortium extends pulumi.ComponentResource {
     { stack = pulumi.getStack(), ...opts }: ConsortiumOptions = {},
   ): Promise<Consortium> {
     const { raw, password, secretEnv, findings } = plainSettings(settings);
+    const requested = process.env[settingsFileVariable];
+    if (requested && pulumi.runtime.isDryRun()) {
+      const source = { stack, directory: process.cwd(), raw, findings };
+      writeFileSync(requested, JSON.stringify(source), { mode: 0o600 });
+      // The CLI needs nothing else from this preview. Status 32 tells Pulumi to fail without a further message.
+      process.exit(32);
+    }
     const loaded = loadStack(raw, { stack, directory: process.cwd() });
     const checked = { ...(await checkedStack(withFindings(loaded, findings))), secretEnv };
     // Nothing is awaited after this point, so the second of two concurrent calls is rejected.

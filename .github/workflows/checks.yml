@@ -1,7 +1,9 @@
-# Checks that need no credentials. They run on every pull request, and on main before a deployment (see up.yml).
+# The checks that need no lab. They run on every pull request, on main, and before a release.
 name: checks
 on:
   pull_request:
+  push:
+    branches: [main]
   workflow_call:
 permissions:
   contents: read
@@ -24,9 +26,16 @@ jobs:
             .cache/stamps/go-*
             .cache/stamps/pulumi-origin
           key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('dev/tools/**', 'dev/scripts/setup/**') }}
-      - uses: ./.github/actions/prepare
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          groups: tools,plugins
+          node-version: "20"
+          cache: npm
+      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
+        with:
+          go-version-file: dev/tools/pulumi/go.mod
+          cache-dependency-path: dev/tools/*/go.sum
+      - run: npm ci --no-audit --no-fund
+      - run: npm run setup -- --only tools,plugins
       - name: lint, types and unit tests
         run: npm test
       - name: integration tests

@@ -1,7 +1,6 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
-import { toolEnvironment } from "../../src/cli/tool-environment.js";
 import { run, tryRun } from "../../src/runtime/process.js";
 import { requireEngine } from "../lab/docker.js";
 import { imageIndex } from "../lab/images/build.js";
@@ -9,6 +8,7 @@ import { isUnsuccessful, runSteps, textReporter } from "../scripts/setup/run-ste
 import type { Step } from "../scripts/setup/step.js";
 import { readCacheKey, writeCacheKey } from "../tools/cache-key.js";
 import { computeChecksum } from "../tools/checksum.js";
+import { toolEnvironment } from "../tools/environment.js";
 import type { ContenderName } from "./schedule.js";
 
 /** Contenders from PyPI; each has its pinned packages in `dev/bench/<name>/requirements.txt`. */

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
-import { toolEnvironment } from "../../src/cli/tool-environment.js";
 import { quote } from "../../src/runtime/ssh/index.js";
+import { toolEnvironment } from "../tools/environment.js";
 import { ensureAgent } from "./agent.js";
 import { kubeconfigFile } from "./kubernetes/folder.js";
 

@@ -1,24 +1,16 @@
-/** `npm run build` builds dist/, the package that other programs import. To check types, run `npm run types`. */
+/** `npm run build` builds dist/, the code of the installed package. To check types, run `npm run types`. */
 import { execFileSync } from "node:child_process";
-import { cpSync, rmSync } from "node:fs";
-import { build } from "esbuild";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { checkoutPath, root } from "../../src/cli/checkout.js";
-import { nodeBundle } from "../tools/bundle.js";
+import { bundlePrograms } from "./setup/programs-bundle.js";
 
-rmSync(checkoutPath("dist"), { recursive: true, force: true });
+const dist = checkoutPath("dist");
+rmSync(dist, { recursive: true, force: true });
 execFileSync("node", ["node_modules/typescript7/bin/tsc", "-p", "tsconfig.build.json"], {
   cwd: root,
   stdio: "inherit",
 });
-// Copy the shell scripts that the components and the Docker client run.
-for (const script of ["dial.sh", "bin/ssh"])
-  cpSync(checkoutPath("components/server", script), checkoutPath("dist/components/server", script));
-await build({
-  ...nodeBundle,
-  absWorkingDir: root,
-  entryPoints: { "steps/run": "src/steps/packaged.ts" },
-  outdir: checkoutPath("dist"),
-  outExtension: { ".js": ".mjs" },
-  chunkNames: "steps/[name]-[hash]",
-  splitting: true,
-});
+await bundlePrograms(dist, { public: "components/public.ts" });
+// Older states store this path in their command lines.
+mkdirSync(checkoutPath("dist/steps"));
+writeFileSync(checkoutPath("dist/steps/run.mjs"), 'import "../../src/steps/run.mjs";\n');

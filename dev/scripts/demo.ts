@@ -7,11 +7,11 @@ import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { Argument, Command } from "commander";
 import { checkoutPath } from "../../src/cli/checkout.js";
-import { stateFolder } from "../../src/cli/tool-environment.js";
 import { labEnvironment } from "../lab/environment.js";
 import { presentHosts } from "../lab/hosts.js";
 import { kubeconfigFile } from "../lab/kubernetes/folder.js";
 import { currentLab } from "../lab/lab.js";
+import { stateFolder } from "../tools/environment.js";
 import { type DemoContext, findStack, removeSalt } from "./demo-stack.js";
 import { type Demo, demos } from "./demos.js";
 

@@ -1,7 +1,7 @@
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The checkout that contains this file. */
+/** The checkout or the installed package that contains this file. The user's project is in project.ts. */
 export const root: string = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 /** Generated files that may be deleted; never committed. */

@@ -1,12 +1,12 @@
 /** The interfaces through which a network type implements `init`, `verify` and `sdk`. See `networks.ts`. */
 import type { Command, Option } from "commander";
-import { readStackFile } from "../config/load.js";
 import type { NetworkKey } from "../config/networks.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";
 import type { Starter } from "../topology/starter/text.js";
 import { UsageError } from "./cli-command.js";
 import type { EventArguments } from "./operations/event-file.js";
 import { loadPlan, type StackRef } from "./operations/stack-ref.js";
+import { readSettings } from "./project.js";
 
 /** A network type's part of a generic command. */
 export interface CommandExtension {
@@ -123,7 +123,7 @@ export async function extensionsFor<Extension extends CommandExtension>(
   place: StackRef,
   all: readonly Extension[],
 ): Promise<[Configured<Extension>, ...Configured<Extension>[]]> {
-  const { raw } = readStackFile(place.file);
+  const { raw } = readSettings(place.file);
   const [first, ...rest] = all.flatMap((one) => (raw[one.key] ? [{ ...one, settings: raw[one.key] }] : []));
   if (first) return [first, ...rest];
   // If the file is unreadable, this reports the reason.

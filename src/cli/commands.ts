@@ -1,11 +1,11 @@
 import type { AnyCommand } from "./command.js";
 import { check } from "./commands/check.js";
 import { drift } from "./commands/drift.js";
-import { env } from "./commands/env.js";
 import { events } from "./commands/events.js";
 import { exec } from "./commands/exec.js";
 import { firewall } from "./commands/firewall.js";
 import { forget } from "./commands/forget.js";
+import { github } from "./commands/github.js";
 import { hibernate } from "./commands/hibernate.js";
 import { images } from "./commands/images.js";
 import { init } from "./commands/init.js";
@@ -30,8 +30,9 @@ import { authoringCommands, networkChangeCommands } from "./networks.js";
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, ...authoringCommands, validate, check, plan, firewall],
   Inspect: [status, ps, logs, stats, images, drift, events],
-  Connect: [verify, sdk, exec, env],
+  Connect: [verify, sdk, exec],
   Operate: [restart, stop, start, hibernate, wake],
   "Migrate and recover": [...networkChangeCommands, repair, replace],
   Remove: [forget, purge],
+  Automate: [github],
 };

@@ -29,7 +29,7 @@ export function createProgram(finish: (status: number) => void): Command {
     .helpCommand(false)
     .showHelpAfterError("(consortium --help lists the commands)")
     .showSuggestionAfterError()
-    .addHelpText("after", exits)
+    .addHelpText("after", `${exits}\n\nThe pages that messages refer to are in ${checkoutPath("docs")}`)
     .exitOverride();
   const audited = auditedCommands(Object.values(commandGroups).flat());
   for (const [heading, commands] of Object.entries(commandGroups)) {

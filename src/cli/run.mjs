@@ -1,4 +1,5 @@
-/** Entry point of the CLI, run by ./consortium. */
+#!/usr/bin/env node
+/** Entry point of the CLI. */
 import { load } from "../../bundle.mjs";
 
-await load("cli/main");
+void load("cli/main");

@@ -1,4 +1,4 @@
-import { mkdir, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { cachePath } from "../../../src/cli/checkout.js";
 import { run, tryRun } from "../../../src/runtime/process.js";
@@ -37,8 +37,6 @@ export async function installOfficialPlugins(
   plugins: Readonly<Record<string, string>>,
   env: Readonly<Record<string, string>>,
 ): Promise<boolean> {
-  // The CLI retries five times with pauses, so first check that the host is reachable.
-  if (!(await reachable("https://get.pulumi.com/releases/plugins/"))) return false;
   for (const [name, version] of Object.entries(plugins)) {
     const installed = await tryRun(["pulumi", "plugin", "install", "resource", name, version], {
       env,
@@ -49,21 +47,18 @@ export async function installOfficialPlugins(
   return true;
 }
 
-async function reachable(url: string): Promise<boolean> {
-  try {
-    // Any response counts, because listing the directory may be forbidden.
-    await fetch(url, { method: "HEAD", signal: AbortSignal.timeout(5_000) });
-    return true;
-  } catch {
-    return false;
-  }
+/** Checks whether the official plugins' host is reachable. Uses curl, because Node's `fetch` ignores the proxy variables. */
+export async function canReachPlugins(): Promise<boolean> {
+  const url = "https://get.pulumi.com/releases/plugins/";
+  // Any response counts, because listing the directory may be forbidden.
+  return (await tryRun(["curl", "--silent", "--head", "--max-time", "5", url])).code === 0;
 }
 
 async function download(url: string, seconds: number): Promise<Buffer | undefined> {
-  try {
-    const response = await fetch(url, { signal: AbortSignal.timeout(seconds * 1000) });
-    return response.ok ? Buffer.from(await response.arrayBuffer()) : undefined;
-  } catch {
-    return undefined;
-  }
+  const file = cachePath("download");
+  await mkdir(cachePath(), { recursive: true });
+  const { code } = await tryRun(["curl", "-fsSL", "--max-time", String(seconds), "--output", file, url]);
+  const content = code === 0 ? await readFile(file) : undefined;
+  await rm(file, { force: true });
+  return content;
 }

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { access, mkdir, writeFile } from "node:fs/promises";
-import { passphraseFile, stateFolder } from "../../../src/cli/tool-environment.js";
+import { passphraseFile, stateFolder } from "../../tools/environment.js";
 
 /** Creates the demo stacks' passphrase (mode 0600) and state directory, if they do not exist. */
 export async function ensurePassphrase(): Promise<{ readonly outcome: "present" | "created" }> {

@@ -1,12 +1,12 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { z } from "zod";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
-import { pulumiHome, toolEnvironment } from "../../../src/cli/tool-environment.js";
 import { buildPlugins, installPlugins, packageNames } from "../../providers/build.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum } from "../../tools/checksum.js";
+import { pulumiHome, toolEnvironment } from "../../tools/environment.js";
 import { toolFolder } from "../../tools/go-tools.js";
-import { installOfficialPlugins } from "./official.js";
+import { canReachPlugins, installOfficialPlugins } from "./official.js";
 import { hasLanguageHost } from "./pulumi-cli.js";
 
 const record = z.strictObject({ kind: z.enum(["official", "fallback"]) });
@@ -46,8 +46,9 @@ export async function ensurePlugins(
 }
 
 async function install(requested: PluginChoice): Promise<PluginKind> {
-  const official =
-    requested !== "fallback" && (await installOfficialPlugins(await pluginVersions(), toolEnvironment()));
+  // The CLI retries five times with pauses, so `any` first checks that the host is reachable.
+  const attempt = requested === "official" || (requested === "any" && (await canReachPlugins()));
+  const official = attempt && (await installOfficialPlugins(await pluginVersions(), toolEnvironment()));
   if (!official && requested === "official") {
     throw new Error(
       "the official plugins cannot be downloaded here. Run: npm run setup -- --plugins fallback",

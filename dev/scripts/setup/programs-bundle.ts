@@ -16,18 +16,19 @@ const inputs = z.array(z.object({ path: z.string() }));
 /** Sources that locate neighbouring files with `import.meta.url`. In a bundle, that URL would point to the bundle. */
 const ownSources = /\/(components|src\/cli)\/.*\.ts$/;
 
-/** Rewrites `import.meta.url` to the original source file's URL. */
-const besideSources: Plugin = {
+/** Rewrites `import.meta.url` to the original source file's URL, as seen from the bundle's directory. */
+const besideSources = (outdir: string): Plugin => ({
   name: "beside sources",
   setup({ onLoad }) {
     onLoad({ filter: ownSources }, async ({ path }) => {
       const text = await readFile(path, "utf8");
-      if (path.includes("node_modules") || !text.includes("import.meta.url")) return undefined;
-      const url = `new URL(${JSON.stringify(relative(folder, path))}, import.meta.url).href`;
+      if (relative(root, path).startsWith("node_modules") || !text.includes("import.meta.url"))
+        return undefined;
+      const url = `new URL(${JSON.stringify(relative(outdir, path))}, import.meta.url).href`;
       return { contents: text.replaceAll("import.meta.url", url), loader: "ts" };
     });
   },
-};
+});
 
 /** Omits the gRPC clients in Fabric's protos, which would load @grpc/grpc-js. The code uses src/runtime/grpc.ts. */
 const messagesOnly: Plugin = {
@@ -38,9 +39,36 @@ const messagesOnly: Plugin = {
 };
 
 /**
- * Bundles the Pulumi program, the CLI and the steps into `.cache/bundle/` for bundle.mjs. Each entry point loads only
- * the code that it uses.
+ * Bundles the Pulumi program, the CLI and the steps for bundle.mjs. Each entry point loads only the code that it uses.
+ * @param others further entry points, by output name
+ * @returns the source files, without those of packages
  */
+export async function bundlePrograms(
+  outdir: string,
+  others: Readonly<Record<string, string>>,
+): Promise<string[]> {
+  const { metafile } = await build({
+    ...nodeBundle,
+    // Pulumi's process has already loaded the SDK, and there must be only one copy.
+    external: [...nodeBundle.external, "@pulumi/*"],
+    absWorkingDir: root,
+    // `besideSources` requires all output to be in one directory.
+    entryPoints: {
+      index: "index.ts",
+      "cli-main": "src/cli/main.ts",
+      "steps-main": "src/steps/main.ts",
+      ...others,
+    },
+    outdir,
+    outExtension: { ".js": ".mjs" },
+    splitting: true,
+    plugins: [besideSources(outdir), messagesOnly],
+    metafile: true,
+  });
+  return Object.keys(metafile.inputs).filter((path) => !path.startsWith("node_modules/"));
+}
+
+/** Builds the checkout's bundle in `.cache/bundle/`, unless it is current. */
 export async function ensureProgramsBundle(): Promise<{
   readonly outcome: "present" | "created";
   readonly detail: string;
@@ -61,20 +89,7 @@ export async function ensureProgramsBundle(): Promise<{
   }
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  const { metafile } = await build({
-    ...nodeBundle,
-    // Pulumi's process has already loaded the SDK, and there must be only one copy.
-    external: [...nodeBundle.external, "@pulumi/*"],
-    absWorkingDir: root,
-    // `besideSources` requires all output to be in one directory.
-    entryPoints: { index: "index.ts", "cli-main": "src/cli/main.ts", "steps-main": "src/steps/main.ts" },
-    outdir: folder,
-    outExtension: { ".js": ".mjs" },
-    splitting: true,
-    plugins: [besideSources, messagesOnly],
-    metafile: true,
-  });
-  const own = Object.keys(metafile.inputs).filter((path) => !path.startsWith("node_modules/"));
+  const own = await bundlePrograms(folder, {});
   await recordInputs([...own, "package-lock.json"]);
   await writeCacheKey("bundle", checksum);
   return { outcome: "created", detail: "" };

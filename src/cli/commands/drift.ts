@@ -11,7 +11,7 @@ import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
 import { callBackend } from "../operations/pulumi.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, revealSecrets, type StateExport } from "../operations/state.js";
+import { networkOf, outputsOf, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines } from "../output/output.js";
 import { type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
@@ -94,10 +94,6 @@ async function exportDecryptedState(place: StackRef): Promise<{ state?: StateExp
   const state = JSON.parse(stdout) as StateExport;
   if (resourcesOf(state).length === 0) return { missing: "the Pulumi state is empty. Run pulumi up first" };
   return { state };
-}
-
-function outputsOf(state: StateExport): { readonly certificates?: Readonly<Record<string, string>> } {
-  return revealSecrets(resourcesOf(state).find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs) ?? {};
 }
 
 /** Returns the exit status. An incomplete report gives 2, whether or not drift was found. */

@@ -8,7 +8,7 @@ import { checkStack } from "../../topology/check.js";
 import { starterText } from "../../topology/starter/text.js";
 import { root } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
-import type { CliCommand } from "../command.js";
+import type { CliCommand, Outcome } from "../command.js";
 import { addExtensionOptions, extendedHelp } from "../command-extension.js";
 import { initializers } from "../networks.js";
 import {
@@ -17,11 +17,14 @@ import {
   type InitOptions,
   openTerminalPrompt,
 } from "../operations/init-answers.js";
+import { projectFiles, requireNoConflict, workflowFiles, writeFiles } from "../operations/scaffold.js";
 import { joinLines } from "../output/output.js";
 import { table } from "../output/table.js";
+import { currentProject, findProject } from "../project.js";
 
 const introduction = `
-Assigns a network's services to servers, and writes the minimum size of each server into the stack file.
+Assigns a network's services to servers, and writes the minimum size of each server into the stack file. Unless the
+directory already belongs to a project for stack files, the command also creates Pulumi.yaml and the program.
 
 The command prompts for options that you omit. With --yes, or without a terminal, it uses the defaults shown in
 brackets. It does not contact any server unless you pass --scan.
@@ -43,42 +46,69 @@ const exits = `
 
 export const init: CliCommand<InitOptions> = {
   name: "init",
-  summary: "Create a stack file",
-  description: "Create a commented stack file for a network.",
+  summary: "Create a project and a stack file",
+  description: "Create a Pulumi project and a commented stack file for a network.",
   details: extendedHelp(introduction, initializers, exits),
   needs: "nothing",
   configure(command) {
     const types = initializers.map(({ key }) => key);
     command
       .option("--network <type>", `network type: ${types.join(", ")} [${types[0]}]`)
-      .option("--out <file>", "output file, named Pulumi.<stack>.yaml")
+      .option("--out <file>", "output file, named Pulumi.<stack>.yaml [Pulumi.dev.yaml]")
       .option("--tier <tier>", "resource sizes: trial, economy or production [trial]")
       .option("--data <policy>", "keep or delete data on destroy [delete for the trial tier, otherwise keep]")
       .option("--servers <servers>", "number of servers, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")
-      .option("--force", "overwrite an existing file");
+      .option(
+        "--github",
+        "create GitHub Actions workflows; on its own, only adds them to an existing project",
+      )
+      .option("--force", "overwrite existing files");
     addExtensionOptions(command, initializers);
   },
-  dryRun: "print the stack file without writing it; --out is optional",
-  json: "print the result as JSON {file, content, written}",
+  dryRun: "print the stack file without writing any file",
+  json: "print the result as JSON {file, content, others, written}",
   async run({ options, show }) {
+    if (options.github && options.out === undefined && options.servers === undefined && findProject("."))
+      return addWorkflows(options);
     const input = process.stdin.isTTY && !options.yes ? openTerminalPrompt() : undefined;
     const { answers, out } = await collectAnswers(options, input?.query).finally(() => input?.close());
+    const files = { ...projectFiles(dirname(out)), ...(options.github ? workflowFiles(dirname(out)) : {}) };
+    if (!options.force) requireNoConflict(files);
+    const others = Object.keys(files);
     const observed = options.scan ? await scanHostKeys(addressesOf(answers)) : [];
     const scanned = withHostKeys(answers, observed);
     const content = starterFile(scanned, out);
     const apply = async () => {
       writeStarter(scanned, out, options.force ? "replace" : "keep");
+      writeFiles(files);
+      show(joinLines(others.map((file) => `Created ${file}`)));
       const keys = options.scan ? "asked" : "not asked";
       const { text, complete } = buildInitReport(out, answers, observed, keys);
       show(text);
-      return { report: { file: out, content, written: true }, status: complete ? 0 : 1 };
+      return { report: { file: out, content, others, written: true }, status: complete ? 0 : 1 };
     };
-    const report = { file: out, content, written: false };
+    const report = { file: out, content, others, written: false };
     return { report, text: content, change: { confirm: false, audit: false, apply } };
   },
 };
+
+function addWorkflows({ force }: InitOptions): Outcome {
+  const files = workflowFiles(currentProject().folder);
+  if (!force) requireNoConflict(files);
+  const others = Object.keys(files);
+  const apply = async () => {
+    writeFiles(files);
+    const created = others.map((file) => `Created ${file}`);
+    return {
+      report: { others, written: true },
+      text: joinLines(created, "Next: follow docs/guides/environments.md"),
+    };
+  };
+  const change = { confirm: false, audit: false, apply } as const;
+  return { report: { others, written: false }, text: joinLines(others), change };
+}
 
 function starterFile(responses: Answers, out: string): string {
   const schema = relative(dirname(resolve(out)), join(root, "consortium.schema.json"));
@@ -154,7 +184,10 @@ export function buildInitReport(
       `Add the host keys of ${missing.length} servers and replace any placeholder addresses`,
     unpinned.length > 0 && `Add the digests of the images: ${unpinned.map(({ path }) => path).join(", ")}`,
     starter.todo ?? [],
-    `Next: ./consortium validate ${out}${hasErrors(findings) ? "" : ` (currently ${countFindings(findings)})`}, then follow docs/guides/getting-started.md`,
+    "Next:",
+    `  ./consortium validate ${out}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,
+    `  pulumi stack init ${stack}`,
+    "  pulumi up",
   );
   return { text, complete: silent.length === 0 && !hasErrors(others) };
 }

@@ -2,13 +2,13 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { basename, join, relative, resolve } from "node:path";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readers } from "../../artifacts/networks.js";
-import { loadStack, readStackFile, throwOnErrors } from "../../config/load.js";
+import { loadStack, throwOnErrors } from "../../config/load.js";
 import { byName } from "../../topology/names.js";
 import { isPlanFile, type PlanSource, planFiles } from "../../topology/plan-text/plan-text.js";
-import { root } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import { unifiedDiff } from "../output/unified-diff.js";
+import { currentProject, readSettings } from "../project.js";
 
 const details = `
 Writes each server's configuration to plans/<stack>/<server>.yaml and network-wide settings to plans/<stack>/network.md.
@@ -25,7 +25,7 @@ If a stack file has errors, nothing is written. With --json, the errors use the 
 Examples:
   ./consortium plan
   ./consortium plan Pulumi.prod.yaml --check
-  ./consortium plan Pulumi.dev.yaml --inventory .cache/lab/inventory.yaml --out /tmp/plans
+  ./consortium plan Pulumi.dev.yaml --inventory hosts.yaml --out /tmp/plans
 
 Exit status:
   0  the plans were written or, with --check, are up to date
@@ -93,6 +93,7 @@ export async function planReports(
 }
 
 function stackFiles(): string[] {
+  const root = currentProject().stackFolder;
   const names = readdirSync(root).filter((name) => /^Pulumi\..+\.yaml$/.test(name));
   if (names.length === 0)
     throw new UsageError(`no Pulumi.<stack>.yaml found in ${root}; specify a stack file`);
@@ -105,7 +106,7 @@ export function plannable(files: readonly string[]): string[] {
   const left = files.filter((file) => missing.get(file) !== undefined);
   if (left.length > 0)
     process.stderr.write(
-      `${left.map((file) => basename(file)).join(", ")}: skipped, package not found: ${[...new Set(left.map((file) => missing.get(file)))].join(", ")}. Copy the vendor's package to that path, or build the lab's fixture; see: npm run lab -- --help\n`,
+      `${left.map((file) => basename(file)).join(", ")}: skipped, package not found: ${[...new Set(left.map((file) => missing.get(file)))].join(", ")}. Copy the vendor's package to that path\n`,
     );
   return files.filter((file) => !left.includes(file));
 }
@@ -197,7 +198,7 @@ interface ReviewedStack extends PlanSource {
  * @throws ConfigurationError with all errors; UsageError when a file cannot be read
  */
 async function loadPlanSource(file: string, inventory?: string): Promise<ReviewedStack> {
-  const stackFile = readStackFile(file);
+  const stackFile = readSettings(file);
   const { stack, directory, raw, findings } = stackFile;
   if (Object.keys(raw).length === 0 && !findings.some(({ rule }) => rule === "file"))
     throwOnErrors(stack, findings);
@@ -226,7 +227,7 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
  * its package, but packages are large and proprietary, so they are not in the repository.
  */
 function missingPackage(file: string): string | undefined {
-  const stackFile = readStackFile(file);
+  const stackFile = readSettings(file);
   const { stack, directory, raw } = stackFile;
   const { settings } = loadStack({ ...raw, ...inventoryOf(stackFile, file) }, { stack, directory });
   if (settings === undefined) return undefined;
@@ -240,7 +241,7 @@ function committedName(stack: string): string {
 }
 
 function inventoryOf(
-  { stack, directory, raw }: ReturnType<typeof readStackFile>,
+  { stack, directory, raw }: ReturnType<typeof readSettings>,
   file: string,
   given?: string,
 ): { readonly inventory?: string } {

@@ -1,8 +1,10 @@
+import { componentType } from "../../topology/model/component.js";
 import type { Change, CliCommand } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { runPulumi } from "../operations/pulumi.js";
 import type { PurgeDecision } from "../operations/purge-decision.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -51,7 +53,7 @@ export const purge: CliCommand = {
       audit: { removed },
       async apply() {
         await remove(decision);
-        await destroyProtectedResources(place);
+        await destroyProtectedResources(place, state);
         return { report: { ...report, removed, done: true }, text: `${place.stack} is purged\n` };
       },
     };
@@ -76,12 +78,16 @@ function intentText({ stack, label }: Pick<StackRef, "stack" | "label">, decisio
       ({ server, name, network }) =>
         `  skip volume ${name} on ${server}, because it ${network === undefined ? "has no network ID" : `belongs to network ${network}`}`,
     ),
-    "  unprotect and destroy all resources in the state, including keys and the genesis block",
+    "  unprotect and destroy the network's resources in the state, including keys and the genesis block",
   );
 }
 
-async function destroyProtectedResources({ stack, folder }: StackRef): Promise<void> {
+async function destroyProtectedResources(place: StackRef, state: StateExport): Promise<void> {
   const onLine = (line: string) => process.stderr.write(`  ${line}\n`);
-  await runPulumi(["state", "unprotect", "--all", "--yes", "--non-interactive"], { stack, folder });
-  await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], { stack, folder, onLine });
+  // The other resources of a user's own program keep their protection.
+  const own = resourcesOf(state).filter(({ urn, protect }) => protect && urn.includes(componentType));
+  const selected = place.component ? own.map(({ urn }) => urn) : ["--all"];
+  if (selected.length > 0)
+    await runPulumi(["state", "unprotect", ...selected, "--yes", "--non-interactive"], place);
+  await runPulumi(["destroy", "--yes", "--non-interactive", "--suppress-outputs"], { ...place, onLine });
 }

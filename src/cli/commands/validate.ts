@@ -6,12 +6,13 @@ import {
   renderFindings,
   renderFindingsAsJson,
 } from "../../config/findings.js";
-import { loadStack, readStackFile } from "../../config/load.js";
+import { loadStack } from "../../config/load.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import type { CheckedStack } from "../../topology/check.js";
 import type { ExitStatus } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import { joinLines } from "../output/output.js";
+import { readSettings } from "../project.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -49,7 +50,7 @@ export async function validateFile(file: string, format: "text" | "json"): Promi
 }
 
 async function check(file: string): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
-  const { stack, directory, raw, findings } = readStackFile(file);
+  const { stack, directory, raw, findings } = readSettings(file);
   const unreadable = findings.some(({ rule }) => rule === "file");
   if (Object.keys(raw).length === 0) return { checked: { findings, good: undefined }, readable: !unreadable };
   const loaded = loadStack(raw, { stack, directory });

@@ -49,9 +49,13 @@ export function revokeIdentity(
   for (const warning of planned.warnings) logProgress(`warning: ${warning}`);
 
   const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
-  const next = `in ${place.file}. To apply it: pulumi up --stack ${place.stack}\n`;
+  const next = `in ${place.component ? "the program" : place.file}. To apply it: pulumi up --stack ${place.stack}\n`;
   if (isDeepStrictEqual(entries, inventory.fabric.revoked))
     return { report, notice: `Already recorded ${next}` };
+  if (place.component) {
+    const notice = `${identity} is not revoked yet, because the settings are in your program. Set fabric.revoked to this list, then run: pulumi up --stack ${place.stack}\n`;
+    return { report, text: `${JSON.stringify(entries, null, 2)}\n`, notice, status: 1 };
+  }
   const change: Change = {
     confirm: { question: "A revocation is permanent. Type the identity to confirm:", answer: identity },
     audit: { identity, serials },

@@ -197,7 +197,7 @@ async function loadMigration(
     );
   const systemChannel = systemChannelOf(consensus);
   const { tlsCaCertificate } = orderers;
-  const next = linesToChange(way, readFileSync(place.file, "utf8"));
+  const next = linesToChange(way, place.component ? "" : readFileSync(place.file, "utf8"));
   const genesisHashes = new Map(channels.map(({ name, genesisHash }) => [name, genesisHash]));
   return { way, context, target, genesisHashes, systemChannel, administrators, tlsCaCertificate, next };
 }

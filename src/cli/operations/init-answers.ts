@@ -25,6 +25,7 @@ export interface InitOptions {
   readonly user?: string;
   readonly out?: string;
   readonly scan?: true;
+  readonly github?: true;
   readonly force?: true;
   readonly dryRun?: true;
 }
@@ -54,6 +55,7 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
   const ask: Ask = (option, given, question) => resolveAnswer(option, given, question, query);
   const outQuestion: Question<string> = {
     text: "Output file (Pulumi.<stack>.yaml)",
+    assumed: "Pulumi.dev.yaml",
     read: (response) => requireNewFile(stackFile(response), options.force ? "replace" : "keep"),
   };
   // A dry run writes nothing, so it needs a file name only for the comments in its output.
@@ -118,7 +120,7 @@ async function resolveAnswer<T>(
   if (!query) {
     if (assumed === undefined)
       throw new UsageError(`${option} is required in non-interactive mode; see ./consortium init --help`);
-    return read(assumed);
+    return resolveAnswer(option, assumed, { text, read }, query);
   }
   for (;;) {
     const response = (await query(`${text}${assumed === undefined ? "" : ` [${assumed}]`}: `)).trim();

@@ -1,25 +1,38 @@
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
-import { root } from "../checkout.js";
+import { componentType } from "../../topology/model/component.js";
+import { checkoutPath } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
-import { toolEnvironment } from "../tool-environment.js";
 
 /** Options for running the Pulumi CLI. */
 export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
-  /** The project directory. Default: this checkout. */
-  readonly folder?: string;
+  /** The project directory. */
+  readonly folder: string;
   /** The stack. Default: the selected one. */
   readonly stack?: string | undefined;
+  /** Limits updates to the `Consortium` component, so that the program's other resources are not changed. */
+  readonly component?: true;
 }
+
+/** The error for a missing Pulumi CLI. */
+export const pulumiMissing = "pulumi is not on the PATH. Install it: https://www.pulumi.com/docs/install/";
 
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export async function attemptPulumi(
   args: readonly string[],
-  { folder = root, stack, env, ...options }: PulumiOptions,
+  { folder, stack, component, env, ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
-  const argv = ["pulumi", ...args, ...(stack === undefined ? [] : ["--stack", stack])] as const;
-  const result = await tryRun(argv, { ...options, cwd: folder, env: { ...pulumiEnvironment(), ...env } });
-  const missing = "pulumi is not on the PATH. Install it, or run: npm run setup -- --only tools";
-  return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", missing) };
+  const updates =
+    ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "") && !args.includes("--target");
+  const argv = [
+    "pulumi",
+    ...args,
+    ...(component && updates ? ["--target", `**${componentType}**`] : []),
+    ...(stack === undefined ? [] : ["--stack", stack]),
+  ] as const;
+  // The `ssh` wrapper stops Docker from using the operator's SSH configuration.
+  const PATH = `${checkoutPath("components", "server", "bin")}:${process.env.PATH}`;
+  const result = await tryRun(argv, { ...options, cwd: folder, env: { PATH, ...env } });
+  return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", pulumiMissing) };
 }
 
 /** Like {@link attemptPulumi}, for a short command that only accesses the backend, such as `stack export`. */
@@ -35,12 +48,6 @@ export async function runPulumi(args: readonly string[], options: PulumiOptions)
       `pulumi ${args.join(" ")} failed (exit status ${code})\n${lastLines(`${stdout}\n${stderr}`, 8)}`,
     );
   return stdout;
-}
-
-/** Returns the environment for the checkout's backend and tools. Variables set by the user take precedence. */
-function pulumiEnvironment(): Record<string, string> {
-  const variables = Object.entries(toolEnvironment());
-  return Object.fromEntries(variables.filter(([name]) => name === "PATH" || process.env[name] === undefined));
 }
 
 /** Matches Pulumi output that is not worth showing: refreshes and unchanged resources. */

@@ -1,17 +1,16 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { parse } from "yaml";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
-import { type LoadedStack, loadStack, readStackFile, throwOnErrors } from "../../config/load.js";
+import { type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { lastLines } from "../../runtime/process.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { root } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
+import { currentProject, findProject, readSettings } from "../project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
-import type { StateExport } from "./state.js";
+import { type NetworkOutputs, outputsOf, type StateExport } from "./state.js";
 
 /** A stack, its stack file and the project directory in which Pulumi runs. */
 export interface StackRef {
@@ -21,37 +20,38 @@ export interface StackRef {
   readonly label: string;
   readonly file: string;
   readonly folder: string;
+  /** Set if the network is a component of the user's own program. `file` then has no settings and might not exist. */
+  readonly component?: true;
 }
 
 /**
- * Resolves the stack and its file. The file defaults to `Pulumi.<stack>.yaml` in this checkout. The name defaults to
- * the one in the file name, then to the selected stack, which requires Pulumi.
- * @throws UsageError when the stack or its file is not found.
+ * Resolves the stack and its file. The file defaults to `Pulumi.<stack>.yaml` in the working directory's project. The
+ * name defaults to the one in the file name, then to the selected stack, which requires Pulumi.
+ * @throws UsageError when the project, the stack or its file is not found.
  */
 export async function resolveStack(options: {
   readonly stack?: string;
   readonly file?: string;
 }): Promise<StackRef> {
-  const full =
-    options.stack ??
-    (options.file === undefined ? undefined : stackOfFile(options.file)) ??
-    (await selectedStack());
-  const label = full.split("/").at(-1) ?? full;
-  const file = options.file === undefined ? join(root, `Pulumi.${label}.yaml`) : resolve(options.file);
+  const given = options.file === undefined ? undefined : resolve(options.file);
+  const project = given === undefined ? currentProject() : (findProject(dirname(given)) ?? findProject("."));
+  const folder = project?.folder ?? dirname(given ?? ".");
+  const stack = options.stack ?? (given && stackOfFile(given)) ?? (await selectedStack(folder));
+  const name = stack.split("/").at(-1) ?? stack;
+  const file = given ?? join(project?.stackFolder ?? folder, `Pulumi.${name}.yaml`);
+  const { component, stack: label } = readSettings(file, stack);
+  if (component) return { stack, label, file, folder, component };
   if (!existsSync(file)) throw new UsageError(`${file} does not exist; specify the stack file with --file`);
-  const folder = existsSync(join(dirname(file), "Pulumi.yaml")) ? dirname(file) : root;
-  return { stack: full, label, file, folder };
+  return { stack, label: name, file, folder };
 }
 
 /** @throws UsageError when no stack is selected or Pulumi fails */
-async function selectedStack(): Promise<string> {
+async function selectedStack(folder: string): Promise<string> {
   const requested = ["stack", "--show-name"];
-  const { code, stdout, stderr } = await attemptPulumi(requested, {});
+  const { code, stdout, stderr } = await attemptPulumi(requested, { folder });
   if (code === 0) return stdout.trim();
   if (/no stack selected/.test(stderr))
-    throw new UsageError(
-      "no stack is selected. Pass --stack or run: pulumi stack select NAME. To create the demo stack, run: npm run demo",
-    );
+    throw new UsageError("no stack is selected. Pass --stack or run: pulumi stack select NAME");
   throw new UsageError(`pulumi ${requested.join(" ")} failed (exit status ${code})\n${lastLines(stderr, 8)}`);
 }
 
@@ -79,9 +79,9 @@ export function requireServerTarget(plan: Plan, instead: string): Plan {
  */
 export async function loadPlanAndSettings(place: StackRef, edit = (written: RawStackConfig) => written) {
   const { label, file, folder } = place;
-  const { raw, findings } = readStackFile(file);
+  const { raw, findings } = readSettings(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
-  const directory = programFolder(folder);
+  const directory = findProject(folder)?.programFolder ?? folder;
   const loaded = loadStack(edit(raw), { stack: label, directory });
   const { good, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
@@ -114,13 +114,25 @@ export async function readOutput<Output>(
   name: string,
   timeoutSeconds = 120,
 ): Promise<Output> {
-  const args = ["stack", "output", name, "--json", "--show-secrets"];
+  const output = (await readOutputs(place, "decrypted", timeoutSeconds))[name];
+  if (output === undefined)
+    throw new UsageError(`stack ${place.stack} has no output "${name}"; run pulumi up first`);
+  return output as Output;
+}
+
+/** Reads the network's outputs. Secrets that are not decrypted are omitted. @throws UsageError */
+export async function readOutputs(
+  place: StackRef,
+  secrets: "decrypted" | "omitted",
+  timeoutSeconds: number,
+): Promise<NetworkOutputs> {
+  // A component's outputs are not among the stack outputs unless its program exports them.
+  const command = place.component ? ["stack", "export"] : ["stack", "output", "--json"];
+  const args = secrets === "decrypted" ? [...command, "--show-secrets"] : command;
   const done = await callBackend(args, { ...place, timeoutSeconds });
   if (done.code !== 0)
-    throw new UsageError(
-      `cannot read the output "${name}" of stack ${place.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
-    );
-  return JSON.parse(done.stdout) as Output;
+    throw new UsageError(`cannot read the outputs of stack ${place.stack}\n${lastLines(done.stderr, 5)}`);
+  return place.component ? outputsOf(JSON.parse(done.stdout)) : JSON.parse(done.stdout);
 }
 
 /** Replaces the stack's state. @throws UsageError when it cannot be written */
@@ -128,10 +140,4 @@ export async function importState(place: StackRef, state: StateExport): Promise<
   const stdin = JSON.stringify(state);
   const { code, stdout, stderr } = await callBackend(["stack", "import"], { ...place, stdin });
   if (code !== 0) throw new UsageError(`the state could not be written and is unchanged\n${stdout}${stderr}`);
-}
-
-/** Returns the working directory of the Pulumi program. Paths in the settings are relative to it. */
-function programFolder(folder: string): string {
-  const { main } = parse(readFileSync(join(folder, "Pulumi.yaml"), "utf8")) as { readonly main?: string };
-  return main === undefined ? folder : dirname(join(folder, main));
 }

@@ -1,3 +1,4 @@
+import { componentType } from "../../topology/model/component.js";
 import { networkIdIn } from "../../topology/model/state.js";
 
 /** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
@@ -40,6 +41,19 @@ export interface StateResource {
 /** Returns the resources of a state. */
 export function resourcesOf({ deployment }: StateExport): readonly StateResource[] {
   return deployment?.resources ?? [];
+}
+
+/** A network's outputs, by name. */
+export type NetworkOutputs = Readonly<
+  Record<string, unknown> & { certificates?: Readonly<Record<string, string>> }
+>;
+
+/** Returns the outputs of the `Consortium` component, or else of the stack. Encrypted secrets are undefined. */
+export function outputsOf(state: StateExport): NetworkOutputs {
+  const [holder] = [componentType, "pulumi:pulumi:Stack"].flatMap((wanted) =>
+    resourcesOf(state).filter(({ type }) => type === wanted),
+  );
+  return revealSecrets(holder?.outputs ?? {}) as NetworkOutputs;
 }
 
 /** Returns a copy of the state in which `changes` are applied to the selected resources. */

@@ -3,9 +3,9 @@ import { stringify } from "yaml";
 import { countFindings, hasErrors, renderFindings } from "../../config/findings.js";
 import { sanitize } from "../../runtime/sanitize.js";
 import type { VendorPort } from "../../topology/wefe/package/types.js";
-import { root } from "../checkout.js";
 import type { CliCommand } from "../command.js";
 import { type Cell, type Paint, plain, table } from "../output/table.js";
+import { findProject } from "../project.js";
 import { type PackageReport, readWefePackage } from "./wefe-package-read.js";
 
 const details = `
@@ -41,6 +41,7 @@ export const wefePackage: CliCommand<{ readonly images?: readonly string[] }> = 
       .option("--images <file...>", "the package's image archives (docker save)"),
   json: "print the report as JSON {path, kind, sha256, services, networks, archives, findings, pins}",
   async run({ options: { images = [] }, paint }, path: string) {
+    const root = findProject(".")?.programFolder ?? process.cwd();
     const report = await readWefePackage(path, images, {
       project: root,
       inStack: (file) => relative(root, resolve(file)),

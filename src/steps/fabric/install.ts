@@ -15,7 +15,7 @@ export const installChaincode = adminStep(
       if (!(await listInstalledPackages(client, target)).includes(packageId))
         throw client.error(
           `${name} installed the package under an ID other than ${packageId}`,
-          "the package does not match the plan; run npm run setup and pulumi up again",
+          "the package does not match the plan; run pulumi up again",
         );
       return [name];
     });

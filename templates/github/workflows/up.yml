@@ -27,9 +27,6 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
-        with:
-          groups: plugins
-          plugins: ${{ vars.PLUGINS || 'official' }}
       - name: write the preview to the job summary
         env:
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
@@ -41,7 +38,7 @@ jobs:
         run: |
           status=0
           pulumi preview --diff --non-interactive --color never --stack "$STACK" > "$RUNNER_TEMP/preview.txt" 2>&1 || status=$?
-          node --import tsx dev/scripts/github/main.ts preview --stack "$STACK" --status "$status" --file "$RUNNER_TEMP/preview.txt"
+          npx consortium github preview --stack "$STACK" --status "$status" --output "$RUNNER_TEMP/preview.txt"
           exit "$status"
   up:
     needs: preview
@@ -66,11 +63,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
-        with:
-          groups: plugins
-          plugins: ${{ vars.PLUGINS || 'official' }}
       - name: validate
-        run: ./consortium validate "Pulumi.$STACK.yaml"
+        run: npx consortium validate "Pulumi.$STACK.yaml"
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -92,7 +86,7 @@ jobs:
           exit "$status"
       - name: print recovery instructions
         if: failure() || cancelled()
-        run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run ./consortium repair --stack $STACK on an operator's machine (docs/guides/troubleshooting.md)"
+        run: echo "::notice::Fix the cause and rerun this workflow. After an interrupted run, first run npx consortium repair --stack $STACK on an operator's machine (node_modules/consortium/docs/guides/troubleshooting.md)"
       - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

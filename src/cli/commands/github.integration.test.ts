@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { checkoutPath } from "../../../src/cli/checkout.js";
+import { checkoutPath } from "../checkout.js";
 
 let directory = "";
 beforeAll(() => {
@@ -14,7 +14,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    ["--import", "tsx", checkoutPath("dev/scripts/github/main.ts"), ...args],
+    [checkoutPath("src/cli/run.mjs"), "github", ...args],
     {
       encoding: "utf8",
       cwd: checkoutPath(),
@@ -43,7 +43,7 @@ function file(name: string, text: string): string {
 test("a preview outside a pull request goes to the run's summary, with secrets redacted there and in the log", () => {
   const summary = file("summary.md", "");
   const printed = file("preview.txt", "wrong passphrase hunter22\nResources:\n    + 3 to create\n");
-  const { status, stdout } = run(["preview", "--stack", "prod", "--status", "0", "--file", printed], {
+  const { status, stdout } = run(["preview", "--stack", "prod", "--status", "0", "--output", printed], {
     GITHUB_STEP_SUMMARY: summary,
     PULUMI_CONFIG_PASSPHRASE: "hunter22",
   });
@@ -56,7 +56,7 @@ test("a preview outside a pull request goes to the run's summary, with secrets r
 test("runner commands and bidirectional controls in a server's output are escaped", () => {
   const summary = file("summary.md", "");
   const printed = file("preview.txt", "  ::add-mask::hunter\nerror ##[stop-commands]x\nkafka\u202e1\n");
-  const { stdout } = run(["preview", "--stack", "prod", "--status", "0", "--file", printed], {
+  const { stdout } = run(["preview", "--stack", "prod", "--status", "0", "--output", printed], {
     GITHUB_STEP_SUMMARY: summary,
   });
   expect(stdout).toBe("  \\u003a:add-mask::hunter\nerror \\u0023#[stop-commands]x\nkafka\\u202e1\n");
@@ -76,14 +76,14 @@ test.each([
   },
 ])("$title", ({ drift: { status, notShown }, says }) => {
   const printed = file("drift.json", JSON.stringify({ stack: "prod", drift: [], notAsked: [], notShown }));
-  const ended = run(["drift", "--stack", "prod", "--status", status, "--file", printed]);
-  expect(ended.status).toBe(1);
+  const ended = run(["drift", "--stack", "prod", "--status", status, "--output", printed]);
+  expect(ended.status).toBe(2);
   expect(ended.stderr).toContain(says);
 });
 
-test("an invalid stack name is rejected before any file is read", () => {
-  const { status, stderr } = run(["may-tear-down", "--stack", "../x"]);
-  expect([status, stderr.includes("Use a stack name, such as prod")]).toEqual([1, true]);
+test("an invalid stack name is rejected before it becomes part of a comment", () => {
+  const { status, stderr } = run(["preview", "--stack", "x -->", "--status", "0", "--output", "none"]);
+  expect([status, stderr.includes("Use a stack name, such as prod")]).toEqual([2, true]);
 });
 
 test("a workflow may tear down the demo, but not the production example", () => {

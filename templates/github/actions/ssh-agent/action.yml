@@ -12,7 +12,7 @@ runs:
         KEY: ${{ inputs.key }}
       run: |
         if [ -z "$KEY" ]; then
-          echo "::error::the secret SSH_PRIVATE_KEY is not set in this environment; see docs/guides/environments.md"
+          echo "::error::the secret SSH_PRIVATE_KEY is not set in this environment; see node_modules/consortium/docs/guides/environments.md"
           exit 1
         fi
         # If the agent is not stopped, the key expires after the longest job timeout.

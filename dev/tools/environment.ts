@@ -1,4 +1,4 @@
-import { cachePath, checkoutPath } from "./checkout.js";
+import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
 
 /** Directory of the local file backend. */
 export const stateFolder: string = cachePath("state");

@@ -28,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: "20"
+          node-version: "22"
           cache: npm
       - run: npm ci --no-audit --no-fund
       - name: check the confirmation
@@ -38,7 +38,7 @@ jobs:
             exit 1
           fi
       - name: check that the stack file allows deleting data
-        run: node --import tsx dev/scripts/github/main.ts may-tear-down --stack "$STACK"
+        run: npx consortium github may-tear-down --stack "$STACK"
   teardown:
     needs: allowed
     runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
@@ -54,9 +54,6 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
-        with:
-          groups: plugins
-          plugins: ${{ vars.PLUGINS || 'official' }}
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}

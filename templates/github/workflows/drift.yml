@@ -31,9 +31,6 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
-        with:
-          groups: plugins
-          plugins: ${{ vars.PLUGINS || 'official' }}
       - uses: ./.github/actions/ssh-agent
         with:
           key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -48,7 +45,7 @@ jobs:
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
           status=0
-          ./consortium drift --stack "$STACK" --json > "$RUNNER_TEMP/drift.json" || status=$?
+          npx consortium drift --stack "$STACK" --json > "$RUNNER_TEMP/drift.json" || status=$?
           echo "status=$status" >> "$GITHUB_OUTPUT"
       - name: update the issue
         env:
@@ -59,7 +56,7 @@ jobs:
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
-        run: node --import tsx dev/scripts/github/main.ts drift --stack "$STACK" --status "$STATUS" --file "$RUNNER_TEMP/drift.json"
+        run: npx consortium github drift --stack "$STACK" --status "$STATUS" --output "$RUNNER_TEMP/drift.json"
       - name: stop the SSH agent
         if: always()
         run: test -z "$SSH_AGENT_PID" || ssh-agent -k

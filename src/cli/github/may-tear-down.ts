@@ -1,5 +1,5 @@
-import { readStackFile } from "../../../src/config/load.js";
-import { stackSchema } from "../../../src/config/schema.js";
+import { stackSchema } from "../../config/schema.js";
+import { readStackFile } from "../../config/stack-file.js";
 
 /**
  * Returns the reason why a workflow must not tear down a stack, or undefined if it may. Only stacks with `data: delete`

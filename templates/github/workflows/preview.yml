@@ -31,9 +31,6 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
-        with:
-          groups: plugins
-          plugins: ${{ vars.PLUGINS || 'official' }}
       - name: preview
         id: preview
         env:
@@ -45,7 +42,7 @@ jobs:
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
           if [ -z "$PULUMI_BACKEND_URL" ]; then
-            echo "::error::the variable PULUMI_BACKEND_URL is not set in environment $STACK-preview; see docs/guides/environments.md"
+            echo "::error::the variable PULUMI_BACKEND_URL is not set in environment $STACK-preview; see node_modules/consortium/docs/guides/environments.md"
             exit 1
           fi
           status=0
@@ -63,8 +60,8 @@ jobs:
           AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
           AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
         run: |
-          node --import tsx dev/scripts/github/main.ts preview --stack "$STACK" --status "$STATUS" \
-            --file "$RUNNER_TEMP/preview.txt" --pull-request "$PULL_REQUEST"
+          npx consortium github preview --stack "$STACK" --status "$STATUS" \
+            --output "$RUNNER_TEMP/preview.txt" --pull-request "$PULL_REQUEST"
       - name: fail if the preview failed
         env:
           STATUS: ${{ steps.preview.outputs.status }}

@@ -1,20 +1,28 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
-import { checkoutPath } from "../../../src/cli/checkout.js";
-import { tryRun } from "../../../src/runtime/process.js";
-import { toolFolder } from "../../tools/go-tools.js";
+import { toolFolder } from "../dev/tools/go-tools.js";
+import { checkoutPath } from "../src/cli/checkout.js";
+import { workflowFiles, writeFiles } from "../src/cli/operations/scaffold.js";
+import { tryRun } from "../src/runtime/process.js";
 
-const folder = checkoutPath(".github", "workflows");
-const workflows = readdirSync(folder).filter((name) => name.endsWith(".yml"));
-const actions = readdirSync(checkoutPath(".github", "actions"));
-const files = [
-  ...workflows.map((name) => join(".github/workflows", name)),
-  ...actions.map((name) => join(".github/actions", name, "action.yml")),
-];
+const folder = checkoutPath("templates/github/workflows");
+const workflows = readdirSync(folder);
+const files = [".github", "templates/github"].flatMap((top) =>
+  readdirSync(checkoutPath(top), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".yml"))
+    .map((name) => join(top, name)),
+);
 const textOf = (file: string) => readFileSync(checkoutPath(file), "utf8");
+
+/** A user's repository with the workflows that `init --github` creates. */
+const repository = mkdtempSync(join(tmpdir(), "consortium-workflows-"));
+mkdirSync(join(repository, ".git"));
+writeFiles(workflowFiles(repository));
+afterAll(() => rmSync(repository, { recursive: true }));
 
 const job = z.looseObject({
   uses: z.string().optional(),
@@ -31,12 +39,15 @@ const workflow = z.looseObject({
 });
 const read = (name: string) => workflow.parse(parse(readFileSync(join(folder, name), "utf8")));
 
-test("actionlint finds nothing in the workflows", async () => {
+test.each([
+  { whose: "this repository", cwd: checkoutPath() },
+  { whose: "a new project", cwd: repository },
+])("actionlint finds nothing in the workflows of $whose", async ({ cwd }) => {
   const actionlint = join(toolFolder, "actionlint");
   if (!existsSync(actionlint))
     throw new Error(`${actionlint} is missing; build it with: npm run setup -- --only tools`);
   const { code, stdout, stderr } = await tryRun([actionlint, "-no-color", "-shellcheck=", "-pyflakes="], {
-    cwd: checkoutPath(),
+    cwd,
   });
   expect(`${stdout}${stderr}`).toBe("");
   expect(code).toBe(0);
@@ -68,6 +79,7 @@ test("each action is pinned to the same commit everywhere", () => {
     "actions/checkout",
     "actions/setup-go",
     "actions/setup-node",
+    "pulumi/actions",
   ]);
 });
 
@@ -153,4 +165,20 @@ test("every job has a timeout, and no secret or input is interpolated into a com
       .map(({ run }) => run ?? "");
     expect(commands.filter((run) => run.includes("${{"))).toEqual([]);
   }
+});
+
+test.each([
+  { tag: "v1.2.3", changelog: "## 1.2.3 (2026-01-01)\nnew\n## 1.2.2\nold\n", notes: "new\n" },
+  { tag: "v1.2.4", changelog: "## 1.2.3\nnew\n", notes: undefined },
+  { tag: "v1.2.3", changelog: "## Unreleased\nnew\n", notes: undefined },
+])("a release of version 1.2.3 needs its tag and its changelog section: $tag, $changelog", async (one) => {
+  const steps: { name?: string; run: string }[] = parse(textOf(".github/workflows/release.yml")).jobs.release
+    .steps;
+  const { run = "" } = steps.find(({ name }) => name?.startsWith("compare the tag")) ?? {};
+  writeFiles({
+    [join(repository, "package.json")]: '{ "version": "1.2.3" }',
+    [join(repository, "CHANGELOG.md")]: one.changelog,
+  });
+  const { code } = await tryRun(["bash", "-ec", run], { cwd: repository, env: { GITHUB_REF_NAME: one.tag } });
+  expect(code === 0 ? readFileSync(join(repository, "notes.md"), "utf8") : undefined).toBe(one.notes);
 });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { UsageError } from "../cli-command.js";
 
 /** A GitHub repository and its access token. */
 export interface Repository {
@@ -19,7 +20,7 @@ const maxPages = 30;
 
 /**
  * Writes a comment, or edits the comment from an earlier run that starts with the same marker.
- * @throws Error with GitHub's message if it rejects the request
+ * @throws UsageError with GitHub's message if it rejects the request
  */
 export async function writeComment(
   repository: Repository,
@@ -33,7 +34,7 @@ export async function writeComment(
   return found ? "edited" : "created";
 }
 
-/** Opens an issue, or edits the open one with the same marker. @throws Error if GitHub rejects the request */
+/** Opens an issue, or edits the open one with the same marker. @throws UsageError if GitHub rejects the request */
 export async function writeIssue(
   repository: Repository,
   marker: string,
@@ -45,7 +46,7 @@ export async function writeIssue(
   return found ? "edited" : "created";
 }
 
-/** Closes the open issue with this marker, giving the reason. @throws Error if GitHub rejects the request */
+/** Closes the open issue with this marker, giving the reason. @throws UsageError if GitHub rejects the request */
 export async function closeIssue(
   repository: Repository,
   marker: string,
@@ -97,7 +98,7 @@ async function request(
     signal: AbortSignal.timeout(30_000),
   });
   if (!response.ok)
-    throw new Error(
+    throw new UsageError(
       `GitHub refused ${method} ${path.split("?")[0]}: ${response.status} ${(await response.text()).slice(0, 300)}. ` +
         "Check that the job has the required permission: pull-requests: write for comments, or issues: write for issues",
     );

@@ -1,0 +1,23 @@
+# Checks that need no credentials. They run on every pull request, and on main before a deployment (see up.yml).
+name: checks
+on:
+  pull_request:
+  workflow_call:
+permissions:
+  contents: read
+concurrency:
+  group: checks-${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  checks:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+      - name: validate the stack files
+        run: for file in Pulumi.*.yaml; do npx consortium validate "$file"; done
+      - name: compare the rendered plans
+        run: npx consortium plan --check
