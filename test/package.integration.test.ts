@@ -1,11 +1,21 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { dockerSshOptions } from "../components/server/connection.js";
 import { stepCommand } from "../components/step.js";
+import { toolEnvironment } from "../dev/tools/environment.js";
 import { root } from "../src/cli/checkout.js";
+import { referenceStack } from "../src/topology/testing/stack.js";
 
 /** A project that has installed the package's tarball. */
 const project = mkdtempSync(join(tmpdir(), "consortium-package-"));
@@ -13,11 +23,13 @@ const project = mkdtempSync(join(tmpdir(), "consortium-package-"));
 beforeAll(() => {
   const installed = join(project, "node_modules/consortium");
   mkdirSync(installed, { recursive: true });
-  writeFileSync(join(project, "package.json"), '{ "name": "infrastructure" }');
+  writeFileSync(join(project, "package.json"), '{ "dependencies": { "consortium": "0.1.0" } }');
   execFileSync("npm", ["run", "build"], { cwd: root });
   const pack = ["pack", "--ignore-scripts", "--silent", "--pack-destination", project];
   const tarball = execFileSync("npm", pack, { cwd: root, encoding: "utf8" }).trim().split("\n").at(-1) ?? "";
   execFileSync("tar", ["-xf", join(project, tarball), "-C", installed, "--strip-components=1"]);
+  // Everything else is in the bundle. test/e2e/package.test.ts installs the package with npm.
+  symlinkSync(join(root, "node_modules/@pulumi"), join(project, "node_modules/@pulumi"));
 }, 300_000);
 afterAll(() => rmSync(project, { recursive: true }));
 
@@ -49,4 +61,103 @@ describe.each([
     const { stderr } = spawnSync("ssh", args, { cwd, encoding: "utf8" });
     expect(stderr).toContain("no connection to 127.0.0.1 port 1: Connection refused");
   });
+});
+
+const cli = join(project, "node_modules/consortium/src/cli/run.mjs");
+
+function run(folder: string, program: string, ...args: string[]) {
+  const cwd = join(project, folder);
+  mkdirSync(cwd, { recursive: true });
+  const env = { ...process.env, ...toolEnvironment(), PULUMI_BACKEND_URL: `file://${project}` };
+  const { status, stdout, stderr } = spawnSync(program, args, { cwd, env, encoding: "utf8" });
+  return { status, text: stdout + stderr };
+}
+
+const succeeds = (text: string) => ({ status: 0, text: expect.stringContaining(text) });
+const fails = (text: string) => ({ status: 2, text: expect.stringContaining(text) });
+
+describe("init", () => {
+  test.each(["commonjs", "module"])("creates a project that Pulumi runs in a package of type %s", (type) => {
+    mkdirSync(join(project, type));
+    writeFileSync(join(project, type, "package.json"), JSON.stringify({ type }));
+    expect(run(type, cli, "init", "--servers", "4")).toEqual(succeeds("Created Pulumi.yaml"));
+    expect(run(type, "pulumi", "stack", "init", "dev").status).toBe(0);
+    const { status, text } = run(type, "pulumi", "preview");
+    expect([status === 0, text]).toEqual([false, expect.stringMatching(/error servers\.\w+\.hostKey/)]);
+    expect(text).not.toMatch(/^\s+at /m);
+  });
+
+  test("adds a stack or the workflows to a project, and overwrites nothing", () => {
+    run("grown", cli, "init", "--servers", "4");
+    const second = run(
+      "grown",
+      cli,
+      "init",
+      "--servers",
+      "4",
+      "--out",
+      "Pulumi.two.yaml",
+      "--json",
+      "--dry-run",
+    );
+    expect(JSON.parse(second.text).others).toEqual([]);
+    expect(run("grown", cli, "init", "--github")).toEqual(succeeds("Created .github/workflows/preview.yml"));
+    writeFileSync(join(project, "grown/.github/workflows/up.yml"), "edited");
+    expect(run("grown", cli, "init", "--github")).toEqual(fails("already exist: .github/workflows/up.yml."));
+    expect(readFileSync(join(project, "grown/.github/workflows/up.yml"), "utf8")).toBe("edited");
+  });
+
+  test("is the remedy outside a project", () =>
+    expect(run("nowhere", cli, "status")).toEqual(fails("or create one: ./consortium init")));
+});
+
+describe("for a network that is a component of the user's program", () => {
+  const program = (tier: string) => `
+    const settings = ${JSON.stringify({ ...referenceStack(), tier })};
+    module.exports = async () => {
+      await (await import("consortium")).Consortium.create("network", settings, { stack: "ledger" });
+    };`;
+  const write = (text: string) => writeFileSync(join(project, "platform/index.js"), text);
+  beforeAll(() => {
+    mkdirSync(join(project, "platform"));
+    const runtime = "{ name: nodejs, options: { typescript: false } }";
+    writeFileSync(join(project, "platform/Pulumi.yaml"), `name: platform\nruntime: ${runtime}\n`);
+    run("platform", "pulumi", "stack", "init", "prod");
+  });
+
+  test("commands read the settings from the program, also in a subdirectory", () => {
+    write(program("trial"));
+    expect(run("platform/docs", cli, "firewall")).toEqual(succeeds("9092"));
+    expect(run("platform", cli, "plan")).toEqual(succeeds("plans/ledger"));
+  });
+
+  test("validate reports the program's invalid settings", () => {
+    write(program("huge"));
+    expect(run("platform", cli, "validate", "Pulumi.prod.yaml")).toEqual({
+      status: 1,
+      text: expect.stringContaining("error tier"),
+    });
+  });
+
+  test("the error of a program that fails earlier is shown", () => {
+    write('console.error("no credentials"); process.exit(3);');
+    expect(run("platform", cli, "status")).toEqual(fails("no credentials"));
+  });
+
+  test("init refuses to write a stack file that the program would ignore", () =>
+    expect(run("platform", cli, "init", "--servers", "4")).toEqual(fails("has a Pulumi program of its own")));
+});
+
+test("an unsupported version of Node.js is named", () => {
+  const old = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "18.20.4" })';
+  expect(run(".", process.execPath, "--import", old, cli, "--version")).toEqual(
+    fails("Node.js 18.20.4 is not supported"),
+  );
+});
+
+test("a package without its build says how to get one", () => {
+  const dist = join(project, "node_modules/consortium/dist");
+  renameSync(dist, `${dist}.away`);
+  onTestFinished(() => renameSync(`${dist}.away`, dist));
+  expect(run(".", cli, "--version")).toEqual(fails("npm run package"));
 });

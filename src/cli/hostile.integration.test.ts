@@ -51,7 +51,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   certs: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
   check: () => [],
   drift: () => [],
-  env: () => [],
+  github: () => ["may-tear-down", "--stack", "dev"],
   events: () => [],
   firewall: () => [],
   forget: () => ["up1"],

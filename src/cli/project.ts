@@ -113,8 +113,9 @@ function settingsOfProgram({ folder }: Project, stack: string): StackSettingsSou
     if (existsSync(file))
       return { ...(JSON.parse(readFileSync(file, "utf8")) as StackFile), component: true };
     if (stdout === null) throw new UsageError(`${pulumiMissing} (${error?.message})`);
+    const withoutTraces = `${stdout}\n${stderr}`.replace(/^\s+at .*$/gm, "");
     throw new UsageError(
-      `stack ${stack} has no consortium: settings in its stack file, and pulumi preview ended before the program called Consortium.create\n${lastLines(`${stdout}\n${stderr}`, 8)}`,
+      `stack ${stack} has no consortium: settings in its stack file, and pulumi preview ended before the program called Consortium.create\n${lastLines(withoutTraces, 12)}`,
     );
   } finally {
     rmSync(temporary, { recursive: true });

@@ -153,7 +153,7 @@ const commands = new Map(
 
 /** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
-  "wefe-package,certs list,validate,check,plan,firewall,status,ps,logs,stats,images,drift,events,env".split(
+  "wefe-package,certs list,validate,check,plan,firewall,status,ps,logs,stats,images,drift,events,github preview,github drift,github may-tear-down".split(
     ",",
   );
 

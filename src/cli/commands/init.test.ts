@@ -126,7 +126,7 @@ test("an existing file is overwritten only with --force", async () => {
 });
 
 test.each([
-  { options: {}, says: "--out is required in non-interactive mode" },
+  { options: {}, says: "--out: Pulumi.dev.yaml already exists" },
   { options: { out: "Pulumi.new.yaml" }, says: "--servers is required in non-interactive mode" },
   { options: { out: "stack.yaml" }, says: "--out: stack.yaml: the file name must be Pulumi.<stack>.yaml" },
   { options: { out: "/nowhere/Pulumi.a.yaml" }, says: "--out: /nowhere: no such directory" },

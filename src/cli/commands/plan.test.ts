@@ -152,7 +152,7 @@ test("a stack with a missing package is skipped by default, and rejected if requ
   expect(plannable([production, federation])).toEqual([production]);
   expect(output).toEqual([
     expect.stringMatching(
-      /^Pulumi\.wefe-prod\.yaml: skipped, package not found: \.cache\/wefe-package\/.*npm run lab -- --help\n$/,
+      /^Pulumi\.wefe-prod\.yaml: skipped, package not found: \.cache\/wefe-package\/.*package to that path\n$/,
     ),
   ]);
   await expect(run(federation)).rejects.toThrow("there is no such file or directory");

@@ -20,8 +20,10 @@ import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
 import { quorumWithClient } from "../operations/command-context.js";
+import { callBackend } from "../operations/pulumi.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, readOutputs, type StackRef } from "../operations/stack-ref.js";
+import { exportState, loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { outputsOf } from "../operations/state.js";
 import { statusText } from "../output/status-text.js";
 import { operationsOf } from "../target.js";
 
@@ -159,9 +161,17 @@ async function explainExits(
   return Object.fromEntries(reasons.flat());
 }
 
-/** Reads the non-secret outputs of the last `pulumi up`. If it cannot, the report lists the skipped checks. */
-function publicOutputs(place: StackRef): Promise<Observation["outputs"] | undefined> {
-  return readOutputs(place, "omitted", outputSeconds).catch(() => undefined);
+/** Reads the non-secret outputs of the last `pulumi up`. */
+async function publicOutputs(place: StackRef): Promise<Observation["outputs"] | undefined> {
+  try {
+    if (place.component) return outputsOf(await exportState(place, outputSeconds));
+    const options = { ...place, timeoutSeconds: outputSeconds };
+    const { code, stdout } = await callBackend(["stack", "output", "--json"], options);
+    return code === 0 ? (JSON.parse(stdout) as Observation["outputs"]) : undefined;
+  } catch {
+    // Pulumi or its output is unavailable. The report lists the skipped checks.
+    return undefined;
+  }
 }
 
 /** Delay before a lagging ledger is observed again. */

@@ -10,7 +10,7 @@ import type { Plan } from "../../topology/model/plan.js";
 import { UsageError } from "../cli-command.js";
 import { currentProject, findProject, readSettings } from "../project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
-import { type NetworkOutputs, outputsOf, type StateExport } from "./state.js";
+import { outputsOf, type StateExport } from "./state.js";
 
 /** A stack, its stack file and the project directory in which Pulumi runs. */
 export interface StackRef {
@@ -114,25 +114,16 @@ export async function readOutput<Output>(
   name: string,
   timeoutSeconds = 120,
 ): Promise<Output> {
-  const output = (await readOutputs(place, "decrypted", timeoutSeconds))[name];
-  if (output === undefined)
-    throw new UsageError(`stack ${place.stack} has no output "${name}"; run pulumi up first`);
-  return output as Output;
-}
-
-/** Reads the network's outputs. Secrets that are not decrypted are omitted. @throws UsageError */
-export async function readOutputs(
-  place: StackRef,
-  secrets: "decrypted" | "omitted",
-  timeoutSeconds: number,
-): Promise<NetworkOutputs> {
   // A component's outputs are not among the stack outputs unless its program exports them.
-  const command = place.component ? ["stack", "export"] : ["stack", "output", "--json"];
-  const args = secrets === "decrypted" ? [...command, "--show-secrets"] : command;
-  const done = await callBackend(args, { ...place, timeoutSeconds });
-  if (done.code !== 0)
-    throw new UsageError(`cannot read the outputs of stack ${place.stack}\n${lastLines(done.stderr, 5)}`);
-  return place.component ? outputsOf(JSON.parse(done.stdout)) : JSON.parse(done.stdout);
+  const args = place.component ? ["stack", "export"] : ["stack", "output", name, "--json"];
+  const done = await callBackend([...args, "--show-secrets"], { ...place, timeoutSeconds });
+  const printed = done.code === 0 ? JSON.parse(done.stdout) : undefined;
+  const output = printed && place.component ? outputsOf(printed)[name] : printed;
+  if (output === undefined)
+    throw new UsageError(
+      `cannot read the output "${name}" of stack ${place.stack}; run pulumi up first\n${lastLines(done.stderr, 5)}`,
+    );
+  return output as Output;
 }
 
 /** Replaces the stack's state. @throws UsageError when it cannot be written */

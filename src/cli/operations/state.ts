@@ -44,9 +44,7 @@ export function resourcesOf({ deployment }: StateExport): readonly StateResource
 }
 
 /** A network's outputs, by name. */
-export type NetworkOutputs = Readonly<
-  Record<string, unknown> & { certificates?: Readonly<Record<string, string>> }
->;
+type NetworkOutputs = Readonly<Record<string, unknown> & { certificates?: Readonly<Record<string, string>> }>;
 
 /** Returns the outputs of the `Consortium` component, or else of the stack. Encrypted secrets are undefined. */
 export function outputsOf(state: StateExport): NetworkOutputs {
