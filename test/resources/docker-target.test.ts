@@ -125,7 +125,7 @@ test("a service gets its package's settings, and a label with the digest of its 
 
 test("a service without options gets only the default arguments", () => {
   expect(Object.keys(named(container, "prod-redis").inputs).sort()).toEqual([
-    "cpuShares",
+    "cpus",
     "destroyGraceSeconds",
     "envs",
     "hosts",
