@@ -70,10 +70,10 @@ config:
       memory: 32GiB
       disk: 600GiB
 
-  # (*) The node's image, pinned by digest. The registry and the digest are placeholders.
-  consortium:images:
-    references:
-      fisco-bcos-air: registry.example.com/fiscoorg/fiscobcos:v3.7.3@sha256:0000000000000000000000000000000000000000000000000000000000000000
+  # Servers pull the published image that `version` selects. Pin it by digest before the first pulumi up:
+  #   ./consortium images pin --stack fisco3-prod
+  # Mirrors, your own images and air-gapped sites: docs/guides/images.md.
+  # consortium:images: { mirror: HOST/PATH }
 
   consortium:fisco:
     version: "3.7.3"

@@ -115,20 +115,17 @@ config:
   # consortium:jumpHosts:
   #   bastion: { host: bastion.example.com, user: deploy, hostKey: ssh-ed25519 AAAA… }
 
-  # (*) Images pinned by digest, so that only reviewed images run. The digests are examples.
-  # If you have no registry, specify a directory of `docker save` archives instead, and a server for the stack's own
-  # registry:
-  #   consortium:images: { archives: images, registry: { server: o1 } }
+  # (*) Servers pull the published images that `version` selects. Pin them by digest before the first pulumi up:
+  #   ./consortium images pin --stack prod
+  # Mirrors, your own images and air-gapped sites: docs/guides/images.md.
   consortium:images:
-    references:
-      fabric-zookeeper: library/zookeeper:3.8@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
-      fabric-kafka: apache/kafka:3.9.1@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
-      fabric-orderer: registry.example.com/consortium/fabric-orderer@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
-      fabric-peer: registry.example.com/consortium/fabric-peer@sha256:c75063072e25beed5b45a2c0dae9aa6c3f5f7055cd5a0412052a30560edeb706
-      mycc: registry.example.com/consortium/mycc@sha256:aa63125eaa43205ee86b9c50b7d38e4934f5e4520193eb0ed0db9efee33808c0
+    # Docker Hub. Replace it with your mirror, as host[:port][/path].
+    mirror: docker.io
+    # Contains mycc.tar, the chaincode's image (docker save). To pull it instead, write REGISTRY/NAME:TAG as its `image`.
+    archives: archives
     # Credentials, if the registry requires them. Set the password with:
     #   pulumi config set --secret --path 'consortium:images.credentials.password'
-    # credentials: { address: registry.example.com, username: reader, password: { secure: … } }
+    # credentials: { address: docker.io, username: reader, password: { secure: … } }
   # IDs of the warnings that you accept.
   # consortium:accept: [shared-server]
 

@@ -69,13 +69,14 @@ config:
       memory: 128GiB
       disk: 500GiB
 
-  # (*) Chain images, pinned by digest. The package's images come from its archives, through the stack's own registry.
-  # The registry runs on the union's server, because wefe-flow uses port 5000 on members' servers.
+  # (*) Servers pull the published images of the nodes and the registry. Pin them by digest before the first pulumi up:
+  #   ./consortium images pin --stack wefe-prod
   consortium:images:
-    references:
-      fisco-bcos: registry.example.com/fiscoorg/fiscobcos:v2.9.1@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
-      fisco-console: registry.example.com/fiscoorg/console:v2.9.2@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
-      registry: registry.example.com/library/registry@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
+    # Docker Hub. Replace it with your mirror, as host[:port][/path].
+    mirror: docker.io
+    # Contains fisco-console.tar. The console has no published image, so you must build it: docs/guides/images.md.
+    archives: archives
+    # Serves the package's images. It runs on the union's server, because wefe-flow uses port 5000 on members' servers.
     registry: { server: u1 }
   # (*) The package's default credentials are public. Remove this line until you have changed them. Change them after
   # the first login (see "By hand" in the plan), then restore the line to silence the warning.

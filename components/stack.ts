@@ -13,7 +13,7 @@ import {
   throwOnErrors,
 } from "../src/config/load.js";
 import { locate } from "../src/config/servers.js";
-import type { Packages } from "../src/topology/context.js";
+import type { MirrorCa, Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
   deployedIdentities,
@@ -35,6 +35,7 @@ import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { checkArchivedImages } from "../src/topology/rules/archived-images.js";
+import { lockFindings } from "../src/topology/rules/images.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import type { RegistryLogin } from "./server/server.js";
@@ -56,6 +57,8 @@ export interface CheckedStack {
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
   readonly secretEnv?: SecretEnv;
+  /** The mirror's CA, if Docker on the servers must be configured to trust it. */
+  readonly mirrorCa?: MirrorCa | undefined;
 }
 
 /** Invalid settings. The engine prints the message without a stack trace. */
@@ -120,6 +123,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     throwOnErrors(stack, findings);
     if (!good) throw new Error("validation returned neither a plan nor an error finding");
     const { plan, secrets, settings } = good;
+    throwOnErrors(stack, lockFindings(loaded.settings ?? settings));
     const { images, findings: imageFindings } = await loadImageCatalogue(settings, plan, packages);
     throwOnErrors(stack, imageFindings);
     warn([...findings, ...imageFindings]);
@@ -148,6 +152,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
         ...builds,
         identities: identities.map(({ id, fixed, traits }) => ({ id, fixed, traits })),
       },
+      mirrorCa: packages.mirrorCa,
       ...(credentials ? { login: credentials } : {}),
     };
   } catch (error) {

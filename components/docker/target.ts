@@ -58,7 +58,7 @@ export class DockerTarget implements DeploymentTarget {
   constructor({ stack, secretEnv, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
     this.#secretEnv = secretEnv;
     this.#previous = stack.previous;
-    const { plan, login } = stack;
+    const { plan, login, mirrorCa } = stack;
     this.#keep = plan.data === "keep";
     const id = `${stateParent.name}-id`;
     this.network = {
@@ -100,7 +100,7 @@ export class DockerTarget implements DeploymentTarget {
     const recorded = revision(network.id, checked.stdout);
     this.end = teardown(
       stateParent.name,
-      { plan, network, registry: ownRegistry?.address },
+      { plan, network, registry: ownRegistry?.address, mirror: mirrorCa?.address },
       {
         ...stackResourceOptions(stateParent, `${defaultNamePrefix}-teardown`),
         dependsOn: [recorded],
@@ -112,7 +112,7 @@ export class DockerTarget implements DeploymentTarget {
         server.name,
         new Server(
           server.name,
-          { server, network, registries: logins, ownRegistry },
+          { server, network, registries: logins, ownRegistry, mirrorCa },
           { ...stackResourceOptions(stateParent, server.name), dependsOn: [checked, this.end] },
         ),
       ]),

@@ -78,7 +78,8 @@ export class Images extends pulumi.ComponentResource {
       const owns = onServer.find(({ reference }) => reference === image.reference) === image;
       const delivered = new docker.RemoteImage(
         owns ? `${imageResourceName(image.reference)}-on-${server}` : byName,
-        { name: image.reference, keepLocally: false },
+        // Once a tag is pinned, containers still use its image, and Docker would refuse to remove the tag.
+        { name: image.reference, keepLocally: image.kind === "reference" && !image.reference.includes("@") },
         {
           parent: this,
           provider: this.#args.server(server).provider,

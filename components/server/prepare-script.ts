@@ -1,6 +1,6 @@
 import { quote } from "../../src/runtime/ssh/quote.js";
 import { storedPaths } from "../../src/runtime/stored-names.js";
-import type { RemoveArgs } from "../../src/steps/teardown/remove-script.js";
+import { mirrorCaPath, type RemoveArgs } from "../../src/steps/teardown/remove-script.js";
 import { markerDirectory, writeMarkerCommands } from "../../src/topology/drift/marker.js";
 import { sha256 } from "../../src/topology/sha256.js";
 
@@ -9,6 +9,8 @@ export interface PrepareArgs extends RemoveArgs {
   readonly networkId: string;
   /** CA certificate of the stack's own registry, PEM. Set together with `registry`. */
   readonly registryCaPem?: string;
+  /** CA certificates of the mirror, PEM. Set together with `mirror`. */
+  readonly mirrorCaPem?: string | undefined;
 }
 
 /** Timeout for Docker to respond after it is started. */
@@ -24,11 +26,13 @@ const engineStartSeconds = 60;
 export function prepareScript(args: PrepareArgs, root = ""): string {
   const { directory } = storedPaths(args.stack, root);
   const folder = markerDirectory(args.stack, root);
-  const { registry, registryCaPem } = args;
-  const trusted =
-    registry === undefined || registryCaPem === undefined
-      ? {}
-      : { [`${root}/etc/docker/certs.d/${registry}/ca.crt`]: registryCaPem };
+  const { registry, registryCaPem, mirror, mirrorCaPem } = args;
+  const trusted = {
+    ...(registry && registryCaPem
+      ? { [`${root}/etc/docker/certs.d/${registry}/ca.crt`]: registryCaPem }
+      : {}),
+    ...(mirror && mirrorCaPem ? { [mirrorCaPath(args.stack, mirror, root)]: mirrorCaPem } : {}),
+  };
   const body = [
     "set -eu",
     "umask 022",

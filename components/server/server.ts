@@ -5,6 +5,7 @@ import type { Host } from "../../src/runtime/host.js";
 import { rootShell } from "../../src/runtime/shell.js";
 import { stepServer } from "../../src/steps/gates/member.js";
 import { removeScript } from "../../src/steps/teardown/remove-script.js";
+import type { MirrorCa } from "../../src/topology/context.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { connection, dockerHost, dockerSshOptions } from "./connection.js";
@@ -24,6 +25,7 @@ export interface ServerArgs {
   readonly registries: readonly RegistryLogin[];
   /** The stack's own registry, whose certificate Docker on this server must trust. */
   readonly ownRegistry?: { readonly address: string; readonly caPem: pulumi.Input<string> } | undefined;
+  readonly mirrorCa?: MirrorCa | undefined;
 }
 
 /** A server that is prepared for containers, with a Docker provider that connects over SSH. */
@@ -44,6 +46,7 @@ export class Server extends pulumi.ComponentResource {
       stack: network.stack,
       ...(server.dataRoot === undefined ? {} : { dataRoot: server.dataRoot }),
       ...(ownRegistry ? { registry: ownRegistry.address } : {}),
+      mirror: args.mirrorCa?.address,
     };
     this.prepared = new command.remote.Command(
       `${name}-prepare`,
@@ -54,6 +57,7 @@ export class Server extends pulumi.ComponentResource {
           prepareScript({
             ...scriptArgs,
             networkId,
+            mirrorCaPem: args.mirrorCa?.pem,
             ...(caPem === undefined ? {} : { registryCaPem: caPem }),
           }),
         ),

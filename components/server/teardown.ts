@@ -10,6 +10,8 @@ export interface TeardownArgs {
   readonly network: NetworkIdentity;
   /** The stack's own registry, `host:port`. */
   readonly registry: string | undefined;
+  /** The mirror whose CA the stack installs, `host[:port]`. */
+  readonly mirror?: string | undefined;
 }
 
 /**
@@ -20,7 +22,7 @@ export interface TeardownArgs {
  */
 export function teardown(
   name: string,
-  { plan, network, registry }: TeardownArgs,
+  { plan, network, registry, mirror }: TeardownArgs,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
   return new command.local.Command(
@@ -35,6 +37,7 @@ export function teardown(
           data: plan.data,
           servers: plan.servers.map(stepServer),
           registry,
+          mirror,
         }),
       },
       addPreviousOutputInEnv: false,

@@ -17,7 +17,7 @@ services:
   insurer0:
     container: fisco3-prod-insurer0
     role: fisco-air-node
-    image: registry.example.com/fiscoorg/fiscobcos:v3.7.3@sha256:0000000000000000000000000000000000000000000000000000000000000000
+    image: docker.io/fiscoorg/fiscobcos:v3.7.3
     user: image default
     network: host
     restart: unless-stopped

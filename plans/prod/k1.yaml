@@ -17,7 +17,7 @@ services:
   kafka1:
     container: prod-kafka1
     role: kafka
-    image: apache/kafka:3.9.1@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
+    image: docker.io/apache/kafka:3.9.1
     command:
       - java
       - -Xms512m

@@ -17,7 +17,7 @@ services:
   orderer1.example.com:
     container: prod-orderer1.example.com
     role: orderer
-    image: registry.example.com/consortium/fabric-orderer@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
+    image: docker.io/hyperledger/fabric-orderer:2.5.16
     user: image default
     network: host
     restart: unless-stopped

@@ -19,7 +19,7 @@ services:
   bar.org5.example.com:
     container: prod-bar.org5.example.com
     role: peer
-    image: registry.example.com/consortium/fabric-peer@sha256:c75063072e25beed5b45a2c0dae9aa6c3f5f7055cd5a0412052a30560edeb706
+    image: docker.io/hyperledger/fabric-peer:2.5.16
     command:
       - peer
       - node
@@ -86,14 +86,14 @@ services:
       after:
         - orderers-formed
       proof: bar.org5.example.com-in-sync
-  mycc-23125-mychannel-bar.org5.example.com:
-    container: prod-mycc-23125-mychannel-bar.org5.example.com
+  mycc-22294-mychannel-bar.org5.example.com:
+    container: prod-mycc-22294-mychannel-bar.org5.example.com
     role: chaincode
-    image: registry.example.com/consortium/mycc@sha256:aa63125eaa43205ee86b9c50b7d38e4934f5e4520193eb0ed0db9efee33808c0
+    image: archives/mycc.tar
     user: image default
     network: prod-chaincode
     aliases:
-      - mycc-23125-mychannel-bar.org5.example.com
+      - mycc-22294-mychannel-bar.org5.example.com
     restart: unless-stopped
     stopAfter: 10s
     limits:
@@ -101,18 +101,18 @@ services:
       memory: 512MiB
       openFiles: 100000
     ports:
-      chaincode: 127.0.0.1:23125 loopback
+      chaincode: 127.0.0.1:22294 loopback
     env:
-      CHAINCODE_ID: mycc_1.0:9391eebe590ff418c37a4d8c521d59190d9fae184411d1d38bcdd1cd187c0cdd
-      CHAINCODE_SERVER_ADDRESS: 0.0.0.0:23125
-      CORE_CHAINCODE_ID_NAME: mycc_1.0:9391eebe590ff418c37a4d8c521d59190d9fae184411d1d38bcdd1cd187c0cdd
+      CHAINCODE_ID: mycc_1.0:086fee69d55b5b63b023894ced9d8484e83d8a8b26c4361b4e5c6911b9994e55
+      CHAINCODE_SERVER_ADDRESS: 0.0.0.0:22294
+      CORE_CHAINCODE_ID_NAME: mycc_1.0:086fee69d55b5b63b023894ced9d8484e83d8a8b26c4361b4e5c6911b9994e55
       CORE_PEER_LOCALMSPID: Org5MSP
     options:
       capabilities: '{"add":[],"drop":["ALL"]}'
       securityOptions: '["no-new-privileges"]'
     ready:
-      - port 23125 accepts connections in its container
+      - port 22294 accepts connections in its container
     gate:
       phase: chaincode
       after: preflight
-      proof: mycc-23125-mychannel-bar.org5.example.com-ready
+      proof: mycc-22294-mychannel-bar.org5.example.com-ready

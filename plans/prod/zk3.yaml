@@ -17,7 +17,7 @@ services:
   zookeeper3:
     container: prod-zookeeper3
     role: zookeeper
-    image: library/zookeeper:3.8@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
+    image: docker.io/library/zookeeper:3.8.4
     command:
       - java
       - -Xms512m

@@ -17,7 +17,7 @@ services:
   node3:
     container: wefe-prod-node3
     role: fisco-node
-    image: registry.example.com/fiscoorg/fiscobcos:v2.9.1@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
+    image: docker.io/fiscoorg/fiscobcos:v2.9.1
     user: image default
     network: host
     restart: unless-stopped

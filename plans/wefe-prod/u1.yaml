@@ -20,7 +20,7 @@ services:
   registry:
     container: wefe-prod-registry
     role: registry
-    image: registry.example.com/library/registry@sha256:08c102a2e47473de0b5da32a7ab2166186b21775ac8583a823dfb8e925ae05c9
+    image: docker.io/library/registry:3.0.0
     command:
       - serve
       - /etc/consortium-registry/config.yml
@@ -53,7 +53,7 @@ services:
   node0:
     container: wefe-prod-node0
     role: fisco-node
-    image: registry.example.com/fiscoorg/fiscobcos:v2.9.1@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d
+    image: docker.io/fiscoorg/fiscobcos:v2.9.1
     user: image default
     network: host
     restart: unless-stopped
@@ -99,7 +99,7 @@ services:
   fisco-console:
     container: wefe-prod-fisco-console
     role: fisco-console
-    image: registry.example.com/fiscoorg/console:v2.9.2@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238
+    image: archives/fisco-console.tar
     user: image default
     network: host
     restart: unless-stopped

@@ -1,6 +1,7 @@
 import type { LoadedStack } from "../config/load.js";
 import { type CheckedStack, checkStack } from "../topology/check.js";
 import type { PackageDepth, Packages } from "../topology/context.js";
+import { readMirrorCa } from "./images/mirror-ca.js";
 import { readers } from "./networks.js";
 
 /**
@@ -20,7 +21,9 @@ export async function checkWithPackages(
   const read = settings
     ? await Promise.all(readers.map((reader) => reader.read(settings, directory, depth)))
     : [];
-  const found = read.filter((one) => one !== undefined);
+  const found = [...read, settings && (await readMirrorCa(settings.images, directory))].filter(
+    (one) => one !== undefined,
+  );
   const packages: Packages = Object.assign({ imageIds }, ...found.map((one) => one.packages));
   const findings = [...loaded.findings, ...found.flatMap((one) => one.findings)];
   return { ...checkStack({ ...loaded, findings }, packages), packages };

@@ -43,6 +43,8 @@ interface Declaration {
   readonly dryRun?: string;
   /** The name in the audit log and the lease. Default: the command's name. */
   readonly auditName?: string;
+  /** Runs this subcommand if none is named. */
+  readonly isDefault?: true;
   /** Makes `--stack` mandatory. */
   readonly requiresStackName?: true;
   /** Returns the stack name for `--file` without `--stack`. Default: as in `resolveStack`. */

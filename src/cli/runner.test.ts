@@ -24,6 +24,12 @@ const { writes, stubs } = vi.hoisted(() => ({
     open: undefined as OpenVolume | undefined,
   },
 }));
+vi.mock("./images/remote-image.js", () => ({
+  RemoteImage: class {
+    resolve = async () => ({ digest: "sha256:1", manifests: new Map([["amd64", "sha256:2"]]) });
+    manifest = async () => ({ config: { size: 1 }, layers: [] });
+  },
+}));
 vi.mock("../runtime/process.js", async (original) => ({
   ...(await original<object>()),
   async tryRun(words: readonly string[]) {
@@ -99,7 +105,7 @@ afterEach(async () => {
 
 async function run(line: string) {
   const words = line.replace("$FOLDER", folder).split(" ");
-  const name = words.splice(0, words[0] === "certs" ? 2 : 1);
+  const name = words.splice(0, ["certs", "images"].includes(words[0] ?? "") ? 2 : 1);
   const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
   const result = { status: -1, stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((stream) =>
@@ -153,7 +159,7 @@ const commands = new Map(
 
 /** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
-  "wefe-package,certs list,validate,check,plan,firewall,status,ps,logs,stats,images,drift,events,github preview,github drift,github may-tear-down".split(
+  "wefe-package,certs list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
     ",",
   );
 
@@ -243,6 +249,8 @@ const mutating: Record<string, Example> = {
     prompts: true,
     given: issueCertificate,
   },
+  "images pin": { args: "", shows: "The stack pulls no images" },
+  "images export": { args: "$FOLDER/images", shows: "images/fabric-peer.tar" },
   verify: { args: "--write", shows: "transfer 1 from A to B" },
   sdk: { args: "Org1 --out $FOLDER/shop", shows: "export Shop of Org1", given: exportCredentials },
   exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
@@ -379,6 +387,8 @@ describe("the help", () => {
 
   test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
-    expect(events).toContain("\n  certs revoke\n  verify --write\n  sdk\n  exec\n  restart\n");
+    expect(events).toContain(
+      "\n  certs revoke\n  images pin\n  images export\n  verify --write\n  sdk\n  exec\n  restart\n",
+    );
   });
 });

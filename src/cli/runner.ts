@@ -26,7 +26,7 @@ interface Registration {
 export function register(parent: Command, declared: AnyCommand, registration: Registration): void {
   const { name, summary, description = `${summary}.`, details } = declared;
   const command = parent
-    .command(name)
+    .command(name, { isDefault: "isDefault" in declared })
     .summary(summary)
     .description(description)
     .addHelpText("after", typeof details === "string" ? details : details(registration.audited));

@@ -1,24 +1,51 @@
 import { z } from "zod";
 import { name, port } from "./server-schema.js";
 
-/** A registry image pinned by digest, so that exactly the reviewed image runs. */
+const repository = "[a-z0-9][a-z0-9.-]*(:\\d+)?(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)";
+const tag = ":\\w[\\w.-]{0,127}";
+
+/** A reference with a tag and without a digest. */
+export const taggedReference = new RegExp(`^${repository}+${tag}$`);
+
+/** A registry image with a tag, which the lock file pins, or with a digest. */
 export const imageReference = z
   .string()
   .regex(
-    /^[a-z0-9.-]+(:\d+)?\/[a-z0-9._/-]+(:[A-Za-z0-9._-]+)?@sha256:[0-9a-f]{64}$/,
-    "registry/name@sha256:digest (docker buildx imagetools inspect NAME prints the digest)",
+    new RegExp(`^${repository}+(${tag}|(${tag})?@sha256:[0-9a-f]{64})$`),
+    "registry/name:tag or registry/name@sha256:digest",
   )
   .meta({
-    remedy: "pin the image by digest; docker buildx imagetools inspect NAME prints the digest",
+    remedy: "write the registry, the name and a tag or digest",
     examples: [`registry.example.com/mycc@sha256:${"0123456789abcdef".repeat(4)}`],
   });
 
-/** Image sources: the user's registry (by digest) or uploaded archives. */
+/** A registry with an optional path, under which the published images have their Docker Hub names. */
+export const mirror = z
+  .string()
+  .regex(
+    new RegExp(`^(?=localhost([:/]|$)|[^/]*[.:])${repository}*$`),
+    "a registry's host name, optionally with :port and /path, without https://",
+  );
+
+/** Image sources: published images, a mirror, the user's registry or uploaded archives. */
 export const images = z
   .strictObject({
+    mirror: mirror.optional().meta({
+      description:
+        "Registry that replaces Docker Hub for the published images, as `host[:port][/path]`. Servers pull `MIRROR/library/registry`, for example.",
+      examples: ["mirror.bank.internal/dockerhub"],
+    }),
+    mirrorCaFile: z.string().min(1).optional().meta({
+      description:
+        "PEM file with the CA certificates of the mirror, relative to the project directory. The stack installs them for Docker on each server. Cluster nodes must already trust them.",
+    }),
+    lock: z.string().min(1).optional().meta({
+      description:
+        "Lock file that `./consortium images pin` writes, relative to the project directory. Default: `Pulumi.<stack>.images.lock`.",
+    }),
     archives: z.string().min(1).optional().meta({
       description:
-        "Directory of `docker save` archives named NAME.tar, relative to the project directory (which contains Pulumi.yaml). Use archives if you have no registry. Each archive is uploaded once.",
+        "Directory of `docker save` archives named NAME.tar, relative to the project directory (which contains Pulumi.yaml). It replaces the published images, unless `mirror` is also set (`docker.io` is a valid mirror). Each archive is uploaded once.",
     }),
     registry: z
       .strictObject({
@@ -32,7 +59,7 @@ export const images = z
       }),
     references: z.record(name, imageReference).default({}).meta({
       description:
-        "Images in your own registry, by image name. These references take precedence over archives. The `image-source` rule reports each required image that has no source.",
+        "Images in your own registry, by image name, each with a tag or digest. They take precedence over published images and archives. The `image-source` rule reports each required image that has no source.",
     }),
     credentials: z
       .strictObject({
@@ -50,7 +77,7 @@ export const images = z
         }),
       })
       .optional()
-      .meta({ description: "Credentials for your registry." }),
+      .meta({ description: "Credentials for your registry or mirror." }),
   })
   .default({ references: {} })
-  .meta({ description: "Image sources." });
+  .meta({ description: "Image sources. By default, the stack pulls the published images from Docker Hub." });

@@ -27,6 +27,7 @@ test("defaults are applied and units are parsed", () => {
   const { settings, findings } = load({ servers: { s1: server } });
   expect(findings).toEqual([]);
   expect(settings).toEqual({
+    imageLock: { file: "Pulumi.test.images.lock", images: new Map() },
     tier: "production",
     data: "keep",
     jumpHosts: {},

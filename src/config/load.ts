@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { countFindings, type Finding, hasErrors, type Path, renderFindings } from "./findings.js";
+import { type ImageLock, readImageLock } from "./image-lock.js";
 import { parseAll } from "./parse.js";
 import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
 import { readServers } from "./servers.js";
@@ -7,8 +8,11 @@ import { formatStackName, stackNameFindings } from "./stack-name.js";
 
 export { readStackFile } from "./stack-file.js";
 
-/** Settings with servers resolved from the stack file or an inventory. */
-export type LoadedSettings = StackSettings & { readonly servers: Record<string, ServerSettings> };
+/** Settings with servers resolved from the stack file or an inventory, and with the lock file. */
+export type LoadedSettings = StackSettings & {
+  readonly servers: Record<string, ServerSettings>;
+  readonly imageLock?: ImageLock;
+};
 
 /** A stack configuration after schema validation. */
 export interface LoadedStack {
@@ -58,10 +62,11 @@ export function loadStack(
 ): LoadedStack {
   const own = parseAll(ownSchema, raw);
   const servers = readServers(raw, where.directory);
+  const { lock, findings: ofLock } = readImageLock(own.value?.images.lock, where);
   return {
     stack: where.stack,
-    settings: own.value && servers.value && { ...own.value, servers: servers.value },
-    findings: [...stackNameFindings(where.stack), ...own.findings, ...servers.findings],
+    settings: own.value && servers.value && { ...own.value, servers: servers.value, imageLock: lock },
+    findings: [...stackNameFindings(where.stack), ...own.findings, ...servers.findings, ...ofLock],
     assumed: [...own.assumed, ...servers.assumed],
   };
 }

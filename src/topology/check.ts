@@ -2,6 +2,7 @@ import { type Finding, hasErrors, sortFindings } from "../config/findings.js";
 import type { LoadedSettings, LoadedStack } from "../config/load.js";
 import { networkKeys } from "../config/networks.js";
 import type { Packages } from "./context.js";
+import { withResolvedImages } from "./images/sources.js";
 import type { Plan } from "./model/plan.js";
 import type { PackageSecrets } from "./package-secrets.js";
 import { plannableNetworks } from "./placement/in-pods.js";
@@ -17,6 +18,7 @@ export interface CheckedStack {
   /** Settings and plan, when no finding is an error. */
   readonly good:
     | {
+        /** `images.references` lists every image that is pulled, including the published ones. */
         readonly settings: LoadedSettings;
         readonly plan: Plan;
         /** Passwords in the vendors' packages, by their names in the plan. */
@@ -38,12 +40,15 @@ export function checkStack(
   if (!settings) return { findings: sortFindings(findings), good: undefined };
   const own = [...findings, ...checkSettings(settings, assumed)];
   const options = { stack, packages };
-  const planned = hasErrors(own) ? planValidServices(settings, options) : planStack(settings, options);
+  const resolved = withResolvedImages(settings);
+  const planned = hasErrors(own) ? planValidServices(resolved, options) : planStack(resolved, options);
   const plan = planned?.plan;
   const found = [...own, ...(planned?.findings ?? []), ...(plan ? checkPlan(plan, settings, assumed) : [])];
   const all = sortFindings(applyAcceptList(found, settings.accept));
   const valid =
-    planned && !hasErrors(all) ? { settings, plan: planned.plan, secrets: planned.secrets } : undefined;
+    planned && !hasErrors(all)
+      ? { settings: resolved, plan: planned.plan, secrets: planned.secrets }
+      : undefined;
   return { findings: all, good: valid };
 }
 

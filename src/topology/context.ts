@@ -11,6 +11,15 @@ import { sha256 } from "./sha256.js";
 export interface Packages {
   /** Short image IDs (12 hex digits) by image name. Set for images that get a separate service for each build. */
   readonly imageIds?: Readonly<Record<string, string>>;
+  /** The content of `images.mirrorCaFile`. */
+  readonly mirrorCa?: MirrorCa;
+}
+
+/** The CA certificates of a mirror. */
+export interface MirrorCa {
+  /** The mirror's `host[:port]`. */
+  readonly address: string;
+  readonly pem: string;
 }
 
 /** A source file provided to a service. */

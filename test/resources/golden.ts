@@ -5,7 +5,10 @@ import { stringify } from "yaml";
 import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
 import { writeManyImages, writeOciArchive } from "../../src/artifacts/images/testing/archives.js";
-import { readStackFile } from "../../src/config/load.js";
+import { imageLockText, type LockedImage } from "../../src/config/image-lock.js";
+import { loadStack, readStackFile } from "../../src/config/load.js";
+import { digestOf } from "../../src/topology/images/manifest.js";
+import { pulledSources } from "../../src/topology/images/sources.js";
 import { byName } from "../../src/topology/names.js";
 import { sha256 } from "../../src/topology/sha256.js";
 import { pinsOf } from "./pins.js";
@@ -42,7 +45,8 @@ export async function generateGolden(file: string): Promise<Golden> {
     for (const note of archived)
       await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
     const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
-    const registered = await runProgram(stack, withFiles(stack, raw, archives, vendorPackage));
+    const files = withFiles(stack, raw, archives, vendorPackage);
+    const registered = await runProgram(stack, withLock(stack, files, join(archives, "images.lock")));
     return {
       resources: renderResourcePage(stack, file, registered),
       pins: pinsOf(registered, [relative(project, archives), archives]),
@@ -73,7 +77,7 @@ function withFiles(
   archives: string,
   vendorPackage: object | undefined,
 ) {
-  const images = raw.images as { readonly archives?: string };
+  const images = (raw.images ?? {}) as { readonly archives?: string };
   const wefe = raw.wefe as object | undefined;
   return {
     ...raw,
@@ -83,6 +87,20 @@ function withFiles(
     ...(raw.inventory === undefined ? {} : { inventory: join("plans", `${stack}.inventory.yaml`) }),
     ...(images.archives === undefined ? {} : { images: { ...images, archives } }),
   };
+}
+
+/** Pins the published images to test digests. The examples have no lock file, because it needs registry access. */
+function withLock(stack: string, raw: Readonly<Record<string, unknown>>, lock: string) {
+  const { settings } = loadStack(raw, { stack, directory: project });
+  const entries = (settings ? pulledSources(settings) : []).map(
+    ({ name, requested, image }) =>
+      [name, { requested, image, digest: digestOf(image), architectures: ["amd64", "arm64"] }] as [
+        string,
+        LockedImage,
+      ],
+  );
+  writeFileSync(lock, imageLockText(new Map(entries)));
+  return { ...raw, images: { ...(raw.images as object), lock } };
 }
 
 /** Preserves the privileges that the stack file grants to the package's services. */

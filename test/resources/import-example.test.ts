@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test } from "vitest";
+import { digestOf } from "../../src/topology/images/manifest.js";
 import { isSecret, type Registration, revealed, underMocks } from "./program.js";
 
 const docs = join(import.meta.dirname, "../../docs");
@@ -13,7 +14,13 @@ let exported: Readonly<Record<string, unknown>> = {};
 
 beforeAll(async () => {
   all = await underMocks("prod", async () => {
-    pulumi.runtime.setAllConfig({ [secret]: "open sesame" }, [secret]);
+    const image = (name: string) => `registry.bank.internal/${name}@${digestOf(name)}`;
+    const config = {
+      "consortium:registry": "registry.bank.internal",
+      "consortium:nodeImage": image("fisco-bcos"),
+      "consortium:consoleImage": image("fisco-console"),
+    };
+    pulumi.runtime.setAllConfig({ ...config, [secret]: "open sesame" }, [secret]);
     exported = await import("../../docs/examples/import/index.js");
   });
 }, 120_000);

@@ -6,11 +6,13 @@ import { beforeAll, expect, test } from "vitest";
 import { readStackFile } from "../../src/config/load.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, underMocks } from "./program.js";
+import { referencedStack } from "./stack.js";
 
 /* Passes the settings of Pulumi.prod.yaml as an object from an external Pulumi program. */
 
 const project = join(import.meta.dirname, "../..");
-const settings = readStackFile(join(project, "Pulumi.prod.yaml")).raw as unknown as ConsortiumSettings;
+const { raw } = readStackFile(join(project, "Pulumi.prod.yaml"));
+const settings = { ...raw, images: referencedStack().images } as unknown as ConsortiumSettings;
 const credentials = { address: "registry.example.com", username: "reader" };
 
 let all: Registration[] = [];

@@ -17,7 +17,7 @@ beforeAll(async () => {
     cluster: { context: "bank", namespace: "ledger", createNamespace: true },
     images: {
       ...images,
-      credentials: { address: "registry.example.com", username: "reader", password: "hunter22" },
+      credentials: { address: "registry.bank.internal", username: "reader", password: "hunter22" },
     },
   });
 });
@@ -50,7 +50,7 @@ test("images are pulled by digest, with the registry credentials", () => {
     imagePullSecrets: [{ name: "consortium-registry" }],
     containers: [
       {
-        image: expect.stringContaining("registry.example.com/mycc@sha256:"),
+        image: expect.stringContaining("registry.bank.internal/mycc@sha256:"),
         imagePullPolicy: "IfNotPresent",
       },
     ],

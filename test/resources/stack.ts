@@ -1,6 +1,7 @@
+import { digestOf } from "../../src/topology/images/manifest.js";
 import { type ReferenceStack, referenceStack } from "../../src/topology/testing/stack.js";
 
-const digest = `sha256:${"0123456789abcdef".repeat(4)}`;
+const digest = digestOf("an image");
 const images = [
   "couchdb",
   "fabric-couchdb",
@@ -17,7 +18,9 @@ export function referencedStack(): ReferenceStack {
     ...referenceStack(),
     accept: ["kafka-plaintext"],
     images: {
-      references: Object.fromEntries(images.map((name) => [name, `registry.example.com/${name}@${digest}`])),
+      references: Object.fromEntries(
+        images.map((name) => [name, `registry.bank.internal/${name}@${digest}`]),
+      ),
     },
   };
 }

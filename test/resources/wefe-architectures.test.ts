@@ -6,6 +6,7 @@ import { deployTar } from "../../dev/lab/wefe-package/build.js";
 import { packageTags } from "../../dev/lab/wefe-package/tags.js";
 import { readImages } from "../../src/artifacts/images/archive.js";
 import { writeManyImages } from "../../src/artifacts/images/testing/archives.js";
+import { digestOf } from "../../src/topology/images/manifest.js";
 import { sha256 } from "../../src/topology/sha256.js";
 import { wefeStack } from "../../src/topology/wefe/testing/stack.js";
 import { type Registration, runProgram } from "./program.js";
@@ -45,7 +46,7 @@ beforeAll(async () => {
         references: Object.fromEntries(
           ["registry", "fisco-bcos", "fisco-console"].map((name) => [
             name,
-            `registry.example.com/${name}@sha256:${"ab".repeat(32)}`,
+            `registry.bank.internal/${name}@${digestOf(name)}`,
           ]),
         ),
         registry: { server: "u1" },

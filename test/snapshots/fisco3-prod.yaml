@@ -43,14 +43,14 @@ docker:index/container:Container:
   fisco3-prod-insurer0: f27b0f7193330d66 spec 402c85db1f3c3239
   fisco3-prod-insurer1: 2284ed49fe5e118f spec e732bec748a5b89c
 docker:index/remoteImage:RemoteImage:
-  fiscobcos-821e6d3d-on-a1: 6ce38e2a23516033
-  fiscobcos-821e6d3d-on-a2: 6ce38e2a23516033
-  fiscobcos-821e6d3d-on-b1: 6ce38e2a23516033
-  fiscobcos-821e6d3d-on-b2: 6ce38e2a23516033
-  fiscobcos-821e6d3d-on-c1: 6ce38e2a23516033
-  fiscobcos-821e6d3d-on-c2: 6ce38e2a23516033
-  fiscobcos-821e6d3d-on-d1: 6ce38e2a23516033
-  fiscobcos-821e6d3d-on-d2: 6ce38e2a23516033
+  fiscobcos-be507d01-on-a1: b42912e2f28bc32d
+  fiscobcos-be507d01-on-a2: b42912e2f28bc32d
+  fiscobcos-be507d01-on-b1: b42912e2f28bc32d
+  fiscobcos-be507d01-on-b2: b42912e2f28bc32d
+  fiscobcos-be507d01-on-c1: b42912e2f28bc32d
+  fiscobcos-be507d01-on-c2: b42912e2f28bc32d
+  fiscobcos-be507d01-on-d1: b42912e2f28bc32d
+  fiscobcos-be507d01-on-d2: b42912e2f28bc32d
 docker:index/volume:Volume:
   fisco3-prod-auditor0-data: 0b42686cc506bae9
   fisco3-prod-auditor0-log: 4b901f90ba6938d9

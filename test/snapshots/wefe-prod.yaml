@@ -46,7 +46,7 @@ command:local:Command:
   gamma-wefe-gateway-ready: a653503e325429e2
   gamma-welab-gateway-ready: e353a81801e54470
   gamma-welab-iam-ready: d39d6ec52c154496
-  images-push: b6574b8d96e6a5b3
+  images-push: a449d576e242ecb4
   images-registry-ready: ad38e97e43d68a85
   m1-wefe-files: 547b262195c5a1d1
   m2-wefe-files: a6eced59d30bc17f
@@ -139,11 +139,11 @@ docker:index/remoteImage:RemoteImage:
   clickhouse-stand-in-22.8-7cd88acb-on-m1: 91c33fd891793c19
   clickhouse-stand-in-22.8-7cd88acb-on-m2: 91c33fd891793c19
   clickhouse-stand-in-22.8-7cd88acb-on-m3: 91c33fd891793c19
-  console-4061bd13-on-u1: 718a5d570ec3c064
-  fiscobcos-be9e25be-on-f1: db661719c9a9c9ef
-  fiscobcos-be9e25be-on-f2: db661719c9a9c9ef
-  fiscobcos-be9e25be-on-f3: db661719c9a9c9ef
-  fiscobcos-be9e25be-on-u1: db661719c9a9c9ef
+  fisco-console-ccafed54-on-u1: 511b33d6b7606b0e
+  fiscobcos-f91b86d8-on-f1: 3dc0af42165502ae
+  fiscobcos-f91b86d8-on-f2: 3dc0af42165502ae
+  fiscobcos-f91b86d8-on-f3: 3dc0af42165502ae
+  fiscobcos-f91b86d8-on-u1: 3dc0af42165502ae
   mariadb-10.11-86cd5ef1-on-m1: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m2: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m3: b0062ebb2b651174
@@ -158,7 +158,7 @@ docker:index/remoteImage:RemoteImage:
   redis-7.0-e7c055dc-on-m1: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m2: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m3: 9f4a69f1cdb702d6
-  registry-8c2743a9-on-u1: 964a99158d5f4f21
+  registry-0e9d6df5-on-u1: 95f8b56d0f05e7a9
   wefe-blockchain-data-sync-stand-in-3.8.3-47094650-on-u1: 365b8e020ad01481
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m1: b7fbbd1a44ddd636
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m2: b7fbbd1a44ddd636

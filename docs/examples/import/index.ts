@@ -2,7 +2,7 @@ import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { Consortium } from "consortium";
 
-const registry = "registry.example.com";
+const config = new pulumi.Config();
 const server = (address: string, key: string) => ({
   address,
   hostKey: `ssh-ed25519 ${key}`,
@@ -21,14 +21,15 @@ const network = await Consortium.create("chain", {
     f4: server("198.51.100.34", "AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampf4A"),
   },
   images: {
+    // Each as REGISTRY/NAME@sha256:DIGEST.
     references: {
-      "fisco-bcos": `${registry}/fisco-bcos@sha256:6db33b18a34c1fe943a191ffc0bae1510921c4afdcb5d784366f35a878d4949d`,
-      "fisco-console": `${registry}/fisco-console@sha256:e62fe32b9339e3591551bf66f274edd38251b2485c07ac2cdce88c9e0c010238`,
+      "fisco-bcos": config.require("nodeImage"),
+      "fisco-console": config.require("consoleImage"),
     },
     credentials: {
-      address: registry,
+      address: config.require("registry"),
       username: "reader",
-      password: new pulumi.Config().requireSecret("registryPassword"),
+      password: config.requireSecret("registryPassword"),
     },
   },
   fisco: {

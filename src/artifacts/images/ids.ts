@@ -17,7 +17,7 @@ export async function readImageIds(
   const { archives, references } = settings.images;
   const names = networkTypes
     .flatMap((kind) => kind.images(settings))
-    .filter(({ name, byContent }) => byContent && references[name] === undefined)
+    .filter(({ name, byContent }) => byContent && !name.includes("/") && references[name] === undefined)
     .map(({ name }) => name);
   const found = Object.entries(await findArchives(resolve(directory, archives), names));
   return {

@@ -1,6 +1,8 @@
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import type { CliCommand } from "../command.js";
+import type { CliCommand, ParentCommand } from "../command.js";
+import { exportImages } from "../images/export.js";
+import { pin } from "../images/pin.js";
 import type { ServerImage, ServerImages } from "../operations/images-read.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
 import { loadPlan } from "../operations/stack-ref.js";
@@ -34,8 +36,9 @@ export interface ImageRow extends Partial<Omit<ServerImage, "id">> {
   readonly id?: string;
 }
 
-export const images: CliCommand = {
-  name: "images",
+const list: CliCommand = {
+  name: "list",
+  isDefault: true,
   summary: "List container images",
   description: "List the images of the stack's containers on all servers.",
   details,
@@ -49,6 +52,19 @@ export const images: CliCommand = {
     const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");
     return { report: rows, text: imagesText(rows, paint), ...reportUnanswered(away) };
   },
+};
+
+export const images: ParentCommand = {
+  name: "images",
+  summary: "List, pin or export container images",
+  details: `
+Without a subcommand, the command lists the images that run.
+
+Examples:
+  ./consortium images --stack prod
+  ./consortium images pin --stack prod
+  ./consortium images export --stack prod archives`,
+  subcommands: [list, pin, exportImages],
 };
 
 /** Returns the services' images in plan order. `all` adds the images of unplanned containers. */

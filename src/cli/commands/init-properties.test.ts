@@ -20,10 +20,7 @@ async function check(options: Record<string, unknown>) {
   const out = join(folder, "Pulumi.start.yaml");
   const { answers } = await collectAnswers({ out, force: true, ...options }, undefined);
   writeStarter(answers, out, "replace");
-  const text = readFileSync(out, "utf8")
-    .replaceAll(/# hostKey: .*/g, `hostKey: ${hostKey}`)
-    .replaceAll(/^ {2}# (consortium:images:| {2}references:| {4}\S+: registry\.example\.com)/gm, "  $1")
-    .replaceAll("@sha256:…", `@sha256:${"a".repeat(64)}`);
+  const text = readFileSync(out, "utf8").replaceAll(/# hostKey: .*/g, `hostKey: ${hostKey}`);
   writeFileSync(out, text);
   const { raw, stack, directory } = readStackFile(out);
   const { findings, good } = checkStack(loadStack(raw, { stack, directory }), {
@@ -111,7 +108,7 @@ test(
 
 test("4 agencies on 8 servers meet every placement rule, each with its 2 nodes in different zones", async () => {
   const { plan, warnings } = await check({ network: "fisco", tier: "production", servers: "8" });
-  expect(warnings).toEqual([]);
+  expect(warnings).toEqual(["image-unpinned"]);
   const zoneOf = (server: string) => plan?.servers.find(({ name }) => name === server)?.zone;
   expect(
     plan?.networks.fisco?.nodes.map(({ agency, role, server }) => `${agency} ${role} ${zoneOf(server)}`),

@@ -165,6 +165,9 @@ test("init prompts for missing options, uses the default for empty input and rep
 test.each([
   { options: { agencies: "a" }, says: "--agencies applies only to FISCO BCOS, not to Fabric" },
   { options: { network: "wefe", topology: "raft" }, says: "--topology applies only to Fabric, not to WeFe" },
+  { options: { mirror: "https://m.internal" }, says: "--mirror: write the registry as HOST[:PORT][/PATH]" },
+  { options: { mirrorCa: "ca.pem" }, says: "--mirror-ca requires --mirror" },
+  { options: { chaincodeImage: "mycc" }, says: "--chaincode-image: mycc: not REGISTRY/NAME:TAG" },
   { options: { network: "corda" }, says: "--network: corda: choose from fabric, fisco, wefe" },
   { options: { network: "fisco", fiscoVersion: "3.6.0" }, says: "--fisco-version: 3.6.0: choose from 2.9.0" },
   { options: { network: "fisco", agencies: "bank,Bank" }, says: "bank: the name is already in use" },
@@ -194,11 +197,29 @@ test.each([
   expect(answers.starter.lines.includes("    acceptNoFaultTolerance: true")).toBe(accepts);
 });
 
-test("a missing image digest is a next step, not an error of init", async () => {
+test("pinning the images is a next step, not an error of init", async () => {
   const { answers } = await collectAnswers({ out, network: "fisco", servers: "4" }, undefined);
   writeStarter(answers, out, "keep");
   expect(buildInitReport(out, answers, [], "not asked")).toEqual({
     complete: true,
-    text: expect.stringContaining("Add the digests of the images: images.references.fisco-bcos-air\n"),
+    text: expect.stringContaining(`images pin --file ${out}\n`),
   });
 });
+
+test.each([
+  { options: {}, has: '    version: "2.5.16"\n', lacks: /^ +(consortium:images|chaincodes):|\.cache/m },
+  { options: { mirror: "m.internal/hub" }, has: '    mirror: "m.internal/hub"\n', lacks: /archives:/ },
+  {
+    options: { chaincodeImage: "m.internal/cc:1" },
+    has: "  image: m.internal/cc:1\n",
+    lacks: /# chaincodes:/,
+  },
+])(
+  "the stack uses published images, and has a chaincode only with its image: $options",
+  async ({ options, has, lacks }) => {
+    const text = await written({ servers: "1", ...options });
+    expect(text).toContain(has);
+    expect(text).not.toMatch(lacks);
+    expect(await errorsOf(out)).toEqual(["servers.s1.hostKey missing"]);
+  },
+);

@@ -59,6 +59,8 @@ export const init: CliCommand<InitOptions> = {
       .option("--data <policy>", "keep or delete data on destroy [delete for the trial tier, otherwise keep]")
       .option("--servers <servers>", "number of servers, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
+      .option("--mirror <registry>", "registry that replaces Docker Hub, as HOST[:PORT][/PATH]")
+      .option("--mirror-ca <file>", "PEM file with the CA certificates of the mirror")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")
       .option(
         "--github",
@@ -162,7 +164,7 @@ export function buildInitReport(
   const { stack, directory, raw } = readStackFile(out);
   const { findings } = checkStack(loadStack(raw, { stack, directory }));
   const missing = findings.filter(({ path, rule }) => path.endsWith(".hostKey") && rule === "missing");
-  const unpinned = findings.filter(({ rule }) => rule === "image-source");
+  const unpinned = findings.filter(({ rule }) => rule === "image-unpinned");
   const others = findings.filter((finding) => !missing.includes(finding) && !unpinned.includes(finding));
   const silent =
     keys === "asked" && servers.kind === "listed"
@@ -182,7 +184,8 @@ export function buildInitReport(
     missing.length > 0 &&
       keys === "not asked" &&
       `Add the host keys of ${missing.length} servers and replace any placeholder addresses`,
-    unpinned.length > 0 && `Add the digests of the images: ${unpinned.map(({ path }) => path).join(", ")}`,
+    unpinned.length > 0 &&
+      `Pin the images by digest (required outside the trial tier): ./consortium images pin --file ${out}`,
     starter.todo ?? [],
     "Next:",
     `  ./consortium validate ${out}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,

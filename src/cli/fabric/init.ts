@@ -1,4 +1,5 @@
 import { Option } from "commander";
+import { imageReference } from "../../config/images-schema.js";
 import {
   type Answers,
   parseDomain,
@@ -6,6 +7,7 @@ import {
   starterTopologies,
 } from "../../topology/fabric/starter/answers.js";
 import { fabricStarter } from "../../topology/fabric/starter/text.js";
+import { checked } from "../../topology/starter/answers.js";
 import type { Initializer } from "../command-extension.js";
 
 const help = `
@@ -16,6 +18,7 @@ interface FabricInitOptions {
   readonly topology?: Answers["topology"];
   readonly domain?: string;
   readonly organizations?: string;
+  readonly chaincodeImage?: string;
 }
 
 /** `init` for a Fabric network. */
@@ -34,6 +37,10 @@ export const fabricInitializer: Initializer<FabricInitOptions> = {
     ),
     new Option("--domain <domain>", "domain of the ordering service [example.com]"),
     new Option("--organizations <list>", "comma-separated NAME[=DOMAIN][:PEER_COUNT] [Org1,Org2]"),
+    new Option(
+      "--chaincode-image <reference>",
+      "image of the sample chaincode, as REGISTRY/NAME:TAG [no chaincode]",
+    ),
   ],
   async prepare({ topology = "raft", ...options }, ask) {
     const domain = await ask("--domain", options.domain, {
@@ -46,6 +53,14 @@ export const fabricInitializer: Initializer<FabricInitOptions> = {
       assumed: "Org1,Org2",
       read: (response) => parseOrganizations(response, domain),
     });
-    return async (common) => fabricStarter({ ...common, topology, domain, organizations });
+    const chaincodeImage =
+      options.chaincodeImage === undefined
+        ? undefined
+        : await ask("--chaincode-image", options.chaincodeImage, {
+            text: "Image of the sample chaincode",
+            read: (response) =>
+              checked(imageReference, response, "REGISTRY/NAME:TAG or REGISTRY/NAME@DIGEST"),
+          });
+    return async (common) => fabricStarter({ ...common, topology, domain, organizations, chaincodeImage });
   },
 };

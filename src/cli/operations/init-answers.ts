@@ -1,6 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { renderFindings } from "../../config/findings.js";
+import { mirror } from "../../config/images-schema.js";
 import { readStackFile } from "../../config/load.js";
 import { readServers } from "../../config/servers.js";
 import {
@@ -23,6 +24,8 @@ export interface InitOptions {
   readonly data?: string;
   readonly servers?: string;
   readonly user?: string;
+  readonly mirror?: string;
+  readonly mirrorCa?: string;
   readonly out?: string;
   readonly scan?: true;
   readonly github?: true;
@@ -87,9 +90,20 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
     read: (response) => readStarterServers(response, out),
   });
   const { user = "root" } = options;
-  const common = { tier, data, servers, ...(user === "root" ? {} : { user }) };
+  const common = { tier, data, servers, ...(user === "root" ? {} : { user }), ...readMirror(options, out) };
   const starter = await place(common).catch((error: unknown) => rethrow(error, ""));
   return { out, answers: { ...common, starter } };
+}
+
+/** Reads `--mirror` and `--mirror-ca`. @throws UsageError */
+function readMirror({ mirror: address, mirrorCa }: InitOptions, out: string): Pick<CommonAnswers, "mirror"> {
+  if (address === undefined && mirrorCa === undefined) return {};
+  if (address === undefined) throw new UsageError("--mirror-ca requires --mirror");
+  if (!mirror.safeParse(address).success)
+    throw new UsageError("--mirror: write the registry as HOST[:PORT][/PATH], without https:// or a login");
+  if (mirrorCa === undefined) return { mirror: { address } };
+  if (!existsSync(mirrorCa)) throw new UsageError(`--mirror-ca: ${mirrorCa}: no such file`);
+  return { mirror: { address, caFile: relative(readStackFile(out).directory, resolve(mirrorCa)) } };
 }
 
 /** Opens a prompt on the terminal that writes to stderr. The caller must close it. */

@@ -125,9 +125,11 @@ const call = z.strictObject({
 /** A chaincode that runs as a service next to each peer of the channel's organisations. */
 export const chaincode = z.strictObject({
   image: z
-    .union([name, imageReference], { error: "a name in `images`, or registry/name@sha256:digest" })
+    .union([name, imageReference], {
+      error: "a name in `images`, or registry/name:tag, or registry/name@sha256:digest",
+    })
     .meta({
-      description: "Name of an image in `images`, or an image reference pinned by digest.",
+      description: "Name of an image in `images`, or an image reference with a tag or digest.",
       examples: ["mycc"],
     }),
   version: z
@@ -212,8 +214,16 @@ export const channel = z.strictObject({
 /** A Fabric network. */
 export const fabric = z.strictObject({
   version: z
-    .enum(["1.4", "2.2", "2.4", "2.5", "3.0", "3.1"])
-    .meta({ description: "Fabric minor version. 2.4, 2.5 and 3.1 are supported." }),
+    .string()
+    .regex(
+      /^(1\.4|2\.[245]|3\.[01])(\.(0|[1-9]\d*))?$/,
+      '"2.4", "2.5", "3.1", or a patch version such as "2.5.12"',
+    )
+    .meta({
+      description:
+        "Fabric version: 2.4, 2.5 or 3.1, or a patch version such as 2.5.12. It selects the published images. A minor version selects a fixed patch version.",
+      examples: ["2.5"],
+    }),
   ordering,
   organizations: z.record(name, organization).meta({ description: "Peer organisations by name." }),
   certificates: certificates.prefault({}).meta({

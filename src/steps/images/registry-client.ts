@@ -107,9 +107,15 @@ export class RegistryClient {
   }
 
   /** Stores a manifest under a tag. @throws RegistryError when the registry computes another digest. */
-  async putManifest(repository: string, tag: string, manifest: string, digest: string): Promise<void> {
+  async putManifest(
+    repository: string,
+    tag: string,
+    manifest: string,
+    digest: string,
+    type: string = mediaTypes.manifest,
+  ): Promise<void> {
     const bytes = Buffer.from(manifest);
-    const body = { size: bytes.length, type: mediaTypes.manifest, content: Readable.from([bytes]) };
+    const body = { size: bytes.length, type, content: Readable.from([bytes]) };
     const { headers } = await this.#send("PUT", `/v2/${repository}/manifests/${tag}`, [201], { body });
     const stored = headers["docker-content-digest"];
     if (stored !== digest)

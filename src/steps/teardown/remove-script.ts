@@ -8,6 +8,13 @@ export interface RemoveArgs {
   readonly dataRoot?: string;
   /** The stack's registry as written in image references, `host:port`. */
   readonly registry?: string;
+  /** The mirror whose CA the stack installs, `host[:port]`. */
+  readonly mirror?: string | undefined;
+}
+
+/** Returns the path of the mirror's CA on a server. It is named after the stack, because others may use the mirror too. */
+export function mirrorCaPath(stack: string, mirror: string, root: string): string {
+  return `${root}/etc/docker/certs.d/${mirror}/consortium-${stack}.crt`;
 }
 
 /**
@@ -37,6 +44,12 @@ export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): st
     "fi",
     `rm -rf ${quote(`${consortium}/${args.stack}`)}`,
     `rmdir ${quote(consortium)} 2>/dev/null || true`,
+    ...(args.mirror === undefined
+      ? []
+      : [
+          `rm -f ${quote(mirrorCaPath(args.stack, args.mirror, root))}`,
+          `rmdir ${quote(`${certificates}/${args.mirror}`)} ${quote(certificates)} 2>/dev/null || true`,
+        ]),
     ...(args.registry === undefined
       ? []
       : [

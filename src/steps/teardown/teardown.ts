@@ -15,6 +15,8 @@ export interface TeardownSpec {
   readonly servers: readonly Host[];
   /** The stack's own registry, `host:port`. */
   readonly registry?: string;
+  /** The mirror whose CA the stack installed, `host[:port]`. */
+  readonly mirror?: string;
 }
 
 /**

@@ -19,6 +19,7 @@ import { fabricRoles } from "./roles.js";
 import { fabricRules } from "./rules/index.js";
 import { fabricStatus } from "./status/status.js";
 import { fabricText } from "./text.js";
+import { publishedImage } from "./versions.js";
 
 /** Peer log messages about CouchDB failures (Fabric 2.4 to 3.1), with explanations. */
 const couchdbReasons: readonly KnownReason[] = [
@@ -93,15 +94,15 @@ function imagesOf(fabric: FabricSettings): RequiredImage[] {
     { name: "couchdb", used: peers.some(({ stateDatabase }) => stateDatabase === "couchdb") },
   ];
   return [
-    ...roles.filter(({ used }) => used).map(({ name }) => referenced(name)),
+    ...roles
+      .filter(({ used }) => used)
+      .map(({ name }) => referenced(name, publishedImage(name, fabric.version))),
     ...Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
-      Object.entries(chaincodes)
-        .filter(([, { image }]) => !image.includes("@sha256:"))
-        .map(([chaincode, { image }]) => ({
-          name: image,
-          byContent: true as const,
-          path: ["fabric", "channels", channel, "chaincodes", chaincode, "image"],
-        })),
+      Object.entries(chaincodes).map(([chaincode, { image }]) => ({
+        name: image,
+        byContent: true as const,
+        path: ["fabric", "channels", channel, "chaincodes", chaincode, "image"],
+      })),
     ),
   ];
 }

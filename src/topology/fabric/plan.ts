@@ -17,6 +17,7 @@ import { type PeerMember, placePeers, planPeer } from "./peer.js";
 import { withLocalCrls } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
 import type { PeerOnServer, PlannedChannel, PlannedOrganization } from "./types.js";
+import { minorVersion } from "./versions.js";
 
 /** Plans every organisation, starting with the orderer-only one, if any. */
 function planOrganizations(
@@ -88,7 +89,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     ...(consensus.orderersDialEachOther ? { dials: dialsOfOrderers(orderers, peers) } : {}),
     own: {
       fabric: {
-        version: fabric.version,
+        version: minorVersion(fabric.version),
         ordering: {
           organizations: all.filter((organization) => organization.orderers.length > 0),
           batch: { timeoutMs, maxMessageCount, absoluteMaxBytes, preferredMaxBytes },

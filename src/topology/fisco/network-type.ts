@@ -13,7 +13,7 @@ import { standingText } from "./membership.js";
 import { duplicateNodes, placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
 import { sealerRules } from "./quorum/sealer.js";
-import { isAir } from "./release.js";
+import { isAir, publishedImage } from "./release.js";
 import { fiscoRoles, nodeKind } from "./roles.js";
 import { fiscoStackRules } from "./rules/index.js";
 import { fiscoStatus } from "./status/status.js";
@@ -43,7 +43,7 @@ export const fiscoNetworkType: NetworkType = {
         ]
       : [],
   images: ({ fisco }) => [
-    ...(fisco ? [referenced(nodeKind(fisco).image)] : []),
+    ...(fisco ? [referenced(nodeKind(fisco).image, publishedImage(fisco))] : []),
     ...(fisco?.console && !isAir(fisco) ? [referenced("fisco-console")] : []),
   ],
   onKnownServers({ servers, fisco }) {

@@ -1,7 +1,6 @@
 /** The chain of a starter stack, as written by `init`. */
 import { AnswerError, type CommonAnswers, numbered, serversBySize } from "../starter/answers.js";
-import { referenceLines, type Starter, word } from "../starter/text.js";
-import { nodeKind } from "./roles.js";
+import { imageLines, type Starter, word } from "../starter/text.js";
 
 /** The inputs of a starter stack with a chain. */
 export interface ChainAnswers extends CommonAnswers {
@@ -30,7 +29,7 @@ export function fiscoStarter(answers: ChainAnswers): Starter {
     title: `A FISCO BCOS ${version} chain with ${summary} for ${agencies.join(", ")}.`,
     servers,
     ...(zones ? { zones } : {}),
-    lines: [...referenceLines({ [nodeKind(answers).image]: `fiscoorg/fiscobcos:v${version}` }), "", ...lines],
+    lines: [...imageLines(answers), "", ...lines],
   };
 }
 

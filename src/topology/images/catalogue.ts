@@ -16,7 +16,7 @@ interface Delivered {
   readonly architecture?: string;
 }
 
-/** An image from the user's registry. It needs no delivery. */
+/** An image from a registry that the stack does not deploy. It needs no delivery. */
 export interface ReferencedImage extends Delivered {
   readonly kind: "reference";
 }
@@ -68,9 +68,16 @@ export interface Catalogue {
 /** Archive checks run by `pulumi preview` and `up`. `validate` does not read archives. */
 export const imageRules = [
   {
+    id: "image-lock",
+    severity: "error",
+    holds:
+      "the lock file must be valid; outside the trial tier, it must pin every image that is pulled by tag",
+    source: "project rule: a tag can be moved to an image that nobody has reviewed",
+  },
+  {
     id: "image-missing",
     severity: "error",
-    holds: "every image that is not pulled from your own registry must have an archive, NAME.tar",
+    holds: "every image that is not pulled from a registry must have an archive, NAME.tar",
     source: "project rule",
   },
   {

@@ -4,9 +4,9 @@ import { imageText } from "../plan-text/server-file.js";
 import type { PodImage } from "./containers.js";
 import type { PodImages } from "./workloads.js";
 
-/** Allows pulls only for references by digest. Other images must be on the node, so no registry can replace them. */
-function podImage(image: string): PodImage {
-  return { image, imagePullPolicy: image.includes("@sha256:") ? "IfNotPresent" : "Never" };
+/** Allows pulls only for references. An archived image must be on the node, so that no registry can replace it. */
+function podImage(image: string, source: "registry" | "archive"): PodImage {
+  return { image, imagePullPolicy: source === "registry" ? "IfNotPresent" : "Never" };
 }
 
 /** Returns the pod images. An archived image is referenced by its ID. */
@@ -16,12 +16,21 @@ export function resolvedImages(images: readonly ResolvedImage[], login: object |
     of({ image }) {
       const found = images.find(({ name }) => name === image);
       if (!found) throw new Error(`no image ${image}`);
-      return podImage(found.kind === "reference" ? found.reference : found.id);
+      return found.kind === "reference"
+        ? podImage(found.reference, "registry")
+        : podImage(found.id, "archive");
     },
   };
 }
 
 /** Returns the pod images without reading archives. An archived image is identified by its path instead of its ID. */
 export function configuredPodImages(images: ImageSettings): PodImages {
-  return { login: images.credentials !== undefined, of: ({ image }) => podImage(imageText(images, image)) };
+  return {
+    login: images.credentials !== undefined,
+    of: ({ image }) =>
+      podImage(
+        imageText(images, image),
+        image.includes("/") || images.references[image] ? "registry" : "archive",
+      ),
+  };
 }

@@ -16,24 +16,15 @@ test.each([
   { change: { images: { references: { ...references, mycc: reference("mycc") } } }, paths: [] },
   { change: { images: { references }, [image]: reference("mycc") }, paths: [] },
   { change: { images: { references } }, paths: [image] },
-  {
-    change: { images: undefined },
-    paths: [...all.map((name) => `images.references.${name}`), image],
-  },
-  {
-    change: {
-      images: { references: { ...references, mycc: reference("mycc") } },
-      "fabric.organizations.Org5.stateDatabase": "couchdb",
-    },
-    paths: ["images.references.couchdb"],
-  },
+  { change: { images: undefined }, paths: [image] },
+  { change: { images: undefined, [image]: "registry.bank.internal/mycc:1.0" }, paths: [] },
 ])("every needed image has a source: %j", ({ change, paths }) => {
   expect(pathsOf(imageSource, settingsWith(change) as FabricStack)).toEqual(paths);
 });
 
 test.each([
-  { images: {}, console: true, paths: ["fisco-bcos", "fisco-console"] },
-  { images: {}, console: false, paths: ["fisco-bcos"] },
+  { images: {}, console: true, paths: ["fisco-console"] },
+  { images: {}, console: false, paths: [] },
   { images: { archives: "images" }, console: true, paths: [] },
   {
     images: { references: { "fisco-bcos": reference("fisco-bcos") } },

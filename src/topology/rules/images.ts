@@ -1,27 +1,146 @@
 import { parseCpuType } from "../../config/cpu-type.js";
+import type { Finding } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
+import { imageName } from "../images/reference.js";
+import { pulledSources, pullReference, requiredImages } from "../images/sources.js";
+import type { Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
-import { type RequiredImage, type Rule, referenced } from "./rule.js";
+import { type Rule, runRules } from "./rule.js";
 import { serverReferences } from "./servers.js";
 
 export const imageSource: Rule<LoadedSettings> = {
   id: "image-source",
   severity: "error",
-  holds: "every image must come from an archive or be pinned by digest",
-  source: "project rule: `latest` and other mutable tags can run unreviewed images",
+  holds: "an image that is not published must have a reference or an archive",
+  source: "project rule",
   check(stack, at) {
-    const { images } = stack;
-    if (images.archives !== undefined) return [];
-    return neededBy(stack)
-      .filter(({ name }) => images.references[name] === undefined)
+    if (stack.images.archives !== undefined) return [];
+    const pulled = pulledSources(stack).map(({ name }) => name);
+    const mirror = stack.images.mirror === undefined ? " and images.mirror to docker.io" : "";
+    return requiredImages(stack)
+      .filter(({ name }) => !pulled.includes(name))
       .map(({ name, path }) =>
         at(path, {
-          message: `no image for ${name}`,
+          message: `no image is published for ${name}`,
           found: `neither images.archives nor images.references.${name}`,
-          allowed: "a directory of archives, or a reference by digest",
-          remedy: `add images.references.${name}: REGISTRY/${name}@sha256:…, or images.archives with ${name}.tar in it`,
+          allowed: "a reference, or a directory of archives",
+          remedy: `build the image (docs/guides/images.md) and set images.references.${name} to REGISTRY/${name}:TAG. Without a registry, save it as archives/${name}.tar, and set images.archives to archives${mirror}`,
         }),
       );
+  },
+};
+
+/** Domains that are reserved for documentation (RFC 2606). */
+const exampleHost = /^([^/]*\.)?(example\.(com|net|org)|example|invalid)(:\d+)?(\/|$)/;
+
+/** A repeated pattern, or one of the digests in the example stacks of earlier releases. */
+const exampleDigest =
+  /@sha256:((.{1,16})\2+$|6db33b18a34c1fe9|e62fe32b9339e359|08c102a2e47473de|c75063072e25beed|aa63125eaa43205e)/;
+
+export const imagePlaceholder: Rule<LoadedSettings> = {
+  id: "image-placeholder",
+  severity: "error",
+  holds: "image references and the mirror must not be placeholders",
+  source: "RFC 2606: `example.com` and similar domains are reserved for documentation",
+  check(stack, at) {
+    const { mirror } = stack.images;
+    const references = pulledSources(stack).filter(({ published }) => !published);
+    return [
+      ...(mirror !== undefined && exampleHost.test(mirror)
+        ? [
+            at(["images", "mirror"], {
+              message: "the mirror is a placeholder",
+              found: mirror,
+              allowed: "the address of an existing registry",
+              remedy: "set your mirror's address, or docker.io to pull from Docker Hub",
+            }),
+          ]
+        : []),
+      ...references
+        .filter(({ image }) => exampleHost.test(image) || exampleDigest.test(image))
+        .map(({ name, path, image }) =>
+          at(path, {
+            message: `the ${exampleHost.test(image) ? "registry" : "digest"} is a placeholder`,
+            found: image,
+            allowed: "an existing image",
+            remedy: requiredImages(stack).some((one) => one.name === name && one.published)
+              ? "remove the entry to use the published image, or write your own image as REGISTRY/NAME:TAG"
+              : "write your own image as REGISTRY/NAME:TAG; ./consortium images pin looks up its digest",
+          }),
+        ),
+    ];
+  },
+};
+
+/** Only a warning here, so that a stack can be planned and inspected before its registry is reachable. */
+export const imageUnpinned: Rule<LoadedSettings> = {
+  id: "image-unpinned",
+  severity: "warning",
+  holds:
+    "every image that is pulled by tag should have an entry in the lock file; outside the trial tier, `pulumi up` requires it",
+  source: "project rule: a tag can be moved to an image that nobody has reviewed",
+  check(stack, at) {
+    const unpinned = pulledSources(stack).filter(
+      ({ image, locked }) => !locked && !image.includes("@") && !exampleHost.test(image),
+    );
+    if (unpinned.length === 0) return [];
+    const { file = "the lock file", images } = stack.imageLock ?? {};
+    const stale = unpinned.some(({ name }) => images?.has(name));
+    const effect =
+      stack.tier === "trial" ? "so servers pull whatever their tags name" : "so pulumi up refuses the stack";
+    return at(["images"], {
+      message: `${stale ? `images have changed since they were pinned in ${file}` : "images are not pinned by digest"}, ${effect}`,
+      found: unpinned.map((source) => pullReference(source, stack.images.mirror)).join(", "),
+      allowed: `an entry for each image in ${file}`,
+      remedy: `run ./consortium images pin, and commit ${file}`,
+    });
+  },
+};
+
+/** Returns the errors that prevent a deployment with unpinned images. `accept` does not suppress them. */
+export function lockFindings(stack: LoadedSettings): Finding[] {
+  return stack.tier === "trial"
+    ? []
+    : runRules([{ ...imageUnpinned, id: "image-lock", severity: "error" }], stack);
+}
+
+export const mirrorCa: Rule<LoadedSettings> = {
+  id: "mirror-ca",
+  severity: "error",
+  holds: "`images.mirrorCaFile` requires `images.mirror`, and must contain PEM certificates",
+  source: "project rule",
+  check({ images }, at) {
+    if (images.mirrorCaFile === undefined || images.mirror !== undefined) return [];
+    return at(["images", "mirrorCaFile"], {
+      message: "a CA is set without a mirror",
+      found: images.mirrorCaFile,
+      allowed: "mirrorCaFile together with mirror",
+      remedy: "set images.mirror, or remove images.mirrorCaFile",
+    });
+  },
+};
+
+export const imagePlatform: Rule<{ readonly settings: LoadedSettings; readonly plan: Plan }> = {
+  id: "image-platform",
+  severity: "error",
+  holds: "a published or locked image must support the architecture of each server that runs it",
+  source: "the lock file, and the release workflows of the published images",
+  check({ settings, plan }, at) {
+    return pulledSources(settings).flatMap(({ name, path, image, architectures }) => {
+      const unsupported = plan.servers.filter(
+        (server) =>
+          architectures?.includes(server.arch) === false &&
+          plan.services.some((service) => service.image === name && service.server === server.name),
+      );
+      const [first] = unsupported;
+      if (!first) return [];
+      return at(path, {
+        message: `${imageName(image)?.path} has no ${first.arch} image for ${unsupported.map((one) => one.name).join(", ")}`,
+        found: `${image} for ${architectures?.join(", ")}`,
+        allowed: `an image for ${first.arch}`,
+        remedy: `build an image for ${first.arch} (docs/guides/images.md) and set it here, or use servers of another architecture`,
+      });
+    });
   },
 };
 
@@ -53,7 +172,8 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
   source: "project rule",
   check(stack, at) {
     const { images, servers } = stack;
-    if (images.archives === undefined) return [];
+    // With a mirror, only some images are archived. The rule `image-architecture` checks each of them.
+    if (images.archives === undefined || images.mirror !== undefined) return [];
     // Vendor services have their own archives.
     const names = hasOwnArchives(stack)
       ? serverReferences(stack).map(({ server }) => server)
@@ -74,12 +194,4 @@ export const archiveArchitecture: Rule<LoadedSettings> = {
 
 function hasOwnArchives(stack: LoadedSettings): boolean {
   return networkTypes.some((kind) => kind.hasOwnArchives?.(stack));
-}
-
-/** Returns the required images, excluding those of vendor services, which are listed with the package. */
-function neededBy(stack: LoadedSettings): RequiredImage[] {
-  return [
-    ...(stack.images.registry ? [referenced("registry")] : []),
-    ...networkTypes.flatMap((kind) => kind.images(stack)),
-  ];
 }

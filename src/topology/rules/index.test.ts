@@ -34,6 +34,7 @@ test("exactly these warnings can be accepted", () => {
     "fisco-permission-control",
     "fisco-single-server",
     "fisco-surplus",
+    "image-unpinned",
     "kafka-heap",
     "kafka-plaintext",
     "orderer-single",

@@ -11,7 +11,15 @@ import { acceptRule, acceptUnused } from "./accept.js";
 import { addressFamily, addressTwice, addressUsable, bridgeSubnet, hostEntries } from "./addresses.js";
 import { clusterRules } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
-import { archiveArchitecture, imageSource, registryUnused } from "./images.js";
+import {
+  archiveArchitecture,
+  imagePlaceholder,
+  imagePlatform,
+  imageSource,
+  imageUnpinned,
+  mirrorCa,
+  registryUnused,
+} from "./images.js";
 import { nameTwice, networkMissing, serviceTwice } from "./names.js";
 import { overrideRules } from "./overrides.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
@@ -32,6 +40,9 @@ const placementRules: readonly Rule<LoadedSettings>[] = [
   unknownServer,
   nameTwice,
   imageSource,
+  imagePlaceholder,
+  imageUnpinned,
+  mirrorCa,
   registryUnused,
   archiveArchitecture,
   ...clusterRules,
@@ -54,6 +65,7 @@ const describedRules: readonly RuleDescription[] = [
   ...plannerRules,
   ...schemaRules,
   ...imageRules,
+  imagePlatform,
   acceptUnused,
 ];
 const accepting = acceptRule(describedRules);
@@ -62,11 +74,11 @@ const needServers = new Set(describedRules.filter(({ needsServers }) => needsSer
 /** All rules. */
 export const ruleGroups: readonly RuleGroup[] = [
   { title: "Servers and stack", rules: [...stackRules, accepting, acceptUnused] },
-  { title: "Placement and images", rules: placementRules },
+  { title: "Placement and images", rules: [...placementRules, imagePlatform] },
   ...networkRuleGroups,
   { title: "Resources and environment", rules: overrideRules },
   { title: "Generated plan", rules: [...planRules, ...plannerRules] },
-  { title: "Image archives, checked by pulumi preview and up", rules: imageRules },
+  { title: "Images, checked by pulumi preview and up", rules: imageRules },
   { title: "Changes to a deployed stack, checked by pulumi preview and up", rules: [identityRule] },
   { title: "File and schema", rules: schemaRules },
 ];
@@ -98,7 +110,11 @@ export function checkPlan(plan: Plan, settings: LoadedSettings, assumed: readonl
         ...runRules(placementOf(plan).usesHostNetwork ? plannerRules : [dataVolume], plan),
         ...networkTypes.flatMap(({ rules }) => rules.plan?.(plan) ?? []),
       ];
-  return finish([...findings, ...guarded], settings, assumed);
+  return finish(
+    [...findings, ...guarded, ...runRules([imagePlatform], { settings, plan })],
+    settings,
+    assumed,
+  );
 }
 
 function finish(findings: readonly Finding[], settings: LoadedSettings, assumed: readonly Path[]): Finding[] {

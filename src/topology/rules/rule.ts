@@ -32,11 +32,23 @@ export function named(base: Path, map: Readonly<Record<string, unknown>>): Named
 export interface RequiredImage extends Named {
   /** Each build of the image is a separate service, so planning needs its image ID. */
   readonly byContent?: true;
+  /** The default image. Without it, the stack file must name a source. */
+  readonly published?: PublishedImage | undefined;
+}
+
+/** An image that its project publishes on Docker Hub. */
+export interface PublishedImage {
+  /** Repository and tag, e.g. `library/registry:3.0.0`. */
+  readonly image: string;
+  /** The version in the stack file that selects the tag, if there is one. */
+  readonly version?: string;
+  /** Set if the image is not published for both amd64 and arm64. */
+  readonly architectures?: readonly string[];
 }
 
 /** Returns the requirement for a catalogue image. */
-export function referenced(name: string): RequiredImage {
-  return { name, path: ["images", "references", name] };
+export function referenced(name: string, published?: PublishedImage): RequiredImage {
+  return { name, path: ["images", "references", name], published };
 }
 
 /** Creates a finding of the current rule, at a path relative to the rule's subject. */

@@ -25,7 +25,7 @@ export interface Starter {
   readonly hardware?: Readonly<Record<string, Hardware>>;
   /** The settings that follow the servers, as YAML indented for `config:`. */
   readonly lines: readonly string[];
-  /** What the user must add to the file, other than host keys and image digests. */
+  /** What the user must add to the file, other than host keys. */
   readonly todo?: readonly string[];
 }
 
@@ -123,21 +123,19 @@ function plannedHardware({ tier, data }: CommonAnswers, starter: Starter): Recor
   );
 }
 
-/**
- * Renders `consortium:images` with the references commented out, because only the user knows their digests.
- * @param images repository and tag by image name
- * @param registry the server of the stack's registry, if it has one
- */
-export function referenceLines(images: Readonly<Record<string, string>>, registry?: string): string[] {
+/** Renders `consortium:images`. @param settings further keys, as YAML without indentation */
+export function imageLines({ mirror }: CommonAnswers, settings: readonly string[] = []): string[] {
+  const lines = [
+    ...(mirror ? [`mirror: ${JSON.stringify(mirror.address)}`] : []),
+    ...(mirror?.caFile === undefined ? [] : [`mirrorCaFile: ${JSON.stringify(mirror.caFile)}`]),
+    ...settings,
+  ];
   return [
-    "  # Uncomment these lines and complete each reference with your registry and the image's digest.",
-    ...(registry === undefined
-      ? ["  # consortium:images:"]
-      : ["  consortium:images:", `    registry: { server: ${word(registry)} }`]),
-    "  #   references:",
-    ...Object.entries(images).map(
-      ([name, image]) => `  #     ${name}: registry.example.com/${image}@sha256:…`,
-    ),
+    `  # Servers pull the published images from ${mirror ? "the mirror" : "Docker Hub"}. To pin them by digest, run: ./consortium images pin`,
+    "  # Mirrors, credentials and air-gapped sites: docs/guides/images.md.",
+    ...(lines.length === 0
+      ? ["  # consortium:images: { mirror: HOST/PATH }"]
+      : ["  consortium:images:", ...lines.map((line) => `    ${line}`)]),
   ];
 }
 

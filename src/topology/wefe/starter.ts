@@ -3,17 +3,11 @@ import { commonTier } from "../../config/enums.js";
 import { wefeHardware } from "../../config/wefe/tiers.js";
 import { starterChain } from "../fisco/starter.js";
 import { AnswerError, type CommonAnswers, numbered, serversBySize } from "../starter/answers.js";
-import { referenceLines, type Starter, word } from "../starter/text.js";
+import { imageLines, type Starter, word } from "../starter/text.js";
 import { unionName } from "./sides.js";
 
 /** The chain that WeFe 3.8 ships with: its version, and its number of nodes on the union's server. */
 const vendorChain = { version: "2.9.1", sealers: 2 };
-
-const images = {
-  "fisco-bcos": `fiscoorg/fiscobcos:v${vendorChain.version}`,
-  "fisco-console": "fiscoorg/console:v2.9.2",
-  registry: "library/registry",
-};
 
 /**
  * Returns a union with its chain, and members. Each member gets its own server, and the chain gets the others.
@@ -54,8 +48,13 @@ export function wefeStarter(answers: CommonAnswers, members: readonly string[]):
       ),
     },
     lines: [
-      "  # The package's images are served by the stack's registry. It cannot run on a member's server.",
-      ...referenceLines(images, union),
+      ...imageLines(answers, [
+        ...(answers.mirror ? [] : ["mirror: docker.io"]),
+        "# Contains fisco-console.tar. The console has no published image, so you must build it.",
+        "archives: archives",
+        "# Serves the package's images. It cannot run on a member's server.",
+        `registry: { server: ${word(union)} }`,
+      ]),
       "  # The package's default passwords are public. After you have changed them, uncomment this line.",
       "  # consortium:accept: [wefe-default-credentials]",
       "",
@@ -79,6 +78,7 @@ export function wefeStarter(answers: CommonAnswers, members: readonly string[]):
     ],
     todo: [
       "Put the vendor's package, its image archives and their checksums in vendor/, or change wefe.package",
+      "Build the console's image and save it as archives/fisco-console.tar: see docs/guides/images.md",
     ],
   };
 }

@@ -27,7 +27,7 @@ config:
     o3: { address: 198.51.100.20, hostKey: *key, cpus: 4, memory: 16GiB, disk: 900GiB }
     p1: { address: 198.51.100.21, hostKey: *key, cpus: 16, memory: 64GiB, disk: 900GiB }
   consortium:images:
-    references: { fabric-peer: "registry.example.com/fabric-peer:latest" } # no digest
+    references: { fabric-peer: "registry.example.com/fabric-peer" } # no tag or digest
     archives: images
   consortium:fabric:
     version: "3.0" # unsupported, and has no Kafka ordering

@@ -42,8 +42,8 @@ test.each(schemas)("$file references the schema $schema, which exists", ({ file,
 });
 
 test.each([
-  { file: "Pulumi.prod.yaml", hosts: undefined, services: 16, warnings: [] },
-  { file: "Pulumi.fisco3-prod.yaml", hosts: undefined, services: 8, warnings: [] },
+  { file: "Pulumi.prod.yaml", hosts: undefined, services: 16, warnings: ["image-unpinned"] },
+  { file: "Pulumi.fisco3-prod.yaml", hosts: undefined, services: 8, warnings: ["image-unpinned"] },
   { file: "Pulumi.dev.yaml", hosts: demo, services: 10, warnings: [] },
   { file: "Pulumi.kafka.yaml", hosts: kafkaDemo, services: 17, warnings: [] },
   { file: "test/snapshots/stacks/lab13.yaml", hosts: thirteen, services: 17, warnings: [] },
@@ -57,11 +57,16 @@ test.each([
 
 /** Validates only the WeFe stack files, without the contents of their packages. */
 test.each([
-  { file: "Pulumi.wefe-prod.yaml", hosts: undefined, nodes: ["node0", "node1", "node2", "node3"] },
-  { file: "Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"] },
-])("$file is valid", ({ file, hosts, nodes }) => {
+  {
+    file: "Pulumi.wefe-prod.yaml",
+    hosts: undefined,
+    nodes: ["node0", "node1", "node2", "node3"],
+    warnings: ["image-unpinned"],
+  },
+  { file: "Pulumi.wefe-demo.yaml", hosts: ["u1", "m1"], nodes: ["node0", "node1"], warnings: [] },
+])("$file is valid", ({ file, hosts, nodes, warnings }) => {
   const { findings, good } = validateExample(file, hosts, { cpus: 16, memory: "64GiB", disk: "500GiB" });
-  expect(findings).toEqual([]);
+  expect(findings.map(({ rule }) => rule)).toEqual(warnings);
   expect(good?.plan.services.filter(({ role }) => role === "fisco-node").map(({ name }) => name)).toEqual(
     nodes,
   );

@@ -9,12 +9,12 @@ import { fileEntry } from "../layer.js";
 export const mycc: LabImage = {
   name: "mycc",
   version: "1.0",
-  inputs: [checkoutPath("dev", "lab", "images", "mycc")],
+  inputs: [checkoutPath("dev", "lab", "images", "mycc"), checkoutPath("images", "mycc")],
   async content(onLine) {
     const program = cachePath("images", "parts", "mycc");
     await mkdir(cachePath("images", "parts"), { recursive: true });
     await run(["go", "build", "-p", "2", "-trimpath", "-ldflags", "-s -w -buildid=", "-o", program, "."], {
-      cwd: checkoutPath("dev", "lab", "images", "mycc"),
+      cwd: checkoutPath("images", "mycc"),
       env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" },
       onLine,
     });

@@ -11,7 +11,9 @@ import { serverIdentity } from "./certificates.js";
 import type { TestRegistry } from "./registry-double.js";
 
 /** The binary of the CNCF Distribution registry, which the development setup builds. */
-const registryBinary = fileURLToPath(new URL("../../../../.cache/tools/bin/registry", import.meta.url));
+export const registryBinary = fileURLToPath(
+  new URL("../../../../.cache/tools/bin/registry", import.meta.url),
+);
 
 /**
  * Runs the registry on loopback with the planned service's configuration and files, relocated to a temporary
@@ -61,7 +63,8 @@ export async function realRegistry(
   };
 }
 
-function freePort(): Promise<number> {
+/** Returns a port that is free on loopback. */
+export function freePort(): Promise<number> {
   return new Promise((resolve) => {
     const probe = createServer().listen(0, "127.0.0.1", () => {
       const { port } = probe.address() as AddressInfo;

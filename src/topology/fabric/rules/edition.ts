@@ -2,6 +2,7 @@ import type { Edition } from "../../../config/enums.js";
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyOrderer } from "../organizations.js";
+import { minorVersion } from "../versions.js";
 import type { FabricStack } from "./stack.js";
 
 /** The limits of each edition. Peers are counted per organisation. */
@@ -52,14 +53,14 @@ export const unsupportedSettings: Rule<FabricSettings> = {
   source: "project rule",
   check({ version, organizations }, at) {
     const findings = [];
-    if (!supportedVersions.includes(version))
+    if (!supportedVersions.includes(minorVersion(version)) || version === "2.4.0")
       findings.push(
         at(["version"], {
           message: `Fabric ${version} is not supported`,
           found: version,
           allowed: "2.4 (from 2.4.1, which has chaincode as a service), 2.5 and 3.1",
           remedy:
-            version === "3.0"
+            minorVersion(version) === "3.0"
               ? 'use "3.1", which replaced 3.0'
               : 'use "2.5", or wait for a release that supports this version',
         }),

@@ -17,7 +17,9 @@ interface Expectation {
 const fabricImageExpectation = (image: string): Expectation => ({
   image,
   repository: image,
-  fits: ([major, minor], fabric) => `${major}.${minor}` === fabric,
+  // A tag or a setting without a patch version matches every patch version.
+  fits: (tag, fabric) =>
+    fabric.split(".").every((part, index) => (tag[index] ?? Number(part)) === Number(part)),
   allowed: (fabric) => `a tag of Fabric ${fabric}, matching fabric.version`,
 });
 
@@ -75,8 +77,8 @@ export const imageVersion: Rule<FabricStack> = {
     const applicable = tls ? [...expectations, kafkaWithTls] : expectations;
     return applicable.flatMap(({ image, repository, fits, allowed }) => {
       const reference = images.references[image];
-      const [, name, tag] = /(?:^|\/)([^/:@]+):([^@]+)@/.exec(reference ?? "") ?? [];
-      const [, ...digits] = /^v?(\d+)\.(\d+)/.exec(tag ?? "") ?? [];
+      const [, name, tag] = /(?:^|\/)([^/:@]+):([^@/]+)(?:@|$)/.exec(reference ?? "") ?? [];
+      const digits = /^v?(\d+(?:\.\d+){1,2})/.exec(tag ?? "")?.[1]?.split(".") ?? [];
       if (name !== repository || digits.length === 0 || fits(digits.map(Number), fabric.version)) return [];
       return at(["images", "references", image], {
         message: "incompatible image version",

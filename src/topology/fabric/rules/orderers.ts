@@ -4,6 +4,7 @@ import type { Rule } from "../../rules/rule.js";
 import { isByzantine, usesBrokers } from "../ordering/traits.js";
 import { everyOrderer } from "../organizations.js";
 import { hasFabric } from "../types.js";
+import { type MinorVersion, minorVersion } from "../versions.js";
 import type { FabricStack } from "./stack.js";
 
 const path = ["fabric", "ordering", "orderers"];
@@ -102,11 +103,10 @@ export const consenterSurplus: Rule<FabricStack> = {
   },
 };
 
-type Version = FabricSettings["version"];
 type Consensus = FabricSettings["ordering"]["type"];
 
 /** Supported consensus types by Fabric version (release notes and docs; Kafka is deprecated since 2.0). */
-const runs: Readonly<Record<Version, readonly Consensus[]>> = {
+const runs: Readonly<Record<MinorVersion, readonly Consensus[]>> = {
   "1.4": ["kafka", "etcdraft"],
   "2.2": ["kafka", "etcdraft"],
   "2.4": ["kafka", "etcdraft"],
@@ -122,12 +122,12 @@ export const consensusVersion: Rule<FabricSettings> = {
   holds: "the Fabric version must support the consensus type: Kafka up to 2.5, BFT from 3.0",
   source: "Fabric release notes 2.0 and 3.0",
   check({ version, ordering }, at) {
-    if (runs[version].includes(ordering.type)) return [];
+    if (runs[minorVersion(version)].includes(ordering.type)) return [];
     const versions = Object.entries(runs).filter(([, types]) => types.includes(ordering.type));
     return at(["ordering", "type"], {
       message: `Fabric ${version} has no ${ordering.type} ordering`,
       found: `${ordering.type} with version ${version}`,
-      allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[version].join(", ")}`,
+      allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[minorVersion(version)].join(", ")}`,
       remedy: usesBrokers(ordering)
         ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
         : `use a Fabric version that supports ${ordering.type} ordering`,

@@ -18,6 +18,8 @@ export interface Answers extends CommonAnswers {
   /** Domain of the orderers. */
   readonly domain: string;
   readonly organizations: readonly StarterOrganization[];
+  /** Reference of the sample chaincode's image. Without it, the channel has no chaincode. */
+  readonly chaincodeImage?: string | undefined;
 }
 
 const maxPeers = 20;

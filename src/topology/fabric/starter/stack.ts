@@ -1,3 +1,4 @@
+import { patchVersion } from "../versions.js";
 import type { Answers } from "./answers.js";
 import type { StarterPlacement } from "./placement.js";
 
@@ -14,7 +15,7 @@ export function starterFabric({ topology, domain, organizations }: Answers, plac
     batch: { maxMessageCount: 500, preferredMaxBytes: topology === "raft" ? "2MiB" : "1MiB" },
   };
   return {
-    version: "2.5",
+    version: patchVersion("2.5"),
     ordering:
       topology === "raft"
         ? { type: "etcdraft" as const, ...service }
@@ -39,7 +40,6 @@ export function starterFabric({ topology, domain, organizations }: Answers, plac
         organizations: organizations.map(({ name }) => name),
         chaincodes: {
           mycc: {
-            image: "mycc",
             version: "1.0",
             sequence: 1,
             policy: `OR(${organizations.map(({ name }) => `'${name}MSP.peer'`).join(",")})`,

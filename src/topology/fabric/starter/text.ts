@@ -1,4 +1,4 @@
-import { type Starter, word } from "../../starter/text.js";
+import { imageLines, type Starter, word } from "../../starter/text.js";
 import type { Answers } from "./answers.js";
 import { placeStarter, type StarterPlacement } from "./placement.js";
 import { starterFabric } from "./stack.js";
@@ -6,17 +6,16 @@ import { starterFabric } from "./stack.js";
 /** Returns the starter stack of a Fabric network. @throws AnswerError if there are more servers than services */
 export function fabricStarter(answers: Answers): Starter {
   const placement = placeStarter(answers);
-  const lines = [
-    "  # Image archives, built by `npm run setup -- --only images` and served by the stack's registry on one of the",
-    "  # servers. To use your own registry, reference the images by digest instead:",
-    "  #   references: { fabric-peer: registry.example.com/fabric-peer@sha256:… }",
-    "  consortium:images:",
-    "    archives: .cache/images",
-    `    registry: { server: ${placement.orderers[0]} }`,
-    "",
-    ...fabricLines(answers, placement),
-  ];
-  return { title: titleOf(answers, placement), servers: placement.servers, lines };
+  const lines = [...imageLines(answers), "", ...fabricLines(answers, placement)];
+  return {
+    title: titleOf(answers, placement),
+    servers: placement.servers,
+    lines,
+    todo:
+      answers.chaincodeImage === undefined
+        ? ["The channel has no chaincode yet. To add one, build its image: see docs/guides/images.md"]
+        : [],
+  };
 }
 
 function titleOf({ topology, organizations }: Answers, { zookeeper, kafka, orderers }: StarterPlacement) {
@@ -31,6 +30,18 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
   const { name, mspId, domain } = ordering.organization;
   const { mychannel } = channels;
   const { mycc } = mychannel.chaincodes;
+  const chaincodeLines = [
+    "chaincodes:",
+    "  mycc:",
+    `    image: ${answers.chaincodeImage ?? "REGISTRY/mycc:1.0"}`,
+    `    version: "${mycc.version}"`,
+    `    sequence: ${mycc.sequence}`,
+    `    policy: ${mycc.policy}`,
+    "    # Called once, after the first commit.",
+    `    init: { function: ${mycc.init.function}, args: ${list(mycc.init.args)} }`,
+    "    # A read-only call that must return the same result on all organisations' peers after every pulumi up.",
+    `    check: { function: ${mycc.check.function}, args: ${list(mycc.check.args)} }`,
+  ];
   return [
     "  consortium:fabric:",
     `    version: "${version}"`,
@@ -54,17 +65,8 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
     "    channels:",
     "      mychannel:",
     `        organizations: [${mychannel.organizations.map(word).join(", ")}]`,
-    "        chaincodes:",
-    "          # The standard two-account example; replace it with your chaincode.",
-    "          mycc:",
-    `            image: ${mycc.image}`,
-    `            version: "${mycc.version}"`,
-    `            sequence: ${mycc.sequence}`,
-    `            policy: ${mycc.policy}`,
-    "            # Called once, after the first commit.",
-    `            init: { function: ${mycc.init.function}, args: ${list(mycc.init.args)} }`,
-    "            # A read-only call that must return the same result on all organisations' peers after every pulumi up.",
-    `            check: { function: ${mycc.check.function}, args: ${list(mycc.check.args)} }`,
+    "        # The standard two-account example; replace it with your chaincode. To build its image, see docs/guides/images.md.",
+    ...chaincodeLines.map((line) => `        ${answers.chaincodeImage === undefined ? "# " : ""}${line}`),
   ];
 }
 

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { loadStack } from "../../../config/load.js";
 import { checkStack } from "../../check.js";
+import { digestOf } from "../../images/manifest.js";
 import { serversOf } from "../testing/chain.js";
 
-const image = (version: string) => `registry.example.com/fiscobcos:v${version}@sha256:${"0".repeat(64)}`;
+const image = (version: string) => `registry.bank.internal/fiscobcos:v${version}@${digestOf(version)}`;
 const observer = (server: string) => ({ server, role: "observer" });
 const heavy = (server: string, weight: number) => ({ server, weight });
 

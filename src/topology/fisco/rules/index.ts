@@ -182,7 +182,7 @@ export const imageVersion: Rule<FiscoStack> = {
   source: "FISCO-BCOS libinitializer/GlobalConfigureInitializer.cpp: InvalidSupportedVersion",
   check({ fisco, images }, at) {
     const { image } = nodeKind(fisco);
-    const [, tag] = /:v?(\d+\.\d+\.\d+)[^/:@]*@/.exec(images.references[image] ?? "") ?? [];
+    const [, tag] = /:v?(\d+\.\d+\.\d+)[^/:@]*(?:@|$)/.exec(images.references[image] ?? "") ?? [];
     if (tag === undefined || tag === fisco.version) return [];
     return [
       at(["images", "references", image], {

@@ -1,0 +1,217 @@
+import { once } from "node:events";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { createServer, get, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { parse, stringify } from "yaml";
+import { readArchive } from "../../artifacts/images/archive.js";
+import { writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
+import { type Mirror, startMirror } from "../../steps/images/testing/mirror.js";
+import { createProgram } from "../program.js";
+
+const login = { username: "reader", password: "canary-password" };
+const archives = mkdtempSync(join(tmpdir(), "published-"));
+let folder = "";
+let secure: Mirror;
+let plain: Mirror;
+let digest = "";
+
+/** Publishes an image for each architecture. Returns the digest of their index. */
+async function publish(mirror: Mirror, tag: string, note = tag) {
+  const files = [];
+  for (const architecture of ["amd64", "arm64"]) {
+    const file = join(archives, `${note}-${architecture}.tar`);
+    await writeLegacyArchive(file, { layers: [Buffer.alloc(70_000, note)], note, architecture });
+    files.push(file);
+  }
+  return mirror.publish(`hub/fiscoorg/fiscobcos:${tag}`, ...files);
+}
+
+beforeAll(async () => {
+  [secure, plain] = await Promise.all([
+    startMirror("127.0.0.1", { login }),
+    startMirror("127.0.0.1", { protocol: "http" }),
+  ]);
+  digest = await publish(secure, "v3.7.3");
+  await publish(plain, "v3.7.3");
+});
+afterAll(async () => {
+  await Promise.all([secure.close(), plain.close()]);
+  rmSync(archives, { recursive: true });
+});
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "images-"));
+  writeFileSync(join(folder, "Pulumi.yaml"), "name: test\n");
+  vi.stubEnv("DOCKER_CONFIG", folder);
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
+
+const lockFile = () => join(folder, "Pulumi.site.images.lock");
+const locked = () => parse(readFileSync(lockFile(), "utf8")).images;
+const fromSecure = () => ({ mirror: `${secure.address}/hub`, mirrorCaFile: secure.caFile });
+const fromPlain = () => ({ mirror: `${plain.address}/hub` });
+
+/** Runs the CLI on a stack file whose only server has no host key yet. */
+async function run(line: string, images: object, version = "3.7.3"): Promise<string> {
+  const file = join(folder, "Pulumi.site.yaml");
+  const config = {
+    "consortium:servers": { s1: { address: "10.0.0.1", cpus: 8, memory: "32GiB", disk: "1TiB" } },
+    "consortium:images": images,
+    "consortium:fisco": { version, agencies: { bank: { nodes: { node0: "s1" } } } },
+  };
+  writeFileSync(file, stringify({ config }));
+  let output = "";
+  const spy = vi.spyOn(process.stdout, "write").mockImplementation((text) => {
+    output += text;
+    return true;
+  });
+  const words = ["images", ...line.replace("$OUT", join(folder, "out")).split(" "), "--file", file];
+  await createProgram(() => {})
+    .parseAsync(words, { from: "user" })
+    .finally(() => spy.mockRestore());
+  return output;
+}
+
+/** Serves HTTP on loopback until the test ends. Returns `address:port`. */
+async function serve(listener: RequestListener): Promise<string> {
+  const server = createServer(listener).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  onTestFinished(() => void server.close());
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+test("pin writes the digest of the index, through a mirror with a private CA and a login", async () => {
+  const images = { ...fromSecure(), credentials: { address: secure.address, ...login } };
+  await run("pin --dry-run", images);
+  expect(existsSync(lockFile())).toBe(false);
+  expect(await run("pin", images)).toContain("Wrote Pulumi.site.images.lock");
+  expect(locked()).toEqual({
+    "fisco-bcos-air": {
+      requested: "3.7.3",
+      image: "docker.io/fiscoorg/fiscobcos:v3.7.3",
+      digest,
+      architectures: ["amd64", "arm64"],
+    },
+  });
+});
+
+test.each(["auths", "credential helper"])("pin uses the login that docker login stored: %s", async (kind) => {
+  const auth = Buffer.from(`${login.username}:${login.password}`).toString("base64");
+  const config =
+    kind === "auths" ? { auths: { [`https://${secure.address}`]: { auth } } } : { credsStore: "test" };
+  writeFileSync(join(folder, "config.json"), JSON.stringify(config));
+  const answer = JSON.stringify({ Username: login.username, Secret: login.password });
+  writeFileSync(
+    join(folder, "docker-credential-test"),
+    `#!/bin/sh\n[ "$(cat)" = ${secure.address} ] && echo '${answer}'\n`,
+    { mode: 0o755 },
+  );
+  vi.stubEnv("PATH", `${folder}:${process.env.PATH}`);
+  await run("pin", fromSecure());
+  expect(locked()["fisco-bcos-air"].digest).toBe(digest);
+});
+
+test("a tag that has moved changes the lock file only with --update", async () => {
+  const first = await publish(plain, "v3.2.7", "first");
+  await run("pin", fromPlain(), "3.2.7");
+  const second = await publish(plain, "v3.2.7", "second");
+  expect(await run("pin", fromPlain(), "3.2.7")).toContain("Every image was already pinned");
+  expect(locked()["fisco-bcos-air"].digest).toBe(first);
+  await expect(
+    run("pin", { ...fromSecure(), credentials: { address: secure.address, ...login } }, "3.2.7"),
+  ).rejects.toThrow("does not have this digest");
+  await run("pin --update", fromPlain(), "3.2.7");
+  expect(locked()["fisco-bcos-air"].digest).toBe(second);
+});
+
+test.each([
+  {
+    images: () => ({ mirror: secure.address }),
+    says: "is not trusted (unable to verify the first certificate). Set images.mirrorCaFile",
+  },
+  { images: fromSecure, says: "denied access. Check the image's name, or set images.credentials" },
+  {
+    images: () => ({ ...fromSecure(), credentials: { address: secure.address, ...login, password: "x" } }),
+    says: "denied access with the login from images.credentials",
+  },
+  { images: () => ({ mirror: plain.address }), says: "has no such image" },
+  { images: () => ({ mirror: "127.0.0.1:1" }), says: "cannot reach 127.0.0.1:1" },
+  { images: () => ({ mirror: "registry.example.com" }), says: "the mirror is a placeholder" },
+  { images: () => ({ miror: "m.internal" }), says: "images.miror" },
+  {
+    images: () => ({ mirror: secure.address, mirrorCaFile: "Pulumi.yaml" }),
+    says: "contains no valid PEM certificate",
+  },
+])("pin writes nothing and reports: $says", async ({ images, says }) => {
+  await expect(run("pin", images())).rejects.toThrow(says);
+  expect(existsSync(lockFile())).toBe(false);
+});
+
+test("pin does not overwrite a lock file with a merge conflict", async () => {
+  writeFileSync(lockFile(), "<<<<<<< HEAD\nimages: {}\n");
+  await expect(run("pin", fromPlain())).rejects.toThrow("the lock file is invalid");
+});
+
+test.each([
+  { args: "", architecture: "amd64" },
+  { args: " --arch arm64", architecture: "arm64" },
+])(
+  "export writes the $architecture archive that images.archives reads, and skips it the next time",
+  async ({ args, architecture }) => {
+    expect(await run(`export $OUT${args}`, { ...fromPlain(), archives: "out" })).toContain("downloaded");
+    const { manifestDigest } = await readArchive(join(archives, `v3.7.3-${architecture}.tar`));
+    expect(await readArchive(join(folder, "out/fisco-bcos-air.tar"))).toMatchObject({
+      architecture,
+      manifestDigest,
+      tags: ["docker.io/fiscoorg/fiscobcos:v3.7.3"],
+    });
+    expect(locked()["fisco-bcos-air"].digest).toBe(digest);
+    expect(await run(`export $OUT${args}`, fromPlain())).toContain("up to date");
+  },
+);
+
+test("export follows token authentication and redirects, and keeps nothing of a damaged layer", async () => {
+  let damaged = true;
+  const tokensAtStorage: unknown[] = [];
+  const storage = await serve((request, response) => {
+    tokensAtStorage.push(request.headers.authorization);
+    get(
+      `http://${plain.address}${request.url}`,
+      { headers: { accept: request.headers.accept ?? "" } },
+      (upstream) => {
+        if (damaged && upstream.headers["content-length"] === "70000")
+          upstream.resume().on("end", () => response.end("other"));
+        else upstream.pipe(response);
+      },
+    );
+  });
+  const mirror = await serve(({ url = "", headers }, response) => {
+    if (url.startsWith("/token")) response.setHeader("content-type", "application/json").end('{"token":"t"}');
+    else if (headers.authorization === "Bearer t")
+      response.writeHead(307, { location: `http://${storage}${url}` }).end();
+    else
+      response
+        .writeHead(401, { "www-authenticate": `Bearer realm="http://${headers.host}/token",service="s"` })
+        .end();
+  });
+  mkdirSync(join(folder, "out"));
+  await expect(run("export $OUT", { mirror: `${mirror}/hub` })).rejects.toThrow("the registry sent sha256:");
+  expect(readdirSync(join(folder, "out"))).toEqual([]);
+  damaged = false;
+  await run("export $OUT", { mirror: `${mirror}/hub` });
+  expect(readdirSync(join(folder, "out"))).toEqual(["fisco-bcos-air.tar"]);
+  expect(new Set(tokensAtStorage)).toEqual(new Set([undefined]));
+});

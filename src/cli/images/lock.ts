@@ -1,0 +1,89 @@
+import { renameSync, writeFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { readMirrorCa } from "../../artifacts/images/mirror-ca.js";
+import { imageLockText, type LockedImage } from "../../config/image-lock.js";
+import { type LoadedSettings, loadStack, throwOnErrors } from "../../config/load.js";
+import { checkStack } from "../../topology/check.js";
+import { type ImageSource, pullReference, registrySources } from "../../topology/images/sources.js";
+import { UsageError } from "../cli-command.js";
+import type { StackRef } from "../operations/stack-ref.js";
+import { findProject, readSettings } from "../project.js";
+import { loginsOf } from "./logins.js";
+import type { RemoteImage } from "./remote-image.js";
+
+/** A stack's images and lock file, with access to their registries. */
+export interface StackImages {
+  readonly settings: LoadedSettings;
+  /** Absolute path of the lock file. */
+  readonly lockFile: string;
+  open(source: ImageSource): RemoteImage;
+}
+
+/**
+ * Loads a stack's image settings. Errors in other settings are ignored, so that images can be pinned and exported before
+ * the servers exist.
+ * @throws ConfigurationError
+ */
+export async function loadStackImages(place: StackRef): Promise<StackImages> {
+  const { raw, findings } = readSettings(place.file);
+  throwOnErrors(place.label, findings);
+  const directory = findProject(place.folder)?.programFolder ?? place.folder;
+  const loaded = loadStack(raw, { stack: place.label, directory });
+  const { settings } = loaded;
+  const relevant = checkStack(loaded).findings.filter(
+    ({ path, rule }) =>
+      !settings ||
+      (/^images|\.(version|image)$|^\w+$/.test(path) && !/^(image-(source|platform)|servers?-)/.test(rule)) ||
+      rule === "image-lock",
+  );
+  throwOnErrors(place.label, relevant);
+  if (!settings?.imageLock) throw new UsageError(`${place.file}: cannot be loaded`);
+  const ca = await readMirrorCa(settings.images, directory);
+  throwOnErrors(place.label, ca.findings);
+  const access = { login: loginsOf(settings.images, place), ...ca.packages };
+  // Other commands do not need the registry client, which takes time to load.
+  const { RemoteImage } = await import("./remote-image.js");
+  return {
+    settings,
+    lockFile: resolve(directory, settings.imageLock.file),
+    open: (source) => new RemoteImage(pullReference(source, settings.images.mirror), access),
+  };
+}
+
+/** An image with its digest. */
+export interface PinnedImage {
+  /** Includes the new entry of the lock file, unless the stack file states the digest. */
+  readonly source: ImageSource;
+  /** Digests of the manifests by architecture. */
+  readonly manifests: ReadonlyMap<string, string>;
+}
+
+/**
+ * Resolves the tags that have no entry, and checks that the registries have the other digests.
+ * @throws UsageError with every image that failed
+ */
+export async function pinImages(stack: StackImages, sources: readonly ImageSource[]): Promise<PinnedImage[]> {
+  const results = await Promise.allSettled(
+    sources.map(async (source) => {
+      const { digest, manifests } = await stack.open(source).resolve();
+      const { requested, image } = source;
+      const locked = { requested, image, digest, architectures: [...manifests.keys()].sort() };
+      return { source: image.includes("@") ? source : { ...source, locked }, manifests };
+    }),
+  );
+  const failures = results.flatMap((one) =>
+    one.status === "rejected" ? [(one.reason as Error).message] : [],
+  );
+  if (failures.length > 0) throw new UsageError([...new Set(failures), "Nothing was written"].join("\n"));
+  return results.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
+}
+
+/** Writes the lock file atomically. Entries of images that the stack no longer uses are dropped. */
+export function writeLock({ settings, lockFile }: StackImages, pinned: readonly PinnedImage[]): void {
+  const entries = new Map<string, LockedImage>();
+  for (const { name, locked } of [...registrySources(settings), ...pinned.map(({ source }) => source)])
+    if (locked) entries.set(name, locked);
+  if (entries.size === 0 && settings.imageLock?.images.size === 0) return;
+  writeFileSync(`${lockFile}.tmp`, imageLockText(entries));
+  renameSync(`${lockFile}.tmp`, lockFile);
+}

@@ -1,0 +1,61 @@
+import { resolve } from "node:path";
+import { stringify } from "yaml";
+import { z } from "zod";
+import type { Finding } from "./findings.js";
+import { taggedReference } from "./images-schema.js";
+import { readYaml } from "./yaml-file.js";
+
+const entry = z.strictObject({
+  /** What the stack file asked for. The entry applies until this changes. */
+  requested: z.string(),
+  /** The image's name and tag, without the mirror. */
+  image: z.string().regex(taggedReference),
+  /** Digest of the index, or of the manifest if the image has no index. */
+  digest: z.string().regex(/^sha256:[0-9a-f]{64}$/),
+  /** The Linux architectures that the image supports, by their GOARCH names. */
+  architectures: z.array(z.string()),
+});
+
+const lockSchema = z.strictObject({ images: z.record(z.string(), entry) });
+
+/** An image whose tag was resolved to a digest. */
+export type LockedImage = z.output<typeof entry>;
+
+/** The lock file of a stack. */
+export interface ImageLock {
+  /** Path, relative to the project directory. */
+  readonly file: string;
+  /** Entries by image name. Empty if the file does not exist. */
+  readonly images: ReadonlyMap<string, LockedImage>;
+}
+
+/** Reads a stack's lock file. @param configured the value of `images.lock` */
+export function readImageLock(
+  configured: string | undefined,
+  { stack, directory }: { readonly stack: string; readonly directory: string },
+): { readonly lock: ImageLock; readonly findings: readonly Finding[] } {
+  const file = configured ?? `Pulumi.${stack}.images.lock`;
+  const content = readYaml(resolve(directory, file), file);
+  const parsed = lockSchema.safeParse(content.ok ? content.value : undefined);
+  const lock = { file, images: new Map(Object.entries(parsed.data?.images ?? {})) };
+  const [problem] = content.ok ? [] : content.findings;
+  if (parsed.success || problem?.message === "file not found") return { lock, findings: [] };
+  const invalid: Finding = {
+    path: file,
+    rule: "image-lock",
+    severity: "error",
+    message: "the lock file is invalid",
+    found:
+      problem?.message ??
+      `an unexpected value at ${parsed.error.issues[0]?.path.join(".") || "the top level"}`,
+    allowed: "a file that ./consortium images pin wrote",
+    remedy: "restore the file from version control, or delete it and run ./consortium images pin",
+  };
+  return { lock, findings: [invalid] };
+}
+
+/** Renders a lock file, with the entries sorted by name. */
+export function imageLockText(images: ReadonlyMap<string, LockedImage>): string {
+  const text = stringify({ images }, { sortMapEntries: true, lineWidth: 0, aliasDuplicateObjects: false });
+  return `# Written by ./consortium images pin. Commit this file.\n${text}`;
+}
