@@ -108,3 +108,21 @@ test("an architecture without archives is reported with its missing images", asy
   expect(planned).toBe(false);
   expect(new Set(errors.map(({ rule }) => rule))).toEqual(new Set(["package-image-missing"]));
 });
+
+test.each(["package", "package and images"] as const)(
+  "a federation without image archives has one error when reading the %s",
+  async (depth) => {
+    const stack = wefeStack(
+      { package: { path: "wefe.tar", checksums: "SHA256SUMS" } },
+      { images: { archives: "images" } },
+    );
+    const { findings } = await checkWithPackages(
+      loadStack({ ...stack }, { stack: "prod", directory }),
+      directory,
+      depth,
+    );
+    expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([
+      { path: "wefe.package.images.amd64", rule: "package-image-missing" },
+    ]);
+  },
+);

@@ -17,7 +17,8 @@ export async function checkWithPackages(
   depth: PackageDepth,
   imageIds: Packages["imageIds"] = {},
 ): Promise<CheckedStack & { readonly packages: Packages }> {
-  const { settings } = loaded;
+  // An assumed value may be a path.
+  const settings = loaded.assumed.length === 0 ? loaded.settings : undefined;
   const read = settings
     ? await Promise.all(readers.map((reader) => reader.read(settings, directory, depth)))
     : [];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { closest } from "./closest.js";
 
-const known = ["address", "hostKey", "memory", "disk", "cpus"];
+const known = ["address", "hostKey", "memory", "disk", "cpus", "dataDirectory"];
 
 test.each([
   ["memroy", "memory"],
@@ -9,6 +9,7 @@ test.each([
   ["hostkey", "hostKey"],
   ["cpu", "cpus"],
   ["dsk", "disk"],
+  ["dataDir", "dataDirectory"],
   ["colour", undefined],
   ["x", undefined],
 ])("the suggestion for %s is %s", (word, meant) => {

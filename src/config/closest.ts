@@ -1,10 +1,12 @@
-/** Returns the known words closest to a misspelt one: several for a tie, none if no word is close enough. */
+/** Returns the known words closest to a misspelt or abbreviated one: several for a tie, none if no word is close. */
 export function closest(word: string, known: readonly string[]): string[] {
   const allowed = Math.max(1, Math.floor(word.length / 3));
   const ranked = [...new Set(known)]
     .map((candidate) => ({ candidate, distance: distance(word.toLowerCase(), candidate.toLowerCase()) }))
     .filter(({ distance }) => distance <= allowed)
     .sort((a, b) => a.distance - b.distance);
+  if (ranked.length === 0 && word.length >= 3)
+    return [...new Set(known)].filter((candidate) => candidate.toLowerCase().includes(word.toLowerCase()));
   return ranked.filter(({ distance }) => distance === ranked[0]?.distance).map(({ candidate }) => candidate);
 }
 

@@ -28,7 +28,7 @@ export interface RuleDescription {
   readonly holds: string;
   /** Source of the rule: upstream documentation or code, a standard, or `project rule` with the rationale. */
   readonly source: string;
-  /** Set if the rule validates server names. Such a rule is skipped on Kubernetes and if the servers are unreadable. */
+  /** Set if the rule validates server names. Such a rule is skipped on Kubernetes. */
   readonly needsServers?: true;
 }
 

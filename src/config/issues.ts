@@ -1,8 +1,26 @@
 import { z } from "zod";
-import { closest } from "./closest.js";
-import { type Finding, formatPath, showValue, suggestion } from "./findings.js";
+import { type Finding, formatPath, type Path, showValue } from "./findings.js";
+import { describeValue, mayShowKey, mayShowValue, notShown } from "./redact.js";
+import {
+  accepts,
+  convertQuantity,
+  exampleOf,
+  exampleRemedy,
+  intendedValue,
+  intendedWord,
+  respellings,
+} from "./remedies.js";
 import type { SchemaRule } from "./schema-rules.js";
-import { holdsSecret, knownKeys, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk.js";
+import {
+  isOptional,
+  knownKeys,
+  metaOf,
+  type Schema,
+  schemaAt,
+  unionVariants,
+  unwrap,
+} from "./schema-walk.js";
+import { type UnsupportedFeature, unsupportedAt } from "./unsupported.js";
 
 type Issue = z.core.$ZodIssue;
 
@@ -11,6 +29,15 @@ type IssueDetails = Pick<Finding, "message" | "remedy"> & {
   readonly rule: SchemaRule;
   readonly allowed?: string;
 };
+
+/** One mistake in a file. */
+interface Mistake {
+  readonly finding: Finding;
+  /** Absent keys that the user meant to set with this one. They are not reported as missing. */
+  readonly meant?: readonly Path[];
+  /** Absent keys that the user may have meant to set. */
+  readonly doubtful?: readonly Path[];
+}
 
 /** Returns the raw value at a path. */
 export function valueAt(raw: unknown, path: readonly PropertyKey[]): unknown {
@@ -21,200 +48,249 @@ export function valueAt(raw: unknown, path: readonly PropertyKey[]): unknown {
   );
 }
 
-/** Converts zod issues in `raw` to findings. */
-export function findingsOf(schema: Schema, raw: unknown, issues: readonly Issue[]): Finding[] {
-  return issues.flatMap((issue): Finding[] => {
-    if (issue.code === "unrecognized_keys")
-      return issue.keys.map((key) => unknownKey(schema, raw, [...issue.path, key]));
-    const value = valueAt(raw, issue.path);
-    const field = schemaAt(schema, issue.path);
-    const meta = field ? metaOf(field) : {};
-    const found =
-      issue.code === "invalid_key" ? showValue(issue.path.at(-1)) : displayValue(schema, issue.path, value);
-    const reading =
-      value === undefined ? missing(field, discriminatorOptions(issue)) : read(issue, field, value, found);
-    const remedy = issue.code === "invalid_key" ? undefined : meta.remedy;
-    return [
-      {
-        path: formatPath(issue.path),
-        severity: "error",
-        ...reading,
-        ...(value === undefined ? {} : { found }),
-        remedy:
-          typeof remedy === "function"
-            ? remedy(valueAt(raw, issue.path.slice(0, -1)))
-            : (remedy ?? reading.remedy),
-      },
-    ];
+/** Replaces the issue of a union by the issues inside the value, if only one variant has the value's structure. */
+export function flattenIssues(issues: readonly Issue[]): Issue[] {
+  return issues.flatMap((issue) => {
+    if (issue.code !== "invalid_union") return [issue];
+    const [variant, ...others] = issue.errors.filter((own) =>
+      own.every(({ path, code }) => path.length > 0 || code === "unrecognized_keys"),
+    );
+    if (!variant || others.length > 0) return [issue];
+    return flattenIssues(variant.map((one) => ({ ...one, path: [...issue.path, ...one.path] })));
   });
 }
 
-function unknownKey(schema: Schema, raw: unknown, path: readonly PropertyKey[]): Finding {
-  const parent = schemaAt(schema, path.slice(0, -1));
-  const key = String(path.at(-1));
-  const given = valueAt(raw, path.slice(0, -1));
-  const known = parent ? knownKeys(parent, given) : [];
-  const missingKeys = known.filter((name) => valueAt(given, [name]) === undefined);
-  const guess = suggestion(key, missingKeys);
-  const reported = mayShowKey(parent, key, known) ? path : [...path.slice(0, -1), notShown];
+/**
+ * Converts zod issues in `raw` to one finding per mistake.
+ * @returns also the absent keys whose defaults cannot be trusted, because an unknown key may stand for them
+ */
+export function explainIssues(
+  schema: Schema,
+  raw: unknown,
+  issues: readonly Issue[],
+  features: readonly UnsupportedFeature[],
+): { readonly findings: Finding[]; readonly doubtful: Path[] } {
+  const rejected = flattenIssues(issues).flatMap((issue): { issue: Issue; path: Path }[] =>
+    issue.code === "unrecognized_keys"
+      ? issue.keys.map((key) => ({ issue, path: [...issue.path, key] as Path }))
+      : [{ issue, path: issue.path as Path }],
+  );
+  const featureAt = (path: Path) => unsupportedAt(features, path, valueAt(raw, path));
+  const mistakes = rejected.map(({ issue, path }): Mistake => {
+    const feature = featureAt(path);
+    if (feature) {
+      const places = rejected.map((one) => one.path).filter((one) => featureAt(one) === feature);
+      return unsupported(feature, path, places);
+    }
+    if (issue.code === "unrecognized_keys") return unknownKey(schema, raw, path);
+    return {
+      finding: issue.code === "invalid_key" ? badName(schema, raw, issue) : badValue(schema, raw, issue),
+    };
+  });
+  const meant = mistakes.flatMap((mistake) => mistake.meant ?? []);
+  const seen = new Set<string>();
+  const excused = new Set(meant.map(formatPath));
+  const findings = mistakes
+    .map(({ finding }) => finding)
+    .filter(
+      ({ path, rule }) => !(rule === "missing" && excused.has(path)) && !seen.has(path) && seen.add(path),
+    );
+  return { findings, doubtful: [...meant, ...mistakes.flatMap(({ doubtful = [] }) => doubtful)] };
+}
+
+/** Reports a feature at the first of the places that ask for it. */
+function unsupported(feature: UnsupportedFeature, path: Path, places: readonly Path[]): Mistake {
+  const [first = "", ...others] = places.map(formatPath);
   return {
-    path: formatPath(reported),
-    rule: "unknown-key",
-    severity: "error",
-    message: guess === undefined ? "unknown key" : `unknown key: ${guess}`,
-    allowed: known.join(", "),
-    remedy: guess === undefined ? "remove the key, or use one of the known keys" : "correct the name",
+    meant: (feature.replaces ?? []).map((key) => [...path.slice(0, -1), key]),
+    finding: {
+      path: first,
+      rule: "unsupported",
+      severity: "error",
+      message: `not supported: ${feature.feature}`,
+      ...(others.length > 0 ? { found: `also at ${others.join(", ")}` } : {}),
+      remedy: feature.remedy,
+    },
   };
 }
 
-/** Returns the allowed values of the discriminator if the issue concerns one. */
-function discriminatorOptions(issue: Issue): readonly unknown[] | undefined {
+function unknownKey(schema: Schema, raw: unknown, path: Path): Mistake {
+  const [map, key, value] = [path.slice(0, -1), String(path.at(-1)), valueAt(raw, path)];
+  const keysOf = (at: Path) => {
+    const field = schemaAt(schema, at, raw);
+    return field ? knownKeys(field, valueAt(raw, at)) : [];
+  };
+  const absentIn = (at: Path) => keysOf(at).filter((name) => valueAt(raw, [...at, name]) === undefined);
+  const fits = (at: Path) => accepts(schemaAt(schema, at, raw) ?? z.never(), value);
+  const [known, absent] = [keysOf(map), absentIn(map)];
+  const required = absent.filter((name) => !isOptional(schemaAt(schema, [...map, name], raw) ?? z.unknown()));
+  // Wrong indentation puts a key into a map above or below its own.
+  const home = [...known.map((name) => [...map, name]), map.slice(0, -1), map.slice(0, -2)]
+    .map((at) => [...at, key])
+    .find((at) => absentIn(at.slice(0, -1)).includes(key) && fits(at));
+  const shown = mayShowKey(schemaAt(schema, map, raw) ?? z.unknown(), key, value, known);
+  const guess =
+    intendedWord(key, absent) ??
+    (shown && !home && required.length === 1 ? required.find((name) => fits([...map, name])) : undefined);
+  const finding = {
+    path: formatPath(shown || home ? path : [...map, notShown]),
+    rule: "unknown-key",
+    severity: "error",
+    message: "unknown key",
+    allowed: known.join(", "),
+    remedy: "remove the key, or use one of the known keys",
+  } as const;
+  if (guess !== undefined)
+    return {
+      finding: {
+        ...finding,
+        message: `unknown key: did you mean "${guess}"?`,
+        remedy: `rename it to "${guess}"`,
+      },
+      meant: [[...map, guess]],
+    };
+  if (home) return { finding: { ...finding, remedy: `move it to ${formatPath(home)}` }, meant: [home] };
+  return { finding, doubtful: absent.map((name) => [...map, name]) };
+}
+
+function badName(schema: Schema, raw: unknown, { path, issues }: z.core.$ZodIssueInvalidKey): Finding {
+  const map = unwrap(schemaAt(schema, path.slice(0, -1), raw) ?? z.unknown());
+  const key = String(path.at(-1));
+  const names = map instanceof z.ZodRecord ? map.keyType : z.never();
+  const valid = [intendedValue(names, key), ...respellings(key)].find(
+    (one) => accepts(names, one) && valueAt(raw, [...path.slice(0, -1), String(one)]) === undefined,
+  );
+  return {
+    path: formatPath(path),
+    rule: "bad-name",
+    severity: "error",
+    message: "not a valid name",
+    found: showValue(key),
+    allowed: issues.map((issue) => allowedValues(issue)?.join(", ") ?? issue.message).join("; "),
+    remedy: valid === undefined ? "use an allowed name" : `rename it to ${JSON.stringify(valid)}`,
+  };
+}
+
+function badValue(schema: Schema, raw: unknown, issue: Issue): Finding {
+  const parent = issue.path.slice(0, -1);
+  const map = valueAt(raw, parent);
+  // In the shorthand `NAME: VALUE`, zod reports the field that the value stands for.
+  const path = typeof map === "object" ? issue.path : parent;
+  const value = valueAt(raw, path);
+  const own = schemaAt(schema, issue.path, raw) ?? z.never();
+  const meta = metaOf(own);
+  const field =
+    "discriminator" in issue ? discriminatorOf(schemaAt(schema, parent, raw) ?? own, Object(map)) : own;
+  const fixed = typeof meta.remedy === "function" ? meta.remedy(map) : meta.remedy;
+  const base = { path: formatPath(path), severity: "error" } as const;
+  if (value === undefined) return { ...base, ...missing(issue, field), ...(fixed ? { remedy: fixed } : {}) };
+
+  const shown = mayShowValue(schema, raw, issue.path, value);
+  const intended = shown ? intendedValue(field, value) : undefined;
+  // A size or duration in another notation may also be out of range, which is the more useful thing to know.
+  const converted = shown ? convertQuantity(field, value) : undefined;
+  const [cause = issue] = converted === undefined ? [] : (z.safeParse(field, converted).error?.issues ?? []);
+  const details = read(cause, field);
+  // The text of a number is lost, so it cannot be proposed.
+  const quotes = typeof value !== "object" && typeof value !== "string" && accepts(field, String(value));
+  const remedy =
+    intended !== undefined
+      ? `write ${JSON.stringify(intended)}`
+      : quotes
+        ? "put the value in quotes; without them, YAML does not read it as a string, and 1.10 becomes 1.1"
+        : (fixed ?? details.remedy);
+  const guessed = details.rule === "not-allowed" && intended !== undefined && typeof value === "string";
+  return {
+    ...base,
+    ...details,
+    ...(guessed ? { message: `not allowed: did you mean ${JSON.stringify(intended)}?` } : {}),
+    found: describeValue(value, shown ? "shown" : "redacted"),
+    remedy,
+  };
+}
+
+/** Returns a discriminator as an enum. Its example is the simplest variant that has the most of the map's keys. */
+function discriminatorOf(union: Schema, map: object): Schema {
+  const inner = unwrap(union);
+  const variants = inner instanceof z.ZodDiscriminatedUnion ? unionVariants(inner) : [];
+  const unknown = ({ shape }: z.ZodObject) => Object.keys(map).filter((key) => !(key in shape)).length;
+  const size = ({ shape }: z.ZodObject) => Object.keys(shape).length;
+  const examples = variants
+    .toSorted((a, b) => unknown(a.form) - unknown(b.form) || size(a.form) - size(b.form))
+    .map(({ name }) => name);
+  return z.enum(variants.map(({ name }) => name)).meta({ examples, aliases: metaOf(union).aliases });
+}
+
+/** Returns the allowed values if the issue concerns an enum or a discriminator. */
+function allowedValues(issue: Issue): readonly unknown[] | undefined {
+  if (issue.code === "invalid_value") return issue.values;
   return "options" in issue && Array.isArray(issue.options) ? issue.options : undefined;
 }
 
-function missing(field: Schema | undefined, forms: readonly unknown[] | undefined): IssueDetails {
-  const { description, examples } = field ? metaOf(field) : {};
-  const [example] = forms ?? examples ?? [];
-  const allowed = forms ? forms.map(showValue).join(", ") : description;
+function missing(issue: Issue, field: Schema): IssueDetails {
+  const own = issue.code === "custom" ? issue.message : allowedValues(issue)?.map(showValue).join(", ");
+  const allowed = own ?? metaOf(field).description;
+  const example = exampleOf(field);
+  const keys = knownKeys(field, {}).filter((key) => !isOptional(schemaAt(field, [key]) ?? z.unknown()));
+  const bare = keys.length > 0 ? `add it, with ${keys.join(", ")}` : "add it";
   return {
     rule: "missing",
     message: "missing",
     ...(allowed === undefined ? {} : { allowed }),
-    remedy: example === undefined ? "add it" : `add it, e.g. ${showValue(example)}`,
+    remedy: example === undefined ? bare : `add it, with a value such as ${JSON.stringify(example)}`,
   };
 }
 
-function read(issue: Issue, field: Schema | undefined, value: unknown, found: string): IssueDetails {
-  switch (issue.code) {
-    case "invalid_type":
-      return wrongType(issue.expected, field, value, found);
-    case "invalid_value":
-      return notAllowed(value, issue.values);
-    case "too_small":
-    case "too_big":
-      return {
-        rule: "out-of-range",
-        message: "out of range",
-        allowed: rangeOf(issue, field),
-        remedy: Array.isArray(value) ? "add an entry" : "use a value in that range",
-      };
-    case "invalid_key":
-      return {
-        rule: "bad-name",
-        message: "not a valid name",
-        allowed: issue.issues.map(({ message }) => message).join("; "),
-        remedy: "choose another name; names are used in host names, container names and certificates",
-      };
-    default: {
-      const forms = discriminatorOptions(issue);
-      if (forms) return notAllowed(value, forms);
-      return {
-        rule: "malformed",
-        message: "malformed",
-        allowed: expectedFormat(issue, field),
-        remedy: exampleRemedy(field),
-      };
-    }
+const typeNames: Readonly<Record<string, string>> = {
+  object: "a map",
+  record: "a map by name",
+  array: "a list",
+  int: "an integer",
+  boolean: "true or false",
+};
+
+function read(issue: Issue, field: Schema): IssueDetails {
+  const remedy = exampleRemedy(field);
+  const values = allowedValues(issue)?.map(showValue).join(", ");
+  if (values !== undefined)
+    return { rule: "not-allowed", message: "not one of the allowed values", allowed: values, remedy };
+  if (issue.code === "invalid_type") {
+    const keys = knownKeys(field, {});
+    const type = typeNames[issue.expected] ?? `a ${issue.expected}`;
+    const allowed = keys.length > 0 ? `${type} with the keys ${keys.join(", ")}` : type;
+    return { rule: "wrong-type", message: "wrong type", allowed, remedy };
   }
+  if (issue.code === "too_small" || issue.code === "too_big") {
+    const short = issue.code === "too_small" && unwrap(field) instanceof z.ZodArray;
+    const allowed = rangeOf(issue, field);
+    return {
+      rule: "out-of-range",
+      message: "out of range",
+      allowed,
+      remedy: short ? "add an entry" : remedy,
+    };
+  }
+  // zod has only a generic message for a check without its own.
+  const generic = /^Invalid (input|string)/.test(issue.message);
+  const allowed = (generic ? metaOf(field).description : undefined) ?? issue.message;
+  // The first check of a size or duration is its format, and the others are its bounds.
+  const bound = metaOf(field).pattern !== undefined && issue.code === "custom" && !issue.params?.format;
+  return bound
+    ? { rule: "out-of-range", message: "out of range", allowed, remedy }
+    : { rule: "malformed", message: "malformed", allowed, remedy };
 }
 
-function notAllowed(value: unknown, allowed: readonly unknown[]): IssueDetails {
-  const values = allowed.map(String);
-  const guess = typeof value === "number" ? undefined : suggestion(String(value), values);
-  return {
-    rule: "not-allowed",
-    message: guess === undefined ? "not one of the allowed values" : `not allowed: ${guess}`,
-    allowed: allowed.map((one) => showValue(one)).join(", "),
-    remedy:
-      typeof value === "number" && values.includes(String(value))
-        ? `put it in quotes: "${value}"`
-        : "use one of the allowed values",
-  };
-}
-
-function wrongType(expected: string, field: Schema | undefined, value: unknown, found: string): IssueDetails {
-  const allowed = { object: "a map", record: "a map by name", array: "a list", int: "an integer" }[expected];
-  // Suggest quotes only if they make the value valid: they fix the version 2.5, but not a size without a unit.
-  const quotes =
-    (typeof value === "number" || typeof value === "boolean") &&
-    field !== undefined &&
-    z.safeParse(field, String(value)).success;
-  return {
-    rule: "wrong-type",
-    message: "wrong type",
-    allowed: allowed ?? `a ${expected}`,
-    remedy: quotes ? `put it in quotes: "${found === notShown ? "…" : value}"` : exampleRemedy(field),
-  };
-}
-
-function rangeOf(
-  issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig,
-  field: Schema | undefined,
-): string {
-  const inner = field && unwrap(field);
+function rangeOf(issue: z.core.$ZodIssueTooSmall | z.core.$ZodIssueTooBig, field: Schema): string {
+  const inner = unwrap(field);
   if (inner instanceof z.ZodNumber) {
     const { minValue, maxValue } = inner;
+    if (issue.code === "too_small" && !issue.inclusive) return `more than ${issue.minimum}`;
     const open = maxValue === null || (maxValue >= Number.MAX_SAFE_INTEGER && issue.code === "too_small");
     return open ? `${minValue} or more` : `${minValue} to ${maxValue}`;
   }
-  const what = inner instanceof z.ZodArray ? "entry" : "character";
-  return issue.code === "too_small" ? `at least ${issue.minimum} ${what}` : `at most ${issue.maximum}`;
-}
-
-/** Returns the issue's message, or the field's description if zod has only its generic message. */
-function expectedFormat(issue: Issue, field: Schema | undefined): string {
-  if (issue.message !== "Invalid input") return issue.message;
-  return (field && metaOf(field).description) ?? issue.message;
-}
-
-function exampleRemedy(field: Schema | undefined): string {
-  const example = field && metaOf(field).examples?.[0];
-  return example === undefined ? "correct the value" : `use a value such as ${showValue(example)}`;
-}
-
-/*
- * An invalid value may be a misplaced password. A finding therefore shows it only if the field is not sensitive and the
- * value resembles the expected type.
- */
-
-/** Placeholder for a redacted value or key. */
-const notShown = "(not shown)";
-
-/** Formats an invalid value for a finding, or redacts it. @param path its path within `schema` */
-function displayValue(schema: Schema, path: readonly PropertyKey[], value: unknown): string {
-  const field = schemaAt(schema, path);
-  const map = schemaAt(schema, path.slice(0, -1));
-  const mayShow =
-    field && !holdsSecret(field) && !(map && isBesideSecret(map)) && resemblesFieldType(field, value);
-  return mayShow ? showValue(value) : notShown;
-}
-
-/** Checks whether an unknown key may be shown: a misspelt known key, or a plain word in a map without secrets. */
-function mayShowKey(map: Schema | undefined, key: string, known: readonly string[]): boolean {
-  if (closest(key, known).length > 0) return true;
-  return map !== undefined && !isBesideSecret(map) && /^[A-Za-z]+$/.test(key);
-}
-
-/** Checks whether a direct field of the map is secret. */
-function isBesideSecret(map: Schema): boolean {
-  const inner = unwrap(map);
-  return inner instanceof z.ZodObject && Object.values(inner.shape).some((field) => metaOf(field).secret);
-}
-
-/** Matches credentials such as `reader:PASSWORD`, but not an address such as `10.0.1.11:22`. */
-const login = /^[^\s/:@]+:(?!\d+$)[^/:]+$/;
-
-/** A number with an optional unit: `16GB`, `1.5`. */
-const numberWithUnit = /^-?\d{1,15}([.,]\d{1,9})?\s*[A-Za-z]{0,3}$/;
-
-/** Checks whether an invalid value resembles the field's type. */
-function resemblesFieldType(field: Schema, value: unknown): boolean {
-  if (typeof value === "object" && value !== null) return Object.keys(value).length === 0;
-  const inner = unwrap(field);
-  const text = String(value);
-  if (inner instanceof z.ZodEnum) return closest(text, inner.options.map(String)).length > 0;
-  if (inner instanceof z.ZodNumber || "pattern" in metaOf(field)) return numberWithUnit.test(text);
-  if (inner instanceof z.ZodUnion) return inner.options.every((option) => resemblesFieldType(option, value));
-  const isText = inner instanceof z.ZodString || inner instanceof z.ZodStringFormat;
-  return isText && !login.test(text) && !text.includes("PRIVATE KEY");
+  if (issue.origin !== "array" && issue.origin !== "string") return issue.message;
+  const [one, many] = issue.origin === "array" ? ["entry", "entries"] : ["character", "characters"];
+  const [limit, count] =
+    issue.code === "too_small" ? ["at least", issue.minimum] : ["at most", issue.maximum];
+  return `${limit} ${count} ${count === 1 ? one : many}`;
 }

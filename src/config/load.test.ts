@@ -182,7 +182,7 @@ test.each([
     path: "servers.s1.memroy",
     rule: "unknown-key",
     message: 'unknown key: did you mean "memory"?',
-    remedy: "correct the name",
+    remedy: 'rename it to "memory"',
   },
   {
     raw: withServer({ memory: "16GB" }),
@@ -190,7 +190,7 @@ test.each([
     rule: "malformed",
     found: '"16GB"',
     allowed: "an integer with B, KiB, MiB, GiB or TiB, e.g. 16GiB",
-    remedy: 'use a value such as "16GiB"',
+    remedy: 'write "16GiB"',
   },
   {
     raw: withServer({ memory: 16 }),
@@ -251,7 +251,7 @@ test.each([
 test("the remedy for a number in a string field is to quote it", () => {
   const { findings } = load({ servers: {}, fabric: { version: 2.5 } });
   expect(findings).toContainEqual(
-    expect.objectContaining({ path: "fabric.version", found: "2.5", remedy: 'put it in quotes: "2.5"' }),
+    expect.objectContaining({ path: "fabric.version", found: "2.5", remedy: 'write "2.5"' }),
   );
 });
 
@@ -268,7 +268,9 @@ test.each([
   { images: ["271828"], path: "images" },
 ])("a password written in place of the map $path is not shown", ({ images, path }) => {
   const { findings } = load({ servers: {}, images });
-  expect(findings.map((one) => [one.path, one.found])).toEqual([[path, "(not shown)"]]);
+  expect(findings.map((one) => [one.path, one.found])).toEqual([
+    [path, expect.stringMatching(/^a (list|string)/)],
+  ]);
   expect(JSON.stringify(findings)).not.toContain("271828");
 });
 
@@ -320,13 +322,44 @@ test.each([
   },
 );
 
-test("other ordering errors are reported together with an invalid type", () => {
-  const ordering = { type: "raft", organization: { domain: "example.com" }, kafka: { k: {} }, orderers: {} };
-  expect(found({ servers: { s1: server }, fabric: { version: "2.5", ordering, organizations: {} } })).toEqual(
-    [
-      ["fabric.ordering.type", "not-allowed"],
-      ["fabric.ordering.kafka.k.server", "missing"],
-      ["fabric.ordering.kafka.k.id", "missing"],
-    ],
-  );
+test.each<[string, unknown, string]>([
+  ["arch", "aarch64", 'write "arm64"'],
+  ["memory", "512 MB", 'write "512MiB"'],
+  ["memory", "1.5Gi", 'write "1536MiB"'],
+  ["memory", 17_179_869_184, 'write "16GiB"'],
+  ["cpus", "4", "write 4"],
+  ["zone", "rack_1", 'write "rack-1"'],
+  [
+    "zone",
+    1,
+    "put the value in quotes; without them, YAML does not read it as a string, and 1.10 becomes 1.1",
+  ],
+])("%s: %j is shown, with the remedy: %s", (key, value, remedy) => {
+  expect(load(withServer({ [key]: value })).findings).toMatchObject([
+    { found: JSON.stringify(value), remedy },
+  ]);
+});
+
+test.each([
+  { change: { user: "deploy" }, remedy: "move it to servers.s1.ssh.user" },
+  { change: { hostKey: undefined, ssh: { hostKey } }, remedy: "move it to servers.s1.hostKey" },
+  { change: { memory: undefined, ram: "8GiB" }, remedy: 'rename it to "memory"' },
+  { change: { memory: undefined, mem: "8GiB" }, remedy: 'rename it to "memory"' },
+])("a misplaced or misnamed key gives one finding: $remedy", ({ change, remedy }) => {
+  expect(load(withServer(change)).findings).toMatchObject([{ rule: "unknown-key", remedy }]);
+});
+
+test.each([
+  { change: { type: "raft" }, remedy: 'write "etcdraft"' },
+  { change: { type: "smartbft" }, remedy: 'write "BFT"' },
+  { change: { batch: { preferredMaxBytes: "512 KB" } }, remedy: 'write "512KiB"' },
+  { change: { batch: { timeout: "1.5s" } }, remedy: 'write "1500ms"' },
+  {
+    change: { batch: { absoluteMaxBytes: "99 MB" } },
+    remedy: 'use a value such as "10MiB"',
+    rule: "out-of-range",
+  },
+])("ordering as other tools write it, $change, gives the remedy: $remedy", ({ change, ...finding }) => {
+  const fabric = { version: "2.5", ordering: { type: "etcdraft", ...change }, organizations: {} };
+  expect(load({ servers: {}, fabric }).findings).toMatchObject([finding]);
 });

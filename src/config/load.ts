@@ -21,7 +21,7 @@ export interface LoadedStack {
   readonly settings: LoadedSettings | undefined;
   /** Schema violations. The rules in `src/topology/rules` may add more findings. */
   readonly findings: readonly Finding[];
-  /** Paths whose invalid values were replaced by placeholders, so that the rules can validate the rest. */
+  /** Paths whose values are not the user's. Rules that read one of them are skipped (`assumed.ts`). */
   readonly assumed: readonly Path[];
 }
 
@@ -43,6 +43,8 @@ export function throwOnErrors(stack: string, findings: readonly Finding[]): void
   if (hasErrors(findings)) throw new ConfigurationError(stack, findings);
 }
 
+const sources = ["servers", "inventory", "cluster"];
+
 // Servers are read separately, because they may be in an inventory.
 const ownSchema = stackSchema.extend({
   servers: z
@@ -62,11 +64,14 @@ export function loadStack(
 ): LoadedStack {
   const own = parseAll(ownSchema, raw);
   const servers = readServers(raw, where.directory);
+  // An unknown key may be the misspelt source of the servers.
+  const excused = own.assumed.some(([key, ...below]) => below.length === 0 && sources.includes(String(key)));
+  const serverFindings = servers.findings.filter(({ rule }) => !(excused && rule === "servers-missing"));
   const { lock, findings: ofLock } = readImageLock(own.value?.images.lock, where);
   return {
     stack: where.stack,
     settings: own.value && servers.value && { ...own.value, servers: servers.value, imageLock: lock },
-    findings: [...stackNameFindings(where.stack), ...own.findings, ...servers.findings, ...ofLock],
+    findings: [...stackNameFindings(where.stack), ...own.findings, ...serverFindings, ...ofLock],
     assumed: [...own.assumed, ...servers.assumed],
   };
 }

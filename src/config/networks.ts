@@ -1,9 +1,13 @@
 import { fabric } from "./fabric/schema.js";
 import { fabricTiers } from "./fabric/tiers.js";
+import { fabricUnsupported } from "./fabric/unsupported.js";
 import { fisco } from "./fisco/schema.js";
 import { fiscoTiers } from "./fisco/tiers.js";
+import { fiscoUnsupported } from "./fisco/unsupported.js";
 import type { TierRows } from "./tier-rows.js";
+import { commonUnsupported, type UnsupportedFeature } from "./unsupported.js";
 import { wefe } from "./wefe/schema.js";
+import { wefeUnsupported } from "./wefe/unsupported.js";
 
 /** The settings schema of each network type, by key. A stack has at least one network. */
 export const networkSchemas = {
@@ -20,3 +24,11 @@ export const networkKeys = Object.keys(networkSchemas) as readonly NetworkKey[];
 
 /** Per-role resource limits by network type. WeFe is omitted, because its tiers size whole servers, not roles. */
 export const networkTiers: readonly TierRows[] = [fabricTiers, fiscoTiers];
+
+/** Known features that a stack cannot have. Findings and the configuration reference name them from this table. */
+export const unsupportedFeatures: readonly UnsupportedFeature[] = [
+  ...commonUnsupported,
+  ...fabricUnsupported,
+  ...fiscoUnsupported,
+  ...wefeUnsupported,
+];

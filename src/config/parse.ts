@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { closest } from "./closest.js";
 import type { Finding, Path } from "./findings.js";
-import { findingsOf, valueAt } from "./issues.js";
+import { explainIssues, flattenIssues, valueAt } from "./issues.js";
+import { unsupportedFeatures } from "./networks.js";
 import { isOptional, metaOf, type Schema, schemaAt, unwrap } from "./schema-walk.js";
 
 /** The result of parsing a value against a schema. */
@@ -9,31 +9,29 @@ export interface Parsed<T> {
   /** Undefined if placeholders could not produce a valid value. */
   readonly value: T | undefined;
   readonly findings: readonly Finding[];
-  /** Paths whose invalid values were replaced by placeholders. */
+  /** Paths whose values are not the user's: placeholders, and defaults of keys that may be misspelt. */
   readonly assumed: readonly Path[];
 }
 
-/** Maximum number of parse attempts. Several may be needed, because a placeholder can reveal another error. */
-const maxAttempts = 5;
+/** Maximum number of replacement rounds. A check of a whole map runs only once its fields are valid. */
+const maxRounds = 4;
 
 /**
  * Parses `raw` against a schema. Invalid values become findings and are replaced by placeholders, so that the rest can
- * be validated.
+ * be validated. Only the first round gives findings, because later rounds would describe the placeholders.
  */
 export function parseAll<T extends z.ZodType>(schema: T, raw: unknown): Parsed<z.output<T>> {
-  const findings: Finding[] = [];
-  const assumed: Path[] = [];
+  let result = schema.safeParse(raw);
+  const { findings, doubtful } = explainIssues(schema, raw, result.error?.issues ?? [], unsupportedFeatures);
+  const assumed = [...doubtful];
   let current = raw;
-  for (let round = 0; round < maxAttempts; round++) {
-    const result = schema.safeParse(current);
-    if (result.success) return { value: stripPrototypes(result.data), findings, assumed };
-    const known = new Set(findings.map(({ path }) => path));
-    findings.push(...findingsOf(schema, current, result.error.issues).filter(({ path }) => !known.has(path)));
+  for (let round = 0; round < maxRounds && !result.success; round++) {
     const replaced = assumeValid(schema, current, result.error.issues);
     assumed.push(...replaced.paths);
     current = replaced.raw;
+    result = schema.safeParse(current);
   }
-  return { value: undefined, findings, assumed };
+  return { value: stripPrototypes(result.data), findings, assumed };
 }
 
 /**
@@ -49,7 +47,7 @@ function stripPrototypes<T>(value: T): T {
 /** A configuration whose schema errors are replaced by placeholders, so that the rules can validate the rest. */
 interface WithPlaceholders {
   readonly raw: unknown;
-  /** Paths that were replaced or removed. Later findings at these paths come from the placeholders, not the user. */
+  /** Paths of the placeholders, and of the maps that lost an entry. */
   readonly paths: readonly Path[];
 }
 
@@ -59,7 +57,8 @@ export function assumeValid(
   raw: unknown,
   issues: readonly z.core.$ZodIssue[],
 ): WithPlaceholders {
-  const holder = { root: structuredClone(raw) };
+  // Not `structuredClone`: the aliases of a YAML anchor share one object, and each needs its own replacement.
+  const holder = JSON.parse(JSON.stringify({ root: raw }));
   /** Replaces the value at a path, or removes it if `value` is undefined. */
   const replace = (path: readonly PropertyKey[], value: unknown) => {
     const parent = valueAt(holder, ["root", ...path].slice(0, -1));
@@ -68,45 +67,42 @@ export function assumeValid(
     if (value === undefined) Reflect.deleteProperty(parent, key);
     else Reflect.set(parent, key, value);
   };
-  const paths: Path[] = [];
-  issues.forEach((issue, index) => {
+  const paths = flattenIssues(issues).flatMap((issue): Path[] => {
+    const parent = issue.path.slice(0, -1) as Path;
     if (issue.code === "unrecognized_keys") {
       for (const key of issue.keys) replace([...issue.path, key], undefined);
-      return;
+      return [];
     }
-    const path = issue.path as Path;
-    paths.push(path);
-    const field = schemaAt(schema, path);
-    // An unknown enum value becomes the first one. For a tier, that is the smallest, so servers do not seem too small.
-    const omitted = field && isOptional(field) && !(unwrap(field) instanceof z.ZodEnum);
-    // A misspelt value of an optional enum becomes the intended one, because its default may cause further findings.
-    const [intended] =
-      field && isOptional(field) && issue.code === "invalid_value"
-        ? closest(String(valueAt(raw, path)), issue.values.map(String))
-        : [];
-    if (issue.code === "invalid_key" || omitted) replace(path, undefined);
-    else if (intended !== undefined) replace(path, intended);
-    else if (field) replace(path, placeholderFor(field, index));
+    if (issue.code === "invalid_key") {
+      replace(issue.path, undefined);
+      return [parent];
+    }
+    // A shorthand has no fields, and the fields of a union are unknown without its discriminator.
+    const whole = typeof valueAt(raw, parent) !== "object" || "discriminator" in issue;
+    const path = whole ? parent : (issue.path as Path);
+    const field = schemaAt(schema, path, raw);
+    replace(path, field && !isOptional(field) ? placeholderFor(field) : undefined);
+    return [path];
   });
   return { raw: holder.root, paths };
 }
 
-/** Returns a valid placeholder. Numbers and addresses are unique to avoid collisions. */
-function placeholderFor(schema: Schema, nth: number): unknown {
+/** Returns a value that the schema probably accepts. */
+function placeholderFor(schema: Schema): unknown {
   const example = metaOf(schema).examples?.[0];
   const inner = unwrap(schema);
-  if (inner instanceof z.ZodUnion) return inner.options[0] && placeholderFor(inner.options[0], nth);
-  if (inner instanceof z.ZodIPv4) return `192.0.2.${(nth % 254) + 1}`;
-  if (inner instanceof z.ZodNumber) return Math.min(inner.maxValue ?? 0, 60_000) - nth;
-  if (inner instanceof z.ZodLiteral) return inner.value;
   if (example !== undefined) return example;
+  if (inner instanceof z.ZodUnion) return inner.options[0] && placeholderFor(inner.options[0]);
+  if (inner instanceof z.ZodNumber) return Math.max(inner.minValue ?? 1, 1);
+  if (inner instanceof z.ZodBoolean) return false;
+  if (inner instanceof z.ZodLiteral) return inner.value;
   if (inner instanceof z.ZodEnum) return inner.options[0];
-  if (inner instanceof z.ZodArray) return [placeholderFor(inner.element, nth)];
+  if (inner instanceof z.ZodArray) return [placeholderFor(inner.element)];
   if (inner instanceof z.ZodObject)
     return Object.fromEntries(
       Object.entries(inner.shape)
         .filter(([, field]) => !isOptional(field))
-        .map(([key, field]) => [key, placeholderFor(field, nth)]),
+        .map(([key, field]) => [key, placeholderFor(field)]),
     );
   return inner instanceof z.ZodRecord ? {} : "assumed";
 }

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { type Tier, tier } from "./enums.js";
+import { unsupportedFeatures } from "./networks.js";
 import { defaultOf, isOptional, metaOf, type Schema, unionVariants, unwrap } from "./schema-walk.js";
 import { limitsFor, reserveFor, roles } from "./tiers.js";
 import { formatMiB, sizePattern, timePattern } from "./units.js";
@@ -17,9 +18,10 @@ errors at once. Unknown keys are errors; see [rules](rules.md) for the other che
 # yaml-language-server: $schema=./consortium.schema.json
 \`\`\`
 
-Sizes use the units B, KiB, MiB, GiB or TiB. Durations use ms, s, m or h. NAME is a name that you choose.
+Sizes use the units B, KiB, MiB, GiB or TiB. Durations use ms, s, m or h, also combined as in \`1m30s\`. NAME is a name that you choose.
 
 ${[...new Set(sectionsOf(schema, ""))].join("\n")}
+${unsupportedTable()}
 ${tierTables()}`;
 }
 
@@ -73,8 +75,8 @@ function defaultText(field: Schema): string {
 
 function typeOf(field: Schema): string {
   const inner = unwrap(field);
-  if (patternOf(field) === sizePattern.source) return "size";
-  if (patternOf(field) === timePattern.source) return "duration";
+  if (metaOf(field).pattern === sizePattern.source) return "size";
+  if (metaOf(field).pattern === timePattern.source) return "duration";
   if (inner instanceof z.ZodLiteral) return code(String(inner.value));
   if (inner instanceof z.ZodEnum) return inner.options.map((one) => code(String(one))).join(", ");
   if (inner instanceof z.ZodNumber) return rangeOf(inner);
@@ -87,15 +89,24 @@ function typeOf(field: Schema): string {
   return "string";
 }
 
-function patternOf(field: Schema): unknown {
-  return (metaOf(field) as { readonly pattern?: unknown }).pattern;
-}
-
 function rangeOf({ minValue, maxValue }: z.ZodNumber): string {
   if (minValue === null || minValue <= Number.MIN_SAFE_INTEGER) return "number";
   return maxValue === null || maxValue >= Number.MAX_SAFE_INTEGER
     ? `integer, at least ${minValue}`
     : `${minValue} to ${maxValue}`;
+}
+
+function unsupportedTable(): string {
+  const rows = unsupportedFeatures.map(({ feature, paths: [path = ""], remedy }) => {
+    const key = path.replace(/\|[^.]+/g, "").replaceAll("*", "NAME");
+    return `| ${cell(feature)} | ${code(key)} | ${cell(remedy)} |`;
+  });
+  return `## Unsupported features
+
+A stack file that asks for one of these features fails with the rule \`unsupported\`.
+
+${["| Feature | Key | Remedy |", "|-|-|-|", ...rows].join("\n")}
+`;
 }
 
 function tierTables(): string {

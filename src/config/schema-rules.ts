@@ -5,12 +5,13 @@ const source = "the schema (consortium.schema.json)";
 /** File and schema checks, which run before all other rules. They cannot be listed in `accept`. */
 const holds = {
   file: "the stack file and its inventory must be readable",
-  yaml: "the stack file and its inventory must be valid YAML without duplicate keys",
+  yaml: "the stack file and its inventory must be valid YAML without duplicate keys, which Pulumi and the CLI read alike",
   "too-large": "a file must not exceed 1 MiB, 50,000 values (with aliases expanded) or 32 nesting levels",
   "stack-name": "the stack name must be valid for both Pulumi and Docker",
   "stack-file": "the stack file must have a `config:` section with keys in the `consortium` namespace",
   namespace: "every key must have a correctly spelt namespace",
   "unknown-key": "every key must be listed in configuration.md",
+  unsupported: "the stack must not ask for a feature that configuration.md lists as unsupported",
   missing: "all required keys must be set",
   "wrong-type": "each value must have the expected type",
   "not-allowed": "each enum value must be one of the allowed values",

@@ -10,6 +10,10 @@ export interface FieldMeta {
   readonly remedy?: string | ((map: unknown) => string);
   /** Valid example values, for documentation and editors. */
   readonly examples?: readonly unknown[];
+  /** Other tools' lower-case names for allowed values. A finding proposes the allowed value. */
+  readonly aliases?: Readonly<Record<string, string>>;
+  /** The format of a size or duration, as the source of a regular expression. */
+  readonly pattern?: string;
   /** The value must not be shown. */
   readonly secret?: boolean;
 }
@@ -57,23 +61,32 @@ export function isOptional(schema: Schema): boolean {
   return inner !== undefined && isOptional(inner);
 }
 
-/** Returns the schema at a path, or undefined if the schema has no such path. */
-export function schemaAt(schema: Schema, path: readonly PropertyKey[]): Schema | undefined {
+/**
+ * Returns the schema at a path, or undefined if the schema has no such path.
+ * @param value the value of `schema`, which selects the variants of discriminated unions
+ */
+export function schemaAt(schema: Schema, path: readonly PropertyKey[], value?: unknown): Schema | undefined {
   const [head, ...rest] = path;
   if (head === undefined) return schema;
-  const child = childOf(unwrap(schema), head);
-  return child && schemaAt(child, rest);
+  const inner = unwrap(schema);
+  const child = childOf(variantOf(inner, value) ?? inner, head);
+  return child && schemaAt(child, rest, Object(value)[head]);
 }
 
 /** Returns the keys allowed in `value`. For a discriminated union, uses the variant that the value selects. */
 export function knownKeys(schema: Schema, value: unknown): readonly string[] {
   const inner = unwrap(schema);
-  if (inner instanceof z.ZodObject) return Object.keys(inner.shape);
-  if (!(inner instanceof z.ZodDiscriminatedUnion)) return [];
-  const forms = unionVariants(inner);
-  const output = (value as Readonly<Record<string, unknown>> | undefined)?.[inner.def.discriminator];
-  const known = forms.find(({ name }) => name === output) ?? forms[0];
-  return known ? Object.keys(known.form.shape) : [];
+  const form = variantOf(inner, value) ?? inner;
+  if (form instanceof z.ZodObject) return Object.keys(form.shape);
+  if (form instanceof z.ZodDiscriminatedUnion) return [form.def.discriminator];
+  if (form instanceof z.ZodUnion) return form.options.flatMap((option) => knownKeys(option, value));
+  const keys = form instanceof z.ZodRecord ? form.keyType : undefined;
+  return keys instanceof z.ZodEnum ? keys.options.map(String) : [];
+}
+
+function variantOf(schema: Schema, value: unknown): z.ZodObject | undefined {
+  if (!(schema instanceof z.ZodDiscriminatedUnion)) return undefined;
+  return unionVariants(schema).find(({ name }) => name === Object(value)[schema.def.discriminator])?.form;
 }
 
 /** Returns the variants of a discriminated union, each with its discriminator value. */

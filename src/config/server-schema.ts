@@ -24,6 +24,7 @@ export const bytes = z
   .string()
   .refine((text) => parseSize(text) !== undefined, {
     error: "an integer with B, KiB, MiB, GiB or TiB, e.g. 16GiB",
+    params: { format: true },
     abort: true,
   })
   .refine((text) => Number.isSafeInteger(parseSize(text)), "less than 8192TiB")
@@ -34,7 +35,8 @@ export const bytes = z
 export const milliseconds = z
   .string()
   .refine((text) => parseTime(text) !== undefined, {
-    error: "an integer with ms, s, m or h, e.g. 2s",
+    error: "integers with ms, s, m or h, e.g. 2s or 1m30s",
+    params: { format: true },
     abort: true,
   })
   .refine((text) => (parseTime(text) ?? 0) <= tenYears, "at most 87600h")
@@ -46,7 +48,7 @@ export const domain = z
   .string()
   .regex(
     /^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/,
-    "a lower-case DNS domain, e.g. org1.example.com",
+    "a lower-case DNS domain with at least one dot, e.g. org1.example.com",
   )
   .meta({ examples: ["org1.example.com"] });
 
@@ -122,10 +124,14 @@ export const server = z.strictObject({
       "IP address that other servers use to reach this server's services. Use a private address if available.",
   }),
   hostKey,
-  arch: z.enum(cpuTypes).default("amd64").meta({
-    description:
-      "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
-  }),
+  arch: z
+    .enum(cpuTypes)
+    .default("amd64")
+    .meta({
+      aliases: { x86_64: "amd64", "x86-64": "amd64", x64: "amd64", aarch64: "arm64", arm: "arm64" },
+      description:
+        "CPU architecture, verified by preflight. `arm64-v8.2` means ARMv8.2-A or later, which the MongoDB 5 and ClickHouse 22.8 images require. `arm64-v8.0` means an older ARM CPU.",
+    }),
   zone: name.optional().meta({
     description: "Failure zone, such as a rack or data centre. Replicas should be spread across zones.",
   }),

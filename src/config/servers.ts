@@ -12,15 +12,19 @@ type Servers = Record<string, z.output<typeof server>>;
 /** Reads the servers from `servers` or from the inventory file. Paths start with `servers` in both cases. */
 export function readServers(raw: Readonly<Record<string, unknown>>, directory: string): Parsed<Servers> {
   const { servers, inventory, cluster } = raw;
-  if (cluster !== undefined)
-    return noServers(servers === undefined && inventory === undefined ? [] : [besideCluster]);
+  // The stack schema reports a source of the wrong type.
+  if (inventory !== undefined && (typeof inventory !== "string" || inventory === "")) return noServers([]);
+  if (cluster !== undefined) {
+    if (typeof cluster !== "object" || cluster === null || Array.isArray(cluster)) return noServers([]);
+    return servers === undefined && inventory === undefined
+      ? { value: {}, findings: [], assumed: [] }
+      : { value: {}, findings: [besideCluster], assumed: [["servers"], ["cluster"]] };
+  }
   if (servers !== undefined) {
     const parsed = parseServers(servers);
     return inventory === undefined ? parsed : { ...parsed, findings: [bothGiven, ...parsed.findings] };
   }
   if (inventory === undefined) return noServers([noneGiven]);
-  // The stack schema already reports an `inventory` of the wrong type.
-  if (typeof inventory !== "string" || inventory === "") return noServers([]);
   const file = readYaml(resolve(directory, inventory), inventory);
   if (!file.ok) return noServers(file.findings);
   const parsed = parseServers(file.value);
@@ -37,12 +41,12 @@ export function locate(path: string, inventory: string | undefined): string {
   return path.startsWith("servers.") ? `${inventory}: ${path.slice("servers.".length)}` : path;
 }
 
-function parseServers(value: unknown): Parsed<Servers> {
-  const parsed = parseAll(serverMap, { servers: value ?? undefined });
+function parseServers(servers: unknown): Parsed<Servers> {
+  const parsed = parseAll(serverMap, { servers });
   return { ...parsed, value: parsed.value?.servers };
 }
 
-/** Returns a result without servers, so that rules about server names are skipped. */
+/** Returns a result whose servers are unknown. */
 function noServers(findings: readonly Finding[]): Parsed<Servers> {
   return { value: {}, findings, assumed: [["servers"]] };
 }

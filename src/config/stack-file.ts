@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { type Finding, suggestion } from "./findings.js";
 import { secretPlaceholder } from "./overrides.js";
+import { stackSchema } from "./schema.js";
 import { stackNameFindings, stackOfFile } from "./stack-name.js";
 import { parseYaml, readYaml } from "./yaml-file.js";
 
@@ -39,10 +40,15 @@ export function readStackFile(path: string): StackFile {
   const unusable = own.flatMap((key) => jsonFindings(key, config[key]));
   if (unusable.length > 0) return { ...empty, findings: unusable };
   const findings = keys.flatMap(namespaceFindings);
+  // A setting with a wrong namespace is still read, so that it is not also reported as missing.
+  const nameOf = (key: string) => key.slice(key.indexOf(":") + 1);
+  const misplaced = keys.filter(
+    (key) => namespaceFindings(key).length > 0 && nameOf(key) in stackSchema.shape,
+  );
   return {
     ...empty,
     raw: Object.fromEntries(
-      own.map((key) => [key.slice(namespace.length + 1), maskSecrets(parsedJson(config[key]))]),
+      [...misplaced, ...own].map((key) => [nameOf(key), maskSecrets(parsedJson(config[key]))]),
     ),
     findings: own.length === 0 && findings.length === 0 ? [noConfig(path)] : findings,
   };
@@ -64,7 +70,7 @@ function maskSecrets(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(maskSecrets);
   if (!isMap(value)) return value;
   const keys = Object.keys(value);
-  if (keys.length === 1 && keys[0] === "secure") return secretPlaceholder;
+  if (keys.length === 1 && typeof value.secure === "string") return secretPlaceholder;
   return Object.fromEntries(keys.map((key) => [key, maskSecrets(value[key])]));
 }
 

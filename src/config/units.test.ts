@@ -22,6 +22,8 @@ test.each([
   ["500ms", 500],
   ["3m", 180_000],
   ["12h", 43_200_000],
+  ["3m0s", 180_000],
+  ["1h30m15s500ms", 5_415_500],
   ["2", undefined],
   ["2sec", undefined],
 ])("the duration %s is %s milliseconds", (text, milliseconds) => {

@@ -41,6 +41,11 @@ test.each([
   ["a duplicate key", "a: 1\nb: 1\na: 2\n", "yaml f:3"],
   ["a duplicate key written as a number", '1: a\n"1": b\n', "yaml f:2"],
   ["a key that the schema parser would skip", "servers:\n  __proto__: { cpus: 4 }\n", "yaml f:2"],
+  ["a number with a leading zero", "port: 07051\n", "yaml f:1"],
+  ["an unquoted date", "ok: 1\nversion: 2026-12-01\n", "yaml f:2"],
+  ["a YAML directive", "%YAML 1.1\n---\ntls: yes\n", "yaml f:1"],
+  ["an unknown YAML version", "%YAML 1.3\n---\na: 1\n", "yaml f:1"],
+  ["a merge key without a map", "a: { <<: 1 }\n", "yaml f:1"],
   ["a map as a key", "{ a: 1 }: 2\n", "yaml f:1"],
 ])("a file with %s produces one finding", (_, text, finding) => {
   expect(findingLocations(text)).toEqual([finding]);

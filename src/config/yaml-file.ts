@@ -2,7 +2,8 @@ import { isUtf8 } from "node:buffer";
 import { closeSync, openSync, readSync } from "node:fs";
 import { LineCounter, parseDocument } from "yaml";
 import type { Finding } from "./findings.js";
-import { checkNodes } from "./yaml-nodes.js";
+import { badMerges, checkNodes } from "./yaml-nodes.js";
+import { unportableInput } from "./yaml-portable.js";
 import { yamlProblems } from "./yaml-problems.js";
 
 /** The content of a YAML file, or the findings that prevented reading it. */
@@ -27,27 +28,36 @@ export function readYaml(path: string, shown: string): YamlContent {
 }
 
 /**
- * Parses YAML. Each syntax error, duplicate key and invalid alias becomes a finding with its line number. Parser
+ * Parses YAML. The first syntax error, or each duplicate key and invalid alias, becomes a finding with its line number. Parser
  * messages are not shown, because they quote the source, which may contain a password.
  */
 export function parseYaml(text: string, shown: string): YamlContent {
   const lines = new LineCounter();
   // Turn off the parser's own check for duplicate keys, because it takes minutes on a large map.
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, uniqueKeys: false });
-  const problems =
+  const document = parseDocument(text, {
+    lineCounter: lines,
+    prettyErrors: false,
+    uniqueKeys: false,
+    merge: true,
+  });
+  const structural =
     document.errors.length > 0
       ? document.errors.map(({ code, pos }) => ({ ...yamlProblems[code], offset: pos[0] }))
       : checkNodes(document.contents);
+  const problems =
+    structural.length > 0 ? structural : [...badMerges(document), ...unportableInput(text, document)];
   if (problems.length === 0) return { ok: true, value: document.toJS({ maxAliasCount: -1 }) };
-  // Excessive nesting is reported at every level; keep only the first report.
+  // Excessive nesting is reported at every level, and the errors after a syntax error mostly follow from it.
   const deep = problems.filter(({ rule }) => rule === "too-large").slice(0, 1);
   return {
     ok: false,
-    findings: (deep.length > 0 ? deep : problems).map(({ offset, ...problem }) => ({
-      path: `${shown}:${Math.max(1, lines.linePos(offset).line)}`,
-      severity: "error" as const,
-      ...problem,
-    })),
+    findings: (deep.length > 0 ? deep : problems.slice(0, document.errors.length > 0 ? 1 : undefined)).map(
+      ({ offset, ...problem }) => ({
+        path: `${shown}:${Math.max(1, lines.linePos(offset).line)}`,
+        severity: "error" as const,
+        ...problem,
+      }),
+    ),
   };
 }
 

@@ -1,4 +1,4 @@
-import { isAlias, isMap, isScalar, isSeq, type Node } from "yaml";
+import { type Document, isAlias, isMap, isScalar, isSeq, type Node, visit } from "yaml";
 import type { Finding } from "./findings.js";
 
 /** A problem in a YAML text, with its start offset. */
@@ -55,6 +55,30 @@ export function checkNodes(contents: Node | null): YamlProblem[] {
   if (values > maxValues) return [tooMany];
   return depth > maxDepth ? [tooDeep] : problems;
 }
+
+/** Finds merge keys (`<<`) whose value is not a map or a list of maps. The aliases must be resolvable. */
+export function badMerges(document: Document): YamlProblem[] {
+  const problems: YamlProblem[] = [];
+  const anchored = new Map<string, unknown>();
+  const isMergeable = (node: unknown) => isMap(isAlias(node) ? anchored.get(node.source) : node);
+  visit(document, {
+    Value(_, node) {
+      if (node.anchor !== undefined) anchored.set(node.anchor, node);
+    },
+    Pair(_, { key, value }) {
+      if (!isScalar(key) || typeof key.value !== "symbol") return;
+      if (!(isSeq(value) ? value.items : [value]).every(isMergeable))
+        problems.push({ ...badMerge, offset: offsetOf(key) });
+    },
+  });
+  return problems;
+}
+
+const badMerge = {
+  rule: "yaml",
+  message: "a merge key (<<) needs a map or a list of maps",
+  remedy: "use an alias of a map, e.g. <<: *defaults",
+} as const;
 
 /** Finds duplicate and invalid keys. As in the Pulumi engine, `1` and `"1"` are the same key. */
 function duplicates(keys: readonly unknown[]): YamlProblem[] {

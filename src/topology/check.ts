@@ -1,6 +1,8 @@
+import { hideAssumed } from "../config/assumed.js";
 import { type Finding, hasErrors, sortFindings } from "../config/findings.js";
 import type { LoadedSettings, LoadedStack } from "../config/load.js";
 import { networkKeys } from "../config/networks.js";
+import { locate } from "../config/servers.js";
 import type { Packages } from "./context.js";
 import { withResolvedImages } from "./images/sources.js";
 import type { Plan } from "./model/plan.js";
@@ -8,7 +10,7 @@ import type { PackageSecrets } from "./package-secrets.js";
 import { plannableNetworks } from "./placement/in-pods.js";
 import { type PlanOptions, planStack, type StackPlan } from "./plan.js";
 import { applyAcceptList } from "./rules/accept.js";
-import { checkPlan, checkSettings } from "./rules/index.js";
+import { checkPlan, checkSettings, concernsServers } from "./rules/index.js";
 import { overrideTarget } from "./rules/overrides.js";
 
 /** A stack after all offline checks. */
@@ -29,7 +31,7 @@ export interface CheckedStack {
 
 /**
  * Validates a loaded stack against all rules, offline. If errors prevent a full plan, validates the part that can be
- * planned.
+ * planned. Rules that depend on a value that the schema rejected are skipped.
  * @param packages the vendor packages that were read. If a network's package is missing, only the network's settings
  * are validated, and the network is omitted from the plan.
  */
@@ -38,13 +40,28 @@ export function checkStack(
   packages: Packages = {},
 ): CheckedStack {
   if (!settings) return { findings: sortFindings(findings), good: undefined };
-  const own = [...findings, ...checkSettings(settings, assumed)];
+  const known = assumed.length > 0 ? hideAssumed(settings, assumed) : settings;
+  const reported = (found: readonly Finding[]) =>
+    found
+      .filter((finding) => !(settings.cluster && concernsServers(finding)))
+      .map((finding) => ({ ...finding, path: locate(finding.path, settings.inventory) }));
+  const own = [...findings, ...reported(checkSettings(known))];
   const options = { stack, packages };
+  // A plan depends on nearly every value, so none is computed from assumed ones.
+  const plannable = hasErrors(own) ? planValidServices : planStack;
   const resolved = withResolvedImages(settings);
-  const planned = hasErrors(own) ? planValidServices(resolved, options) : planStack(resolved, options);
-  const plan = planned?.plan;
-  const found = [...own, ...(planned?.findings ?? []), ...(plan ? checkPlan(plan, settings, assumed) : [])];
-  const all = sortFindings(applyAcceptList(found, settings.accept));
+  const planned = assumed.length > 0 ? undefined : plannable(resolved, options);
+  const found = [
+    ...own,
+    ...(planned?.findings ?? []),
+    ...reported(planned ? checkPlan(planned.plan, settings) : []),
+  ];
+  // An invalid `accept` may be meant to list any of the warnings.
+  const all = sortFindings(
+    assumed.some(([key]) => key === "accept")
+      ? found.filter(({ severity }) => severity === "error")
+      : applyAcceptList(found, settings.accept),
+  );
   const valid =
     planned && !hasErrors(all)
       ? { settings: resolved, plan: planned.plan, secrets: planned.secrets }

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -28,41 +28,64 @@ async function findingsOf(file: string): Promise<Finding[]> {
   return JSON.parse((await validateFile(file, "json")).output) as Finding[];
 }
 
-test("all findings of a file are reported at once, each with its path and rule", async () => {
-  const found = await findingsOf(join(project, "test/snapshots/stacks/bad.yaml"));
-  expect(found.map(({ path, rule }) => `${path} ${rule}`)).toEqual([
-    "accept[0] accept",
-    "accept[1] accept",
-    "dta unknown-key",
-    "fabric.channels.MyChannel bad-name",
-    "fabric.channels.mychannel.chaincodes.mycc.policy chaincode-policy",
-    "fabric.channels.mychannel.organizations[1] channel-organization",
-    "fabric.ordering.batch.absoluteMaxBytes message-size",
-    "fabric.ordering.batch.timeout wrong-type",
-    "fabric.ordering.kafka kafka-replication",
-    "fabric.ordering.kafka.kafka2.id id-twice",
-    'fabric.ordering.kafkaProperties["log.dirs"] kafka-property',
-    "fabric.ordering.orderers.orderer1.server shared-server",
-    "fabric.ordering.type consensus-version",
-    "fabric.ordering.zookeeper zookeeper-quorum",
-    "fabric.ordering.zookeeper.zookeeper2.server unknown-server",
-    "fabric.organizations.Org1.anchors[0] anchor-unknown",
-    "fabric.organizations.Org1.domain domain-twice",
-    "fabric.organizations.Org1.peers.peer0.port port-unwritten",
-    "fabric.organizations.Org5.peers organization-peers",
-    "fabric.organizations.Org6.mspId msp-id-twice",
-    "fabric.organizations.Org6.peers.peer0.port port-unwritten",
-    "fabric.version not-built",
-    "images.references.fabric-peer malformed",
-    "servers single-zone",
-    "servers.k1.hostKey missing",
-    "servers.k2.memory server-fits",
-    "servers.k3.ssh.jump jump-host",
-    "servers.o2 port-twice",
-    "servers.zk1.memory malformed",
-    "servers.zk2.address address-twice",
-    'servers["o1;reboot"] bad-name',
-  ]);
+const bad = join(project, "test/snapshots/stacks/bad.yaml");
+const idsOf = async (file: string) => (await findingsOf(file)).map(({ path, rule }) => `${path} ${rule}`);
+
+/** The mistakes in bad.yaml that do not depend on a value that the schema rejects. */
+const independent = [
+  "accept[0] accept",
+  "accept[1] accept",
+  "fabric.ordering.kafka kafka-replication",
+  "fabric.ordering.kafka.kafka2.id id-twice",
+  'fabric.ordering.kafkaProperties["log.dirs"] kafka-property',
+  "fabric.ordering.orderers.orderer1.server shared-server",
+  "fabric.ordering.type consensus-version",
+  "fabric.ordering.zookeeper zookeeper-quorum",
+  "fabric.organizations.Org1.anchors[0] anchor-unknown",
+  "fabric.organizations.Org1.domain domain-twice",
+  "fabric.organizations.Org1.peers.peer0.port port-unwritten",
+  "fabric.organizations.Org6.mspId msp-id-twice",
+  "fabric.organizations.Org6.peers.peer0.port port-unwritten",
+  "fabric.version not-built",
+];
+
+test("schema errors are reported together with the findings that do not depend on them", async () => {
+  expect((await idsOf(bad)).sort()).toEqual(
+    [
+      ...independent,
+      "dta unknown-key",
+      "fabric.channels.MyChannel bad-name",
+      "fabric.ordering.batch.absoluteMaxBytes out-of-range",
+      "fabric.ordering.batch.timeout wrong-type",
+      "images.references.fabric-peer malformed",
+      "servers.k1.hostKey missing",
+      "servers.zk1.memory malformed",
+      'servers["o1;reboot"] bad-name',
+    ].sort(),
+  );
+});
+
+test("once the schema errors are corrected, all other findings are reported at once", async () => {
+  const file = join(directory, "Pulumi.corrected.yaml");
+  const text = readFileSync(bad, "utf8")
+    .replace(/.*(:dta|MyChannel|batch|references|o1;reboot"):.*\n/g, "")
+    .replace("16GB", "16GiB")
+    .replace("198.51.100.14,", "198.51.100.14, hostKey: *key,");
+  writeFileSync(file, text);
+  expect((await idsOf(file)).sort()).toEqual(
+    [
+      ...independent,
+      "fabric.channels.mychannel.chaincodes.mycc.policy chaincode-policy",
+      "fabric.channels.mychannel.organizations[1] channel-organization",
+      "fabric.ordering.zookeeper.zookeeper2.server unknown-server",
+      "fabric.organizations.Org5.peers organization-peers",
+      "servers single-zone",
+      "servers.k2.memory server-fits",
+      "servers.k3.ssh.jump jump-host",
+      "servers.o2 port-twice",
+      "servers.zk2.address address-twice",
+    ].sort(),
+  );
 });
 
 test("every finding has a message, a remedy and a documented rule", async () => {
@@ -112,7 +135,7 @@ test.each([
   },
   {
     change: { "fabric.organizations.Org1.foreign": { bundle: "org1.json" } },
-    finding: { path: "fabric.organizations.Org1.foreign", rule: "not-built" },
+    finding: { path: "fabric.organizations.Org1.foreign", rule: "unsupported" },
   },
   {
     change: { "fabric.channels.mychannel.organizations": [] },

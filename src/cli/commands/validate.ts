@@ -19,8 +19,9 @@ const details = `
 The command does not contact any server, read secrets or run Pulumi. If the stack file references a vendor package,
 the package must be on this machine. Its image archives are not read until you run pulumi preview or pulumi up.
 
-All errors and warnings are reported together, each with its path, actual value, allowed values and remedy. Warnings do
-not fail validation. To suppress a warning, add its ID to consortium:accept.
+All errors and warnings are reported together, each with its path, actual value, allowed values and remedy. A rule
+that depends on an invalid value is skipped until you correct the value. Warnings do not fail validation.
+To suppress a warning, add its ID to consortium:accept.
 
 Examples:
   ./consortium validate Pulumi.prod.yaml

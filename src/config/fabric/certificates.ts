@@ -29,6 +29,7 @@ export const revocation = z.strictObject({
     .regex(/^sha256:[0-9a-f]{64}$/, "sha256: and 64 hexadecimal digits")
     .meta({
       description: "Fingerprint of the public key. Every certificate issued for this key is revoked.",
+      examples: [`sha256:${"0123456789abcdef".repeat(4)}`],
     }),
   date: z
     .string()
@@ -43,6 +44,7 @@ export const revocation = z.strictObject({
     .min(1)
     .meta({
       description: "Serial numbers of the certificates that were known to use this key when it was revoked.",
+      examples: [["5f3a9c"]],
     }),
 });
 

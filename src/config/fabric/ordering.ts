@@ -7,19 +7,26 @@ const uint32 = 4_294_967_295;
 
 const count = z.int().min(1).max(uint32);
 
+/** Fabric and SmartBFT reject a timeout of 0. */
+const timeout = milliseconds.refine((time) => time > 0, "1ms or more");
+
+/** sampleconfig/configtx.yaml recommends this limit. With Kafka, it also keeps a request below 100 MiB. */
+const blockSize = bytes.refine(
+  (size) => size > 0 && size <= 49 * 1024 ** 2,
+  "1B to 49MiB, because a block expands in transit and Fabric limits a gRPC message to 100MiB",
+);
+
 /** Broker IDs range from 1 to 255, which limits the replication factor. */
 const maxReplicas = 255;
 
 const batch = z
   .strictObject({
-    timeout: milliseconds
-      .prefault("2s")
-      .meta({ description: "Maximum time to wait before cutting a block." }),
+    timeout: timeout.prefault("2s").meta({ description: "Maximum time to wait before cutting a block." }),
     maxMessageCount: count
       .default(10)
       .meta({ description: "Maximum number of transactions in a block. Use 500 in production." }),
-    absoluteMaxBytes: bytes.prefault("10MiB").meta({ description: "Maximum block size." }),
-    preferredMaxBytes: bytes
+    absoluteMaxBytes: blockSize.prefault("10MiB").meta({ description: "Maximum block size, at most 49MiB." }),
+    preferredMaxBytes: blockSize
       .prefault("512KiB")
       .meta({ description: "Size at which a block is cut. Use 2MiB in production, or 1MiB with Kafka." }),
   })
@@ -34,6 +41,7 @@ const organization = z
     mspId: mspId.default("OrdererMSP"),
     domain: domain.meta({
       description: "Domain of the orderers. The host name of orderer0 is orderer0.<domain>.",
+      examples: ["example.com"],
     }),
   })
   .meta({ description: "The organisation that runs the orderers." });
@@ -63,7 +71,10 @@ const kafka = z.strictObject({
   }),
   kafkaProperties: z
     .record(
-      z.string().regex(/^[a-z][a-z0-9.]*$/, "a Kafka broker property, e.g. num.io.threads"),
+      // The rule `kafka-property` explains what to write instead of an environment variable.
+      z
+        .string()
+        .regex(/^([a-z][a-z0-9.]*|KAFKA_[A-Z0-9_]+)$/, "a Kafka broker property, e.g. num.io.threads"),
       z.union([z.string().regex(/^\S+$/), z.number(), z.boolean()], {
         error: "a number, a boolean or a string without spaces",
       }),
@@ -98,7 +109,7 @@ const consenterFields = {
 /** The defaults and limits are from Fabric's configtx.yaml and `orderer/consensus/etcdraft`. */
 const raftOptions = z
   .strictObject({
-    tickInterval: milliseconds
+    tickInterval: timeout
       .prefault("500ms")
       .meta({ description: "Duration of a tick, the unit of `electionTick` and `heartbeatTick`." }),
     electionTick: z.int().min(2).max(uint32).default(10).meta({
@@ -109,10 +120,13 @@ const raftOptions = z
     maxInflightBlocks: count
       .default(5)
       .meta({ description: "Maximum number of proposed blocks awaiting consensus." }),
-    snapshotIntervalSize: bytes.prefault("16MiB").meta({
-      description:
-        "Amount of block data after which an orderer takes a snapshot. The write-ahead log grows to a few times this size.",
-    }),
+    snapshotIntervalSize: bytes
+      .refine((size) => size <= uint32, "less than 4GiB")
+      .prefault("16MiB")
+      .meta({
+        description:
+          "Amount of block data after which an orderer takes a snapshot. The write-ahead log grows to a few times this size.",
+      }),
   })
   .prefault({})
   .meta({ description: "Raft options. The defaults suit networks within one continent." });
@@ -126,14 +140,14 @@ const raft = z.strictObject({
 /** The defaults are from Fabric's sample profile SampleAppChannelSmartBft, and the limits are from SmartBFT. */
 const bftOptions = z
   .strictObject({
-    requestForwardTimeout: milliseconds
+    requestForwardTimeout: timeout
       .prefault("5s")
       .meta({ description: "Time before an orderer forwards a pending transaction to the leader." }),
-    requestComplainTimeout: milliseconds.prefault("20s").meta({
+    requestComplainTimeout: timeout.prefault("20s").meta({
       description:
         "Time that an orderer waits after forwarding a transaction before it requests a view change.",
     }),
-    requestAutoRemoveTimeout: milliseconds.prefault("3m").meta({
+    requestAutoRemoveTimeout: timeout.prefault("3m").meta({
       description:
         "Time that an orderer waits after requesting a view change before it drops the transaction.",
     }),
@@ -141,21 +155,21 @@ const bftOptions = z
       description:
         "Maximum number of pending transactions per orderer. Must be at least twice `batch.maxMessageCount`.",
     }),
-    viewChangeResendInterval: milliseconds
+    viewChangeResendInterval: timeout
       .prefault("5s")
       .meta({ description: "Interval at which a view change message is resent." }),
-    viewChangeTimeout: milliseconds
+    viewChangeTimeout: timeout
       .prefault("20s")
       .meta({ description: "Time before a view change times out and the next orderer is tried as leader." }),
     // Fabric's default of one minute is too long, because clients time out after 30 s.
-    leaderHeartbeatTimeout: milliseconds.prefault("10s").meta({
+    leaderHeartbeatTimeout: timeout.prefault("10s").meta({
       description:
         "Time that an orderer waits for a message from the leader before it requests a view change.",
     }),
     leaderHeartbeatCount: count
       .default(10)
       .meta({ description: "Number of leader heartbeats per `leaderHeartbeatTimeout`." }),
-    collectTimeout: milliseconds.prefault("1s").meta({
+    collectTimeout: timeout.prefault("1s").meta({
       description: "Time that a recovering orderer waits for state responses from the other orderers.",
     }),
     incomingMessageBufferSize: count
@@ -177,7 +191,7 @@ const bft = z.strictObject({
 /** The ordering service, discriminated by consensus type. */
 export const ordering = z
   .discriminatedUnion("type", [kafka, raft, bft])
-  .meta({ description: "The ordering service." });
+  .meta({ description: "The ordering service.", aliases: { smartbft: "BFT" } });
 
 /** Ordering service settings with defaults applied. */
 export type OrderingSettings = z.output<typeof ordering>;

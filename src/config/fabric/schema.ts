@@ -82,15 +82,6 @@ const organization = z.strictObject({
   users: z.array(name).default(["User1"]).meta({
     description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
   }),
-  foreign: z
-    .strictObject({
-      bundle: text.meta({ description: "File with the organisation's MSP certificates and endpoints." }),
-    })
-    .optional()
-    .meta({
-      description:
-        "An externally operated organisation, defined only by its public bundle. Not implemented yet.",
-    }),
 });
 
 /** A CouchDB index of a chaincode. Without a matching index, a rich query scans all documents. */
@@ -142,7 +133,7 @@ export const chaincode = z.strictObject({
   policy: text.meta({
     description:
       "Endorsement policy, e.g. OR('Org1MSP.peer','Org5MSP.peer'), or /Channel/Application/Endorsement for a majority of the channel's organisations.",
-    examples: ["OR('Org1MSP.peer','Org5MSP.peer')"],
+    examples: ["/Channel/Application/Endorsement"],
   }),
   init: call.optional().meta({
     description:

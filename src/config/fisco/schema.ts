@@ -84,7 +84,8 @@ const genesis = z
         "3.x only: whether only governors may change the membership and system settings. The stack's admin account is the only governor. If `false`, any account can remove sealers. Default: `true`.",
     }),
     timeout: milliseconds
-      .refine((time) => time >= 3000 && time % 1000 === 0, "whole seconds, 3s or more")
+      // A node stores the timeout as an unsigned 32-bit number of milliseconds (SYSTEM_CONSENSUS_TIMEOUT_MAX).
+      .refine((time) => time >= 3000 && time < 2 ** 32 && time % 1000 === 0, "whole seconds, 3s to 4294967s")
       .prefault("3s")
       .meta({ description: "Time limit for executing a block before another node proposes one." }),
   })
@@ -108,13 +109,12 @@ export const fisco = z.strictObject({
         "Node version: 3.7.3, 3.2.0 to 3.2.7, 2.9.0 or 2.9.1. Raising it upgrades a 3.x chain; `compatibility_version` remains the version that created the chain.",
       examples: ["3.7.3"],
     }),
-  architecture: z.enum(["air", "pro", "max"]).optional().meta({
-    description: "Only `air`, the default, is supported.",
-  }),
-  crypto: z.enum(["ecdsa", "sm"]).optional().meta({
-    description: "Only `ecdsa`, the default, is supported. `sm` is SM (guomi) cryptography.",
-  }),
-  archive: z.boolean().optional().meta({ description: "The data archive service, which is not supported." }),
+  architecture: z.enum(["air"]).optional().meta({ description: "Only `air`, the default, is supported." }),
+  crypto: z.enum(["ecdsa"]).optional().meta({ description: "Only `ecdsa`, the default, is supported." }),
+  archive: z
+    .literal(false)
+    .optional()
+    .meta({ description: "The data archive service, which is not supported." }),
   chainId: identifier(2_147_483_647).meta({
     description: "Chain ID: a name in 3.x (default: `chain0`), an integer in 2.9 (default: 1). Immutable.",
   }),

@@ -152,9 +152,9 @@ export const wefe = z.strictObject({
       examples: ["172.30.0.0/16"],
     }),
   chain: z
-    .enum(["fisco", "huawei"])
+    .enum(["fisco"])
     .default("fisco")
-    .meta({ description: "Blockchain used by the union. `huawei` is not supported and fails validation." }),
+    .meta({ description: "Blockchain used by the union. Only FISCO BCOS is supported." }),
   union,
   members: z.record(name, member).default({}).meta({ description: "WeFe members by name." }),
 });

@@ -31,7 +31,7 @@ function planOrganizations(
       name,
       mspId,
       domain,
-      owner: context.fabric.organizations[name]?.foreign ? "foreign" : "ours",
+      owner: "ours",
       anchors: own.filter((peer) => peer.anchor).map((peer) => ({ host: peer.address, port: peer.grpc })),
       peers: own.map((peer) => peer.name),
       orderers: orderers.filter(({ owner }) => owner === name).map((orderer) => orderer.name),

@@ -16,6 +16,7 @@ import { sealerRules } from "./quorum/sealer.js";
 import { isAir, publishedImage } from "./release.js";
 import { fiscoRoles, nodeKind } from "./roles.js";
 import { fiscoStackRules } from "./rules/index.js";
+import type { FiscoStack } from "./rules/subject.js";
 import { fiscoStatus } from "./status/status.js";
 import type { FiscoPlan } from "./types.js";
 
@@ -28,8 +29,7 @@ export const fiscoNetworkType: NetworkType = {
       { title: "Running FISCO BCOS chains", rules: [fiscoGenesisRule, fiscoChangeRule] },
     ],
     settings(settings) {
-      const { fisco } = settings;
-      return fisco ? runRules(fiscoStackRules, { ...settings, fisco }) : [];
+      return settings.fisco ? runRules(fiscoStackRules, settings as FiscoStack) : [];
     },
   },
   servers: ({ fisco }) =>

@@ -1,7 +1,7 @@
-import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
+import { unlessAssumed } from "../../config/assumed.js";
+import type { Finding, RuleDescription } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { schemaRules } from "../../config/schema-rules.js";
-import { locate } from "../../config/servers.js";
 import { identityRule } from "../identities.js";
 import { imageRules } from "../images/catalogue.js";
 import type { Plan } from "../model/plan.js";
@@ -83,26 +83,21 @@ export const ruleGroups: readonly RuleGroup[] = [
   { title: "File and schema", rules: schemaRules },
 ];
 
-/**
- * Validates settings against all rules that need no plan. Accepted warnings are not removed here.
- * @param assumed paths that hold placeholders for invalid values; findings at these paths are dropped
- */
-export function checkSettings(settings: LoadedSettings, assumed: readonly Path[] = []): Finding[] {
-  const findings = [
-    ...runRules([accepting], settings.accept, ["accept"]),
-    ...runRules([...stackRules, ...placementRules], settings),
-    ...networkTypes.flatMap(({ rules }) => rules.settings(settings)),
-  ];
-  const serversRead = !assumed.some((path) => path.length === 1 && path[0] === "servers");
-  return finish(
-    serversRead ? findings : findings.filter(({ rule }) => !needServers.has(rule)),
-    settings,
-    assumed,
-  );
+/** Validates settings against all rules that need no plan. Accepted warnings are not removed here. */
+export function checkSettings(settings: LoadedSettings): Finding[] {
+  return [
+    () => runRules([accepting], settings.accept, ["accept"]),
+    () => runRules([...stackRules, ...placementRules], settings),
+    ...networkTypes.map(
+      ({ rules }) =>
+        () =>
+          rules.settings(settings),
+    ),
+  ].flatMap((check) => unlessAssumed(check));
 }
 
 /** Validates a plan against the rules that need all services with their ports and limits. */
-export function checkPlan(plan: Plan, settings: LoadedSettings, assumed: readonly Path[] = []): Finding[] {
+export function checkPlan(plan: Plan, settings: LoadedSettings): Finding[] {
   const findings = runRules(planRules, plan);
   const guarded = findings.some(({ rule }) => rule === serviceTwice.id)
     ? []
@@ -110,18 +105,10 @@ export function checkPlan(plan: Plan, settings: LoadedSettings, assumed: readonl
         ...runRules(placementOf(plan).usesHostNetwork ? plannerRules : [dataVolume], plan),
         ...networkTypes.flatMap(({ rules }) => rules.plan?.(plan) ?? []),
       ];
-  return finish(
-    [...findings, ...guarded, ...runRules([imagePlatform], { settings, plan })],
-    settings,
-    assumed,
-  );
+  return [...findings, ...guarded, ...runRules([imagePlatform], { settings, plan })];
 }
 
-function finish(findings: readonly Finding[], settings: LoadedSettings, assumed: readonly Path[]): Finding[] {
-  const places = assumed.map(formatPath);
-  const inside = (path: string, place: string) =>
-    path === place || path.startsWith(`${place}.`) || path.startsWith(`${place}[`);
-  return findings
-    .filter(({ path }) => !places.some((place) => inside(path, place)))
-    .map((finding) => ({ ...finding, path: locate(finding.path, settings.inventory) }));
+/** Checks whether a finding concerns servers, which a stack on a cluster does not have. */
+export function concernsServers({ rule, path }: Finding): boolean {
+  return needServers.has(rule) || /^servers($|[.[])/.test(path);
 }

@@ -1,3 +1,4 @@
+import { unlessAssumed } from "../../config/assumed.js";
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
 import { groupedBy } from "../services-on.js";
 
@@ -60,19 +61,21 @@ export interface Rule<Subject> extends RuleDescription {
   check(subject: Subject, at: At): Finding | readonly Finding[];
 }
 
-/** Runs rules over a subject whose path in the configuration is `base`. */
+/** Runs rules over a subject whose path in the configuration is `base`. A rule that reads an assumed value is skipped. */
 export function runRules<Subject>(
   rules: readonly Rule<Subject>[],
   subject: Subject,
   base: Path = [],
 ): Finding[] {
   return rules.flatMap(({ id, severity, check }) =>
-    check(subject, (path, violation) => ({
-      path: formatPath([...base, ...path]),
-      rule: id,
-      severity,
-      ...violation,
-    })),
+    unlessAssumed(() =>
+      check(subject, (path, violation) => ({
+        path: formatPath([...base, ...path]),
+        rule: id,
+        severity,
+        ...violation,
+      })),
+    ),
   );
 }
 

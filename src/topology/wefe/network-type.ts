@@ -17,6 +17,7 @@ import { packageRules } from "./package/findings.js";
 import { wefePlanner } from "./plan.js";
 import { registeredTwice } from "./registration.js";
 import { wefeStackRules } from "./rules/index.js";
+import type { WefeStack } from "./rules/subject.js";
 import { wefeText } from "./text.js";
 
 /**
@@ -70,8 +71,7 @@ export const wefeNetworkType: NetworkType = {
       },
     ],
     settings(settings) {
-      const { wefe } = settings;
-      return wefe ? runRules(wefeStackRules, { ...settings, wefe }) : [];
+      return settings.wefe ? runRules(wefeStackRules, settings as WefeStack) : [];
     },
   },
   servers: () => [],

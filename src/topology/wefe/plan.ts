@@ -12,6 +12,7 @@ import { contractsStep } from "./contracts.js";
 import { serviceFinding, settingFinding } from "./findings.js";
 import { manualSteps } from "./manual-steps.js";
 import { cycleFindings, orderOf } from "./order.js";
+import { packageFinding } from "./package/findings.js";
 import { type NeededVendorImage, vendorImageFindings } from "./package/images.js";
 import type { VendorService } from "./package/types.js";
 import { nestedBindFindings } from "./privileges.js";
@@ -206,10 +207,9 @@ function sharedData(services: readonly SideService[]): Finding[] {
 
 /** Reports images that are in no archive for their servers' architectures. */
 function imageFindings(
-  { settings, vendorPackage }: WefeContext,
+  { settings, wefe, vendorPackage: { archives = [] } }: WefeContext,
   planned: readonly ServicePlan[],
 ): readonly Finding[] {
-  if (vendorPackage.archives === undefined) return [];
   const needed = new Map<string, NeededVendorImage>();
   for (const { origin, service } of planned) {
     // An image with a reference is pulled from a registry.
@@ -227,5 +227,19 @@ function imageFindings(
       architectures: [...new Set([...need.architectures, arch])].sort(byName),
     });
   }
-  return vendorImageFindings([...needed.values()], vendorPackage.archives);
+  if (archives.length > 0) return vendorImageFindings([...needed.values()], archives);
+  // The archives were not read, but each architecture needs at least one.
+  return [...new Set([...needed.values()].flatMap(({ architectures }) => architectures))]
+    .filter((arch) => wefe.package.images[arch].length === 0)
+    .map((arch) =>
+      packageFinding(
+        "package-image-missing",
+        {
+          message: `no image archive is listed for the ${arch} servers`,
+          allowed: "the vendor's archives, which contain the images of all services",
+          remedy: 'add it, with a value such as [{"path":"vendor/allImages.tar"}]',
+        },
+        `wefe.package.images.${arch}`,
+      ),
+    );
 }

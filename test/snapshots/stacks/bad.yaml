@@ -1,4 +1,4 @@
-# Many user errors in one file. The test expects all of them to be reported at once.
+# Many user errors in one file.
 hostKey: &key ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK
 config:
   consortium:tier: production

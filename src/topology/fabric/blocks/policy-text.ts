@@ -17,7 +17,7 @@ export const roles = ["member", "admin", "client", "peer", "orderer"] as const;
 export type PrincipalRole = (typeof roles)[number];
 
 const knownPrincipal = new RegExp(`^[A-Za-z0-9.-]+\\.(?:${roles.join("|")})$`);
-const token = /\s*(?:([A-Za-z]+)\s*(?=\()|([(),])|'([^']*)'|(\d+))/y;
+const token = /\s*(?:([A-Za-z]+)\s*(?=\()|([(),])|['"]([^'"]*)['"]|(\d+))/y;
 
 /** Maximum nesting depth of gates. Deeper policies are unreadable, and peers evaluate them recursively. */
 const maxDepth = 31;
@@ -36,7 +36,7 @@ export class PolicySyntaxError extends Error {
 /**
  * Parses an expression in Fabric's policy language, e.g. `OR('Org1MSP.peer', AND('Org2MSP.admin', 'Org3MSP.member'))`
  * or `OutOf(2, 'A.peer', 'B.peer', 'C.peer')`.
- * Principals take single quotes.
+ * As in Fabric, either kind of quotes may be used, also around the number.
  * @throws PolicySyntaxError
  */
 export function parseSignaturePolicy(text: string): SignatureGate {
@@ -73,6 +73,7 @@ function parse(text: string, principal: RegExp): SignatureGate {
     if (!found) return fail(text.slice(at).trim() === "" ? "unexpected end of input" : "unexpected text");
     at = token.lastIndex;
     const [, gate, mark, quoted, number] = found;
+    if (quoted !== undefined && /^\d+$/.test(quoted)) return { number: quoted };
     return { gate: gate?.toLowerCase(), mark, quoted, number };
   };
 

@@ -5,18 +5,8 @@ import { batchPreferred, batchSizes } from "./batch.js";
 test.each([
   { absolute: "10MiB", preferred: "512KiB", timeout: "2s", paths: [] },
   { absolute: "49MiB", preferred: "1MiB", timeout: "1ms", paths: [] },
-  { absolute: "50MiB", preferred: "1MiB", timeout: "2s", paths: ["batch.absoluteMaxBytes"] },
-  { absolute: "99MiB", preferred: "512KiB", timeout: "2s", paths: ["batch.absoluteMaxBytes"] },
   { absolute: "512KiB", preferred: "512KiB", timeout: "2s", paths: [] },
   { absolute: "512KiB", preferred: "513KiB", timeout: "2s", paths: ["batch.preferredMaxBytes"] },
-  { absolute: "10MiB", preferred: "0B", timeout: "2s", paths: ["batch.preferredMaxBytes"] },
-  {
-    absolute: "0B",
-    preferred: "0B",
-    timeout: "2s",
-    paths: ["batch.absoluteMaxBytes", "batch.preferredMaxBytes"],
-  },
-  { absolute: "10MiB", preferred: "512KiB", timeout: "0s", paths: ["batch.timeout"] },
 ])(
   "reports $paths for absolute size $absolute, preferred size $preferred and timeout $timeout",
   ({ absolute, preferred, timeout, paths }) => {

@@ -5,6 +5,9 @@ import { chaincodePolicy } from "./chaincode-policy.js";
 const mycc = "channels.mychannel.chaincodes.mycc";
 
 test.each([
+  { policy: 'OR("Org1MSP.member", "Org5MSP.member")', paths: [] },
+  { policy: "OutOf('1', 'Org1MSP.peer', 'Org5MSP.peer')", paths: [] },
+  { policy: "MAJORITY Endorsement", paths: [`${mycc}.policy`] },
   { policy: "OR('Org1MSP.peer','Org5MSP.peer')", paths: [] },
   { policy: "AND('Org1MSP.member','Org5MSP.peer')", paths: [] },
   { policy: "/Channel/Application/Endorsement", paths: [] },

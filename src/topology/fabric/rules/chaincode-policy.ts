@@ -1,6 +1,7 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Path } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
+import { parseImplicitMeta } from "../blocks/policy-text.js";
 import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 import { everyChaincode } from "./stack.js";
 
@@ -27,8 +28,22 @@ export const chaincodePolicy: Rule<FabricSettings> = {
       const named = [...defaultEndorsementPolicies, ...Object.keys(channel.policies)].map(
         (name) => `/Channel/Application/${name}`,
       );
+      const validateOwn = () => {
+        if (named.includes(policy)) return [];
+        if (!parseImplicitMeta(policy) && !/^[\w/]+$/.test(policy))
+          return validate(policy, endorsing, "policy");
+        const rule = channel.policies.Endorsement ?? "MAJORITY Endorsement";
+        return [
+          at([...path, "policy"], {
+            message: "not a signature policy or the path of a channel policy",
+            found: policy,
+            allowed: `AND, OR and OutOf over 'MSP.role', or ${[...new Set(named)].join(", ")}`,
+            remedy: `use a value such as "${named[0]}", which is ${rule} in this channel`,
+          }),
+        ];
+      };
       return [
-        ...(named.includes(policy) ? [] : validate(policy, endorsing, "policy")),
+        ...validateOwn(),
         ...collections.flatMap(({ policy: members, endorsementPolicy: writers }, index) => {
           const base = ["collections", index];
           return [

@@ -13,8 +13,8 @@ export const chaincodeIndex: Rule<FabricSettings> = {
     return everyChaincode(fabric).flatMap(({ channel, indexes, collections, path }) => {
       const indexed = channel.organizations.some((name) => {
         const member = Object.hasOwn(organizations, name) ? organizations[name] : undefined;
-        // The state database of an unknown or external organisation cannot be determined.
-        return !member || member.foreign || member.stateDatabase === "couchdb";
+        // The state database of an unknown organisation cannot be determined.
+        return !member || member.stateDatabase === "couchdb";
       });
       const names = collections.map(({ name }) => name);
       if (Object.keys(indexes).length === 0) return [];

@@ -2,6 +2,7 @@ import type { FabricSettings } from "../../../config/fabric/schema.js";
 import { suggestion } from "../../../config/findings.js";
 import type { Rule } from "../../rules/rule.js";
 import { parseImplicitMeta } from "../blocks/index.js";
+import { roles as principalRoles } from "../blocks/policy-text.js";
 import { signaturePolicyFindings, signersIn } from "./signature-policy.js";
 
 /** Policies that every organisation of a channel has. */
@@ -41,7 +42,7 @@ export const channelPolicies: Rule<FabricSettings> = {
         const path = ["channels", name, "policies", policy];
         const counted = parseImplicitMeta(text);
         if (!counted) {
-          const roles = ["admin", "client", "member", "orderer", "peer"];
+          const roles = [...new Set([policy === "Admins" ? "admin" : "member", ...principalRoles])];
           return signaturePolicyFindings(text, { ...signersIn(fabric, channel), roles }, path, at);
         }
         if (organizationPolicyNames.includes(counted.subPolicy)) return [];

@@ -12,10 +12,6 @@ describe("unsupported", () => {
     { change: { "fabric.version": "3.1" }, paths: [] },
     { change: { "fabric.ordering.type": "etcdraft" }, paths: [] },
     { change: { "fabric.ordering.type": "BFT", "fabric.version": "3.1" }, paths: [] },
-    {
-      change: { "fabric.organizations.Org5.foreign": { bundle: "org5.json" } },
-      paths: ["organizations.Org5.foreign"],
-    },
   ])("an unsupported setting is refused with its path: %j", ({ change, paths }) => {
     expect(pathsOf(unsupportedSettings, fabricWith(change))).toEqual(paths);
   });

@@ -51,7 +51,7 @@ export const unsupportedSettings: Rule<FabricSettings> = {
   severity: "error",
   holds: "the stack must use only supported features",
   source: "project rule",
-  check({ version, organizations }, at) {
+  check({ version }, at) {
     const findings = [];
     if (!supportedVersions.includes(minorVersion(version)) || version === "2.4.0")
       findings.push(
@@ -65,16 +65,6 @@ export const unsupportedSettings: Rule<FabricSettings> = {
               : 'use "2.5", or wait for a release that supports this version',
         }),
       );
-    for (const [name, { foreign }] of Object.entries(organizations))
-      if (foreign)
-        findings.push(
-          at(["organizations", name, "foreign"], {
-            message: "externally operated organisations are not supported yet",
-            found: foreign.bundle,
-            allowed: "organisations of this stack",
-            remedy: "remove the organisation, or wait for a release that supports external organisations",
-          }),
-        );
     return findings;
   },
 };

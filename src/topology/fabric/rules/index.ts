@@ -92,7 +92,7 @@ export const fabricRules: NetworkRules = {
   settings(settings: LoadedSettings): Finding[] {
     const { fabric } = settings;
     if (!fabric) return [];
-    const stack: FabricStack = { ...settings, fabric };
+    const stack = settings as FabricStack;
     return [
       ...runRules(stackRules, stack),
       ...runRules(networkRules, fabric, ["fabric"]),

@@ -7,10 +7,6 @@ describe("organization peers", () => {
     { change: {}, paths: [] },
     { change: { "fabric.organizations.Org1.peers": {} }, paths: ["organizations.Org1.peers"] },
     { change: { "fabric.organizations.Org1.peers": undefined }, paths: ["organizations.Org1.peers"] },
-    {
-      change: { "fabric.organizations.Far": { domain: "far.example.com", foreign: { bundle: "far.json" } } },
-      paths: [],
-    },
   ])("an organisation must have peers: %j", ({ change, paths }) => {
     expect(pathsOf(organizationPeers, fabricWith(change))).toEqual(paths);
   });

@@ -10,7 +10,7 @@ export const organizationPeers: Rule<FabricSettings> = {
   check({ organizations, channels }, at) {
     const members = Object.values(channels).flatMap((channel) => channel.organizations);
     return Object.entries(organizations)
-      .filter(([, { peers, foreign }]) => !foreign && Object.keys(peers).length === 0)
+      .filter(([, { peers }]) => Object.keys(peers).length === 0)
       .filter(([name, { orderers }]) => Object.keys(orderers).length === 0 || members.includes(name))
       .map(([name, { orderers }]) =>
         at(["organizations", name, "peers"], {
@@ -57,7 +57,7 @@ export const anchorMissing: Rule<FabricSettings> = {
       ),
     );
     const without = Object.entries(organizations)
-      .filter(([name, { anchors, foreign }]) => !foreign && sharing.has(name) && anchors.length === 0)
+      .filter(([name, { anchors }]) => sharing.has(name) && anchors.length === 0)
       .map(([name, { peers }]) =>
         at(["organizations", name, "anchors"], {
           message: "other organisations cannot discover this organisation's peers",
@@ -95,7 +95,7 @@ export const stateDatabaseMixed: Rule<FabricSettings> = {
     return Object.entries(channels).flatMap(([name, channel]) => {
       const members = [...new Set(channel.organizations)].flatMap((member) => {
         const organization = organizations[member];
-        return organization && !organization.foreign ? [{ member, kind: organization.stateDatabase }] : [];
+        return organization ? [{ member, kind: organization.stateDatabase }] : [];
       });
       if (new Set(members.map(({ kind }) => kind)).size < 2) return [];
       return at(["channels", name, "organizations"], {

@@ -10,15 +10,18 @@ export interface Signers {
   readonly mspIds: readonly string[];
   /** `members` validates only the ids of known channel members. `all` also reports every other id as an error. */
   readonly validated: "all" | "members";
+  /** The roles that can sign. A remedy proposes the first. */
   readonly roles: readonly string[];
 }
 
 /** Returns the organisations of a channel as signers. */
 export function signersIn(fabric: FabricSettings, channel: ChannelSettings): Omit<Signers, "roles"> {
-  const members = channel.organizations.filter((name) => Object.hasOwn(fabric.organizations, name));
+  const members = [...new Set(channel.organizations)].filter((name) =>
+    Object.hasOwn(fabric.organizations, name),
+  );
   return {
     mspIds: members.map((name) => mspIdOf(fabric, name)),
-    // If the channel lists an unknown organisation, an unknown MSP id may belong to it.
+    // If the channel lists an unknown or duplicate organisation, an unknown MSP id may belong to the intended one.
     validated: members.length === channel.organizations.length ? "all" : "members",
   };
 }
@@ -30,7 +33,7 @@ export function signaturePolicyFindings(
   path: Path,
   at: At,
 ): Finding[] {
-  const remedy = `use a policy such as OR(${mspIds.map((mspId) => `'${mspId}.peer'`).join(",")})`;
+  const remedy = `use a policy such as OR(${mspIds.map((mspId) => `'${mspId}.${roles[0]}'`).join(",")})`;
   let principals: readonly Principal[];
   try {
     principals = principalsIn(policy);
@@ -47,22 +50,20 @@ export function signaturePolicyFindings(
   }
   const unknown = principals.filter(({ mspId }) => validated === "all" && !mspIds.includes(mspId));
   const wrongRole = principals.filter(({ mspId, role }) => mspIds.includes(mspId) && !roles.includes(role));
+  const finding = (names: readonly string[], message: string, allowed: readonly string[]) =>
+    names.length === 0
+      ? []
+      : [at(path, { message, found: [...new Set(names)].join(", "), allowed: allowed.join(", "), remedy })];
   return [
-    ...unknown.map(({ mspId }) =>
-      at(path, {
-        message: "the policy names an organisation that is not in the channel",
-        found: mspId,
-        allowed: mspIds.join(", "),
-        remedy,
-      }),
+    ...finding(
+      unknown.map(({ mspId }) => mspId),
+      "the policy names an organisation that is not in the channel",
+      mspIds,
     ),
-    ...wrongRole.map(({ mspId, role }) =>
-      at(path, {
-        message: "the policy names a role that can never sign for it",
-        found: `${mspId}.${role}`,
-        allowed: roles.join(", "),
-        remedy,
-      }),
+    ...finding(
+      wrongRole.map(({ mspId, role }) => `${mspId}.${role}`),
+      "the policy names a role that can never sign for it",
+      roles,
     ),
   ];
 }

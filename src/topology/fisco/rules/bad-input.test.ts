@@ -120,28 +120,6 @@ test.each<[string, Changes, string, string, Changes[]]>([
     [{ a1: observer("a0") }],
   ],
   [
-    "Pro",
-    { "fisco.architecture": "pro" },
-    "feature",
-    "remove architecture",
-    [{ "fisco.architecture": undefined }],
-  ],
-  [
-    "Max",
-    { "fisco.architecture": "max" },
-    "feature",
-    "remove architecture",
-    [{ "fisco.architecture": "air" }],
-  ],
-  ["SM cryptography", { "fisco.crypto": "sm" }, "feature", "remove crypto", [{ "fisco.crypto": undefined }]],
-  [
-    "the archive service",
-    { "fisco.archive": true },
-    "feature",
-    "remove archive",
-    [{ "fisco.archive": false }],
-  ],
-  [
     "a number as an ID",
     { "fisco.groupId": 1 },
     "release-setting",

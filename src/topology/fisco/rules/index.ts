@@ -12,7 +12,7 @@ import {
   consoleAgency,
   uniqueNodeNames,
 } from "./agencies.js";
-import { releaseSettings, supportedFiscoVersion, unsupportedFeatures } from "./release.js";
+import { releaseSettings, supportedFiscoVersion } from "./release.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";
 import type { FiscoStack } from "./subject.js";
 
@@ -198,7 +198,6 @@ export const imageVersion: Rule<FiscoStack> = {
 /** Rules about a FISCO BCOS chain. Their subject is the whole stack, so they run without a base path. */
 export const fiscoStackRules: readonly Rule<FiscoStack>[] = [
   supportedFiscoVersion,
-  unsupportedFeatures,
   releaseSettings,
   uniqueNodeNames,
   agencyName,

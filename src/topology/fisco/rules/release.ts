@@ -22,41 +22,6 @@ export const supportedFiscoVersion: Rule<FiscoStack> = {
   },
 };
 
-/** Rejects upstream features that the stack does not deploy. */
-export const unsupportedFeatures: Rule<FiscoStack> = {
-  id: "fisco-feature",
-  severity: "error",
-  holds: "a chain must not use the Pro or Max architecture, SM cryptography or the archive service",
-  source: "project rule; FISCO-BCOS issue 2835: Pro and Max need all agencies in one Tars cluster",
-  check({ fisco: { architecture = "air", crypto, archive } }, at) {
-    const refuse = (key: string, found: string, allowed: string, message: string) =>
-      at(["fisco", key], { message, found, allowed, remedy: `remove ${key}` });
-    return [
-      architecture !== "air" &&
-        refuse(
-          "architecture",
-          architecture,
-          "air",
-          "Pro and Max are not supported, because they need all agencies in one Tars cluster",
-        ),
-      crypto === "sm" &&
-        refuse(
-          "crypto",
-          crypto,
-          "ecdsa",
-          "SM cryptography is not supported, because its certificates need TASSL",
-        ),
-      archive === true &&
-        refuse(
-          "archive",
-          "true",
-          "false",
-          "the archive service is not supported, because it removes blocks that new nodes need to synchronise",
-        ),
-    ].filter((finding) => finding !== false);
-  },
-};
-
 /** The smallest `max_log_file_size` with which a 3.7 node starts (BoostLogInitializer.cpp). */
 const minLogFileBytes = 100 * 1024 ** 2;
 

@@ -79,13 +79,13 @@ export const defaultLogins: Rule<WefeStack> = {
   },
 };
 
-/** Only FISCO BCOS is supported: the vendor's files for other chains are not in the package. */
+/** The vendor's services have the SDK of FISCO BCOS 2.x. */
 export const chainKind: Rule<WefeStack> = {
   id: "wefe-chain-kind",
   severity: "error",
   holds: "the union's chain must be FISCO BCOS 2.9",
   source: "WeFe deployment manual, 7.7 and 7.8",
-  check({ fisco, wefe: { chain, union } }, at) {
+  check({ fisco, wefe: { union } }, at) {
     if (fisco && isAir(fisco) && union.server !== undefined && union.existing.fisco === undefined)
       return at(["fisco", "version"], {
         message: "a WeFe union cannot use a 3.x chain, because its services have the 2.x SDK",
@@ -93,16 +93,7 @@ export const chainKind: Rule<WefeStack> = {
         allowed: "2.9.0 or 2.9.1",
         remedy: 'use "2.9.1"',
       });
-    if (chain === "fisco") return [];
-    return [
-      at(["wefe", "chain"], {
-        message: "Huawei BCS is not supported",
-        found: chain,
-        allowed: "fisco",
-        remedy:
-          "use FISCO BCOS, or manually apply the vendor's wefe-blockchain-huawei.zip to the package and set union.existing.fisco. That archive contains jars and settings for three services, and has not been tested with consortium",
-      }),
-    ];
+    return [];
   },
 };
 

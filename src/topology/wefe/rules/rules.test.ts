@@ -6,7 +6,6 @@ import { wefePlanRules } from "../findings.js";
 import { settingsOf, type WefeInput, wefeStack } from "../testing/stack.js";
 import {
   armLevel,
-  chainKind,
   chainMissing,
   consoleMissing,
   defaultLogins,
@@ -159,12 +158,6 @@ describe("WeFe's hardware requirements", () => {
 });
 
 describe("the chain", () => {
-  test("Huawei BCS is rejected with a reason", () => {
-    const [finding] = runRules([chainKind], stackWith({ chain: "huawei" }));
-    expect(finding?.path).toBe("wefe.chain");
-    expect(finding?.remedy).toMatch(/has not been tested/);
-  });
-
   test.each<{ union: WefeInput["union"]; fisco: boolean; paths: string[] }>([
     { union: { server: "u1" }, fisco: true, paths: [] },
     { union: { server: "u1" }, fisco: false, paths: ["wefe.union"] },

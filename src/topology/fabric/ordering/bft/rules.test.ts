@@ -23,7 +23,6 @@ test.each([
   { written: {}, findings: [] },
   { written: { requestForwardTimeout: "20s" }, findings: [] },
   { written: { requestForwardTimeout: "21s" }, findings: [`${options}.requestForwardTimeout bft-times`] },
-  { written: { requestForwardTimeout: "0s" }, findings: [`${options}.requestForwardTimeout bft-times`] },
   { written: { requestComplainTimeout: "4m" }, findings: [`${options}.requestComplainTimeout bft-times`] },
   { written: { viewChangeTimeout: "4s" }, findings: [`${options}.viewChangeResendInterval bft-times`] },
   { written: { requestPoolSize: 20 }, findings: [] },

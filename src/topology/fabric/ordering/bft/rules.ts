@@ -13,7 +13,7 @@ const inOrder: readonly (readonly [sooner: keyof Options, later: keyof Options])
   ["viewChangeResendInterval", "viewChangeTimeout"],
 ];
 
-/** The BFT timeouts are in ascending order and non-zero. */
+/** The BFT timeouts are in ascending order. */
 const bftTimes: Rule<BftOrderingSettings> = {
   id: "bft-times",
   severity: "error",
@@ -21,10 +21,10 @@ const bftTimes: Rule<BftOrderingSettings> = {
   source: "SmartBFT, pkg/types/config.go: Configuration.Validate",
   check({ options }, at) {
     return inOrder
-      .filter(([sooner, later]) => options[sooner] === 0 || options[sooner] > options[later])
+      .filter(([sooner, later]) => options[sooner] > options[later])
       .map(([sooner, later]) =>
         at(["options", sooner], {
-          message: `a channel cannot start if ${sooner} is 0 or longer than ${later}`,
+          message: `a channel cannot start if ${sooner} is longer than ${later}`,
           found: `${options[sooner]} ms, with ${later} ${options[later]} ms`,
           allowed: `1 ms to ${options[later]} ms`,
           remedy: `remove ${sooner} and ${later} to use the defaults`,

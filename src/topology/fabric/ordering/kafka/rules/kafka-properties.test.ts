@@ -35,6 +35,14 @@ test.each([
   expect(JSON.stringify(findings)).not.toContain("hunter2");
 });
 
+test.each([
+  { key: "KAFKA_NUM_IO_THREADS", remedy: 'rename it to "num.io.threads"' },
+  { key: "KAFKA_LOG_RETENTION_MS", remedy: "remove the property" },
+])("the environment variable $key gives the remedy: $remedy", ({ key, remedy }) => {
+  const { ordering } = fabricWith({ "fabric.ordering.kafkaProperties": { [key]: 8 } });
+  expect(runRules([kafkaProperties], ordering)).toMatchObject([{ path: `kafkaProperties.${key}`, remedy }]);
+});
+
 test("the user cannot override any property that the plan sets on a broker", () => {
   const [broker] = planNetwork(settingsWith(), { stack: "test" }).services.filter(
     ({ role }) => role === "kafka",

@@ -58,19 +58,32 @@ export const kafkaProperties: Rule<KafkaOrderingSettings> = {
   holds: "`kafkaProperties` must not contain managed properties or secrets",
   source: "Fabric docs, kafka.rst: retention, leader election, replication and sizes depend on each other",
   check({ kafkaProperties: written }, at) {
-    return Object.entries(written).flatMap(([property, value]) => {
+    return Object.entries(written).flatMap(([key, value]) => {
+      // Compose files set the properties as environment variables.
+      const property = key
+        .replace(/^KAFKA_(CFG_)?/, "")
+        .replaceAll("_", ".")
+        .toLowerCase();
       const origin = originOf(property);
       const secret = isSecret(property, String(value));
-      if (origin === undefined && !secret) return [];
+      if (origin === undefined && !secret)
+        return key === property
+          ? []
+          : at(["kafkaProperties", key], {
+              message: "this is an environment variable, not a broker property",
+              found: key,
+              allowed: "names as in server.properties",
+              remedy: `rename it to "${property}"`,
+            });
       if (origin === undefined)
-        return at(["kafkaProperties", property], {
+        return at(["kafkaProperties", key], {
           message: "this broker property holds a secret",
           found: "(not shown)",
           allowed:
             "non-sensitive properties, because they appear in the plan and in the broker's configuration file",
           remedy: "remove the property, and change the secret if this file was committed",
         });
-      return at(["kafkaProperties", property], {
+      return at(["kafkaProperties", key], {
         message: "this broker property is managed by the stack",
         found: secret ? "(not shown)" : String(value),
         allowed: `properties that the stack does not manage; this one is determined by ${origin}`,

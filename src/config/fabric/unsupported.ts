@@ -1,0 +1,81 @@
+import type { UnsupportedFeature } from "../unsupported.js";
+
+const organization = "fabric.organizations.*";
+const chaincode = "fabric.channels.*.chaincodes.*";
+
+/** Features of Fabric and of its deployment tools that a stack cannot have. */
+export const fabricUnsupported: readonly UnsupportedFeature[] = [
+  {
+    feature: "Solo ordering",
+    paths: ["fabric.ordering.type"],
+    value: /^"solo"$/i,
+    remedy: 'write "etcdraft"; the trial tier allows a single orderer',
+  },
+  {
+    feature: "several organisations under `ordering`",
+    paths: ["fabric.ordering.organizations|orgs"],
+    replaces: ["organization", "orderers"],
+    remedy:
+      "set one `ordering.organization`. With Raft or BFT, list the orderers of the others in `fabric.organizations.NAME.orderers`",
+  },
+  {
+    feature: "a subset of the orderers for a channel",
+    paths: ["fabric.channels.*.orderers|consenters|ordererGroup"],
+    remedy: "remove the key; every orderer serves every channel",
+  },
+  {
+    feature: "organisations that another owner operates",
+    paths: [`${organization}.foreign|external`],
+    remedy: "remove the key; all organisations of a network must be in one stack",
+  },
+  {
+    feature: "certificates from Fabric CA or an existing CA",
+    paths: ["fabric.ca|cas", `${organization}.ca|fabricCa`, "fabric.ordering.organization.ca|fabricCa"],
+    remedy: "remove the key; the stack creates each organisation's CAs and issues the certificates",
+  },
+  {
+    feature: "keys in a hardware security module",
+    paths: [`${organization}.hsm|pkcs11|bccsp`, `${organization}.peers|orderers.*.hsm|pkcs11|bccsp`],
+    remedy: "remove the key; private keys are kept in the encrypted Pulumi state",
+  },
+  {
+    feature: "certificate attributes of users",
+    paths: [`${organization}.users.*`],
+    value: /"(attrs|attributes)":/,
+    remedy: "write only the user's name",
+  },
+  {
+    feature: "building a chaincode from source",
+    paths: [`${chaincode}.path|directory|lang|language`],
+    replaces: ["image"],
+    remedy: "remove the key, build an image that runs the chaincode as a service, and set `image`",
+  },
+  {
+    feature: "secrets for a chaincode",
+    paths: [`${chaincode}.secrets|secretEnv|envFrom`],
+    remedy: "remove the key; clients can pass confidential input as transient data",
+  },
+  {
+    feature: "collections in a separate file",
+    paths: [`${chaincode}.collections|collectionsConfig`],
+    value: /\.json"$/,
+    remedy: "paste the file's content as the value of `collections`; JSON is valid YAML",
+  },
+  {
+    feature: "an `init` call without a function",
+    paths: [`${chaincode}.init`, `${chaincode}.initRequired`],
+    value: /^true$/,
+    remedy: "remove the key, or set `init: { function: NAME, args: [] }`",
+  },
+  {
+    feature: "a sort direction in an index",
+    paths: [`${chaincode}.indexes.*.fields.*`],
+    value: /:"(asc|desc)"}$/,
+    remedy: "write only the field's name; CouchDB reads an index in either direction",
+  },
+  {
+    feature: "partial indexes",
+    paths: [`${chaincode}.indexes.*.partial_filter_selector|partialFilterSelector`],
+    remedy: "remove the key, and add the selector's fields to `fields`",
+  },
+];

@@ -1,0 +1,49 @@
+/** A feature that users know from upstream or from other tools, and that a stack cannot have. */
+export interface UnsupportedFeature {
+  /** A noun phrase that follows "not supported: ". */
+  readonly feature: string;
+  /** Where users write it: keys separated by dots, with `*` for any name or index and `|` between spellings. */
+  readonly paths: readonly string[];
+  /** For a key that exists: the values that ask for the feature, as a pattern over their JSON. */
+  readonly value?: RegExp;
+  /** Required keys of the same map that the user meant to replace. They are not reported as missing. */
+  readonly replaces?: readonly string[];
+  readonly remedy: string;
+}
+
+/** Unsupported features that do not belong to a network type. */
+export const commonUnsupported: readonly UnsupportedFeature[] = [
+  {
+    feature: "SSH and sudo passwords",
+    paths: ["servers.*.ssh.password|sudoPassword", "servers.*.password|sudoPassword", "jumpHosts.*.password"],
+    remedy: "remove the key; log in with an SSH key, as root or as a user with passwordless sudo",
+  },
+  {
+    feature: "SSH certificates",
+    paths: ["servers.*.ssh.certificate|certificateFile", "jumpHosts.*.certificate|certificateFile"],
+    remedy: "remove the key, and authorise a plain SSH key on the server",
+  },
+  {
+    feature: "chains of jump hosts",
+    paths: ["jumpHosts.*.jump|proxyJump"],
+    remedy: "remove the key, and use a jump host that you can reach directly",
+  },
+];
+
+/** Returns the feature that a rejected key or value asks for. */
+export function unsupportedAt(
+  features: readonly UnsupportedFeature[],
+  path: readonly PropertyKey[],
+  value: unknown,
+): UnsupportedFeature | undefined {
+  const matches = (pattern: string) => {
+    const parts = pattern.split(".");
+    return (
+      parts.length === path.length &&
+      parts.every((part, depth) => part === "*" || part.split("|").includes(String(path[depth])))
+    );
+  };
+  return features.find(
+    (one) => one.paths.some(matches) && (one.value?.test(JSON.stringify(value) ?? "") ?? true),
+  );
+}

@@ -1,0 +1,168 @@
+import { isDeepStrictEqual } from "node:util";
+import { expect, test } from "vitest";
+import { type Finding, formatPath } from "../../src/config/findings.js";
+import { valueAt } from "../../src/config/issues.js";
+import { accepts, exampleOf } from "../../src/config/remedies.js";
+import { stackSchema } from "../../src/config/schema.js";
+import { schemaRules } from "../../src/config/schema-rules.js";
+import { isOptional } from "../../src/config/schema-walk.js";
+import { applyRemedy, errorsOf, examples, moved, type Raw, validate, withValue } from "./examples.js";
+import { type Place, patternsOf, places } from "./places.js";
+
+/* These tests derive their cases from the schema and the examples, so they cover a new key without being changed. */
+
+/** A stack with one mistake, and the path at which the user made it. */
+interface Broken {
+  readonly raw: Raw;
+  readonly path: Place["path"];
+}
+
+const invalid =
+  (change: (value: unknown) => unknown) =>
+  ({ raw, path, field }: Place) => {
+    const value = change(valueAt(raw, path) ?? exampleOf(field));
+    return value === undefined || accepts(field, value)
+      ? undefined
+      : { raw: withValue(raw, path, value), path };
+  };
+const ofString = (change: (text: string) => unknown) =>
+  invalid((value) => (typeof value === "string" ? change(value) : undefined));
+const isNamedByUser = ({ pattern }: Place) => pattern.endsWith("*");
+
+/** Mistakes that the schema rejects. Each returns undefined where it does not apply. */
+const mistakes: Readonly<Record<string, (place: Place) => Broken | undefined>> = {
+  "no value": invalid(() => null),
+  "a nested list": invalid(() => [["a"]]),
+  "a map for a number": invalid((value) => (typeof value === "number" ? { a: value } : undefined)),
+  text: invalid(() => "not valid!"),
+  "a negative number": invalid(() => -1),
+  "upper case": ofString((text) => text.toUpperCase()),
+  "an underscore": ofString((text) => `${text}_x`),
+  "a decimal unit": ofString((text) => text.replace(/iB$/, "B")),
+  "no quotes": ofString((text) => (/^[\d.]+$/.test(text) && Number(text)) || undefined),
+  quotes: invalid((value) =>
+    typeof value === "number" || typeof value === "boolean" ? String(value) : undefined,
+  ),
+  "one entry without its list": invalid((value) => (Array.isArray(value) ? value[0] : undefined)),
+  "a missing key": (place) =>
+    isOptional(place.field) || isNamedByUser(place)
+      ? undefined
+      : { raw: withValue(place.raw, place.path, undefined), path: place.path },
+  "a misspelt key"(place) {
+    const { raw, path } = place;
+    if (isNamedByUser(place) || valueAt(raw, path) === undefined || /\(\w+\)\.type$/.test(place.pattern))
+      return undefined;
+    const key = String(path.at(-1));
+    const misspelt = [...path.slice(0, -1), key[0] + key];
+    return { raw: moved(raw, path, misspelt), path: misspelt };
+  },
+  "an invalid name"(place) {
+    const { raw, path } = place;
+    const renamed = [...path.slice(0, -1), `${path.at(-1)} !`];
+    if (!isNamedByUser(place) || typeof path.at(-1) === "number") return undefined;
+    const broken = moved(raw, path, renamed);
+    return accepts(stackSchema, broken) ? undefined : { raw: broken, path: renamed };
+  },
+};
+
+const idOf = ({ path, rule }: Finding) => `${path} [${rule}]`;
+const before = new Map<Raw, string[]>();
+
+/** Returns the findings of a changed stack that the unchanged one does not have. */
+function newFindings({ raw }: Place, changed: Raw): Finding[] {
+  const known = before.get(raw) ?? validate(raw).findings.map(idOf);
+  before.set(raw, known);
+  return validate(changed).findings.filter((finding) => !known.includes(idOf(finding)));
+}
+
+/** The first place of each key of the schema gets every mistake. Its other places take turns. */
+const cases = places.flatMap((place, nth) => {
+  const all = Object.entries(mistakes);
+  const first = places.find(({ pattern }) => pattern === place.pattern) === place;
+  const found = [];
+  for (const [mistake, make] of [...all.slice(nth % all.length), ...all.slice(0, nth % all.length)]) {
+    const broken = make(place);
+    if (broken)
+      found.push({ place, broken, first, title: `${place.stack}: ${mistake} at ${formatPath(place.path)}` });
+    if (broken && !first) break;
+  }
+  return found;
+});
+
+let results: readonly ((typeof cases)[number] & { readonly findings: readonly Finding[] })[] | undefined;
+const run = () => {
+  results ??= cases.map((one) => ({ ...one, findings: newFindings(one.place, one.broken.raw) }));
+  return results;
+};
+
+test("the examples are valid, and the cases cover every key of the schema", () => {
+  expect(examples.flatMap(({ raw }) => errorsOf(raw))).toEqual([]);
+  const covered = new Set(cases.map(({ place }) => place.pattern));
+  expect(patternsOf(stackSchema).filter((pattern) => !covered.has(pattern))).toEqual([]);
+});
+
+test(`a key that is broken gives exactly one finding, at its path (${cases.length} cases at ${places.length} keys)`, {
+  timeout: 600_000,
+}, () => {
+  const wrong = run().filter(({ broken, findings: [finding, ...others] }) => {
+    // A list where a list belongs has its mistake inside.
+    const inside = finding?.path.startsWith(formatPath(broken.path));
+    return !inside || finding?.severity !== "error" || others.length > 0;
+  });
+  expect(wrong.map(({ title, findings }) => `${title}: ${findings.map(idOf).join(", ")}`)).toEqual([]);
+});
+
+test("a remedy removes its error, and one that corrects the user's own value leaves no other", {
+  timeout: 600_000,
+}, async ({ annotate }) => {
+  const ofSchema = schemaRules.map(({ id }) => id).filter((id) => !id.startsWith("servers-"));
+  const tried = new Set<string>();
+  let applied = 0;
+  const wrong = run().flatMap(({ place, broken, title, findings: [finding] }) => {
+    const fixed = finding && applyRemedy(broken.raw, finding);
+    if (!finding || !fixed) return [];
+    applied++;
+    const id = `${place.pattern} ${finding.remedy}`;
+    if (isDeepStrictEqual(fixed, place.raw) || tried.has(id)) return [];
+    tried.add(id);
+    // An example cannot know the rest of the stack, so it may conflict with it.
+    const exact = place.written && (/^(rename|move)/.test(finding.remedy) || title.includes("quotes"));
+    const left = newFindings(place, fixed).filter(
+      ({ rule, severity }) => severity === "error" && (exact || ofSchema.includes(rule)),
+    );
+    return left.map((one) => `${title}: ${finding.remedy}: ${idOf(one)}`);
+  });
+  await annotate(`${applied} remedies applied`);
+  expect(applied).toBeGreaterThan(cases.length / 3);
+  expect(wrong).toEqual([]);
+});
+
+/** Well-formed values that are wrong: a misspelt string, and the value of the same key in the neighbouring entry. */
+const wrongValues = places
+  .filter((place) => place.written && typeof valueAt(place.raw, place.path) !== "object")
+  .filter((place, _, all) => all.findLast(({ pattern }) => pattern === place.pattern) === place)
+  .flatMap((place) => {
+    const own = valueAt(place.raw, place.path);
+    const neighbour = places.find(
+      ({ raw, pattern, path }) =>
+        raw === place.raw && pattern === place.pattern && valueAt(raw, path) !== own,
+    );
+    return [typeof own === "string" ? `${own}x` : undefined, neighbour && valueAt(place.raw, neighbour.path)]
+      .filter((value) => value !== undefined && accepts(place.field, value))
+      .map((value) => ({ place, value }));
+  });
+
+test(`a well-formed but wrong value gives at most one error, which its remedy removes (${wrongValues.length} cases)`, {
+  timeout: 600_000,
+}, () => {
+  const wrong = wrongValues.flatMap(({ place, value }) => {
+    const raw = withValue(place.raw, place.path, value);
+    const errors = errorsOf(raw);
+    const fixed = errors[0] && applyRemedy(raw, errors[0]);
+    const left = errors.length > 1 ? errors : fixed ? errorsOf(fixed) : [];
+    return left.length > 0
+      ? `${place.stack}: ${formatPath(place.path)}: ${value}: ${left.map(idOf).join(", ")}`
+      : [];
+  });
+  expect(wrong).toEqual([]);
+});

@@ -1,0 +1,57 @@
+import { expect, test } from "vitest";
+import { formatPath } from "../../src/config/findings.js";
+import { valueAt } from "../../src/config/issues.js";
+import { unsupportedFeatures } from "../../src/config/networks.js";
+import { applyRemedy, errorsOf, example, keysOf, withValue } from "./examples.js";
+import { places } from "./places.js";
+
+/** What users write for the features that a value asks for. */
+const values = [
+  ...["solo", "pro", "sm", "huawei", "./collections_config.json", true],
+  ...[{ name: "ann", attrs: { role: "auditor" } }, { size: "desc" }],
+];
+
+/** Each spelling of each feature, in a stack that has the enclosing map. */
+const cases = unsupportedFeatures.flatMap(({ feature, paths, value: form }) =>
+  paths.flatMap((pattern) => {
+    const parts = pattern.split(".");
+    const parent = new RegExp(
+      `^${parts
+        .slice(0, -1)
+        .map((part) => `\\.(${part.replace("*", "\\*")})`)
+        .join("")}$`,
+    );
+    const place = places.find(({ pattern, raw, path }) => {
+      const own = pattern.replace(/\(\w+\)/g, "");
+      return parent.test(own.slice(0, own.lastIndexOf("."))) && valueAt(raw, path.slice(0, -1)) !== undefined;
+    });
+    const value = values.find((one) => form?.test(JSON.stringify(one)) ?? true);
+    return (parts.at(-1) ?? "").split("|").map((key) => {
+      const path = [...(place?.path.slice(0, -1) ?? []), key === "*" ? 0 : key];
+      return {
+        feature,
+        path: formatPath(path),
+        before: place?.raw ?? {},
+        raw: withValue(place?.raw ?? {}, path, value),
+      };
+    });
+  }),
+);
+
+test.each(cases)("$path is reported once, as $feature", ({ feature, path, before, raw }) => {
+  const known = errorsOf(before).map((one) => one.path);
+  const added = (stack: typeof raw) =>
+    errorsOf(stack).filter((one) => !known.includes(one.path) || one.rule === "unsupported");
+  const errors = added(raw);
+  expect(errors).toMatchObject([{ path, rule: "unsupported", message: `not supported: ${feature}` }]);
+  expect(added((errors[0] && applyRemedy(raw, errors[0])) ?? before)).toEqual([]);
+});
+
+test("a feature that is written in several places, or instead of a required key, gives one error", () => {
+  const chaincode = "fabric.channels.mychannel.chaincodes.mycc";
+  const raw = Object.entries({ image: undefined, path: "../chaincode", lang: "golang" }).reduce(
+    (stack, [key, value]) => withValue(stack, keysOf(`${chaincode}.${key}`), value),
+    example("dev"),
+  );
+  expect(errorsOf(raw)).toMatchObject([{ path: `${chaincode}.path`, found: `also at ${chaincode}.lang` }]);
+});
