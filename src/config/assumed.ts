@@ -41,10 +41,11 @@ export function unlessAssumed<T>(check: () => T | readonly T[]): T | readonly T[
 
 const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
 
-/** Unlike `structuredClone`, keeps maps without a prototype. */
+/** Copies lists and plain maps. Unlike `structuredClone`, it gives a map no prototype. */
 function clone<T>(value: T): T {
   if (!isObject(value)) return value;
   if (Array.isArray(value)) return value.map(clone) as T;
+  if (![null, Object.prototype].includes(Object.getPrototypeOf(value))) return value;
   const entries = Object.entries(value).map(([key, inner]) => [key, clone(inner)]);
   return Object.assign(Object.create(null), Object.fromEntries(entries));
 }

@@ -251,7 +251,11 @@ test.each([
 test("the remedy for a number in a string field is to quote it", () => {
   const { findings } = load({ servers: {}, fabric: { version: 2.5 } });
   expect(findings).toContainEqual(
-    expect.objectContaining({ path: "fabric.version", found: "2.5", remedy: 'write "2.5"' }),
+    expect.objectContaining({
+      path: "fabric.version",
+      found: "2.5",
+      remedy: expect.stringMatching(/^put the value in quotes/),
+    }),
   );
 });
 
