@@ -1,13 +1,16 @@
 /**
  * The demo network, Fabric on Raft on four lab hosts: deploy with one `pulumi up`, use, recover from losing the leader
- * and then a leader's disk, and destroy. The tests depend on each other and run in order.
+ * and then a leader's disk, and destroy. No two hosts are alike. The tests depend on each other and run in order.
  */
 import { beforeAll, describe, expect, test } from "vitest";
+import { downHosts } from "../../dev/lab/down.js";
+import type { HostSettings } from "../../dev/lab/host-settings.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import type { ReplaceReport } from "../../src/cli/commands/replace.js";
 import type { RaftStatus } from "../../src/topology/fabric/status/raft.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
+import daemon from "./daemon-defaults.json" with { type: "json" };
 import {
   changedContainers,
   containers,
@@ -15,12 +18,20 @@ import {
   findLeftovers,
   newLogins,
   onHost,
-  setDaemonDefaults,
+  onHosts,
 } from "./support/hosts.js";
 import { callWithBundle } from "./support/sdk.js";
 import { LabStack } from "./support/stack.js";
 
 const hosts = ["s1", "s2", "s3", "s4"] as const;
+/** s1 runs the registry. The defaults in `daemon` must not cause a diff in any update below. */
+const settings: Record<string, HostSettings> = {
+  s1: { engine: "current", daemon, user: "deploy" },
+  s2: {},
+  s3: { engine: "current", daemon, user: "deploy", jump: "bastion" },
+  s4: { jump: "bastion" },
+  bastion: { user: "deploy" },
+};
 const cleanHosts = Object.fromEntries(hosts.map((host) => [host, ""]));
 let stack: LabStack;
 /** The orderer that leads the channel. */
@@ -44,15 +55,20 @@ async function values(write?: "write"): Promise<readonly Readonly<Record<string,
 const three = (a: number, b: number) => Array(3).fill({ A: String(a), B: String(b) });
 
 beforeAll(async () => {
-  await labUp(currentLab(), {
-    names: [...hosts],
-    disk: undefined,
-    promise: undefined,
-    logProgress: (line) => console.log(line),
-  });
+  const logProgress = (line: string) => console.log(line);
+  const names = Object.keys(settings);
+  await labUp(currentLab(), { names, settings, disk: undefined, promise: undefined, logProgress });
   stack = await LabStack.create("raft", "Pulumi.dev.yaml");
-  // The Docker daemon's default settings must not cause a diff in any update below.
-  return setDaemonDefaults("s2");
+  await stack.configure();
+  // Other tests expect default hosts.
+  return () => downHosts(currentLab(), names, logProgress);
+});
+
+test("the servers run both an old Docker and a current one with the containerd image store", async () => {
+  const engines = await onHosts("docker info --format '{{.ServerVersion}} {{.DriverStatus}}'", ["s3", "s4"]);
+  expect(Number.parseInt(engines.s3 ?? "", 10)).toBeGreaterThanOrEqual(28);
+  expect(engines.s3).toContain("io.containerd.snapshotter");
+  expect(engines.s4).not.toContain("io.containerd.snapshotter");
 });
 
 describe("the first up", () => {
@@ -77,6 +93,10 @@ describe("the first up", () => {
     const before = await countLogins(hosts);
     await stack.up("--expect-no-changes");
     expect(newLogins(before, await countLogins(hosts))).toEqual({});
+  });
+
+  test("neither the engines' defaults nor the image ids of the containerd store are reported as drift", async () => {
+    expect(await stack.consortium("drift")).toMatchObject({ drift: [] });
   });
 });
 
@@ -137,4 +157,12 @@ describe("destroy", () => {
     await stack.destroy();
     expect(await findLeftovers(hosts)).toEqual(cleanHosts);
   });
+});
+
+test("no command sent a packet directly to a server behind the jump host", async () => {
+  const dropped = await onHosts("iptables -t mangle -nvxL PREROUTING | awk '/lab-operator/ { print $1 }'", [
+    "s3",
+    "s4",
+  ]);
+  expect(dropped).toEqual({ s3: "0\n", s4: "0\n" });
 });

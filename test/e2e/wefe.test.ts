@@ -70,6 +70,8 @@ beforeAll(async () => {
     disk: undefined,
     // The hosts declare the capacity that WeFe requires for a member with optional services. Test machines have less.
     promise: parseCapacityOption("cpus=9,memory=36GiB,disk=300GiB"),
+    // The package's images are loaded from an archive, and the containerd image store gives them other ids.
+    settings: { m1: { engine: "current", user: "deploy" } },
     logProgress,
   });
   stack = await LabStack.create("wefe-demo", "Pulumi.wefe-demo.yaml");

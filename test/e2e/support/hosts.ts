@@ -3,6 +3,7 @@ import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import { containerOf, currentLab } from "../../../dev/lab/lab.js";
 import { referenceHostNames } from "../../../dev/lab/names.js";
 import { acceptedLogins } from "../../../dev/lab/status.js";
+import daemonDefaults from "../daemon-defaults.json" with { type: "json" };
 
 /** A container on a lab host. */
 export interface ObservedContainer {
@@ -34,10 +35,8 @@ export async function onHosts(
  * @returns a function that removes these defaults
  */
 export async function setDaemonDefaults(host: string): Promise<() => Promise<void>> {
-  const defaults = {
-    "log-opts": { "max-size": "100m", compress: "true" },
-    "default-ulimits": { core: { Name: "core", Soft: 0, Hard: 0 } },
-  };
+  // Docker 20.10 does not know this key.
+  const defaults = { ...daemonDefaults, "default-network-opts": undefined };
   const restartAfter = async (script: string) => {
     await injectFault(lab, "engine-stop", [host], {});
     await onHost(host, script);

@@ -6,6 +6,8 @@ import type { Readable } from "node:stream";
 import { parse, stringify } from "yaml";
 import { labEnvironment } from "../../../dev/lab/environment.js";
 import { stateFolder } from "../../../dev/tools/environment.js";
+import type { Inventory } from "../../../dev/lab/inventory.js";
+import { inventoryFile } from "../../../dev/lab/lab.js";
 import { checkoutPath } from "../../../src/cli/checkout.js";
 import { eventFile } from "../../../src/cli/operations/event-file.js";
 import type { StackInput } from "../../../src/config/schema.js";
@@ -19,6 +21,7 @@ export interface Configuration {
   "consortium:accept"?: StackInput["accept"];
   "consortium:cluster"?: StackInput["cluster"];
   "consortium:inventory"?: string;
+  "consortium:jumpHosts"?: StackInput["jumpHosts"];
   /** Secrets appear here in Pulumi's encrypted form. */
   "consortium:images"?: {
     archives?: string;
@@ -172,7 +175,7 @@ export class LabStack {
     return tryRun(["./consortium", ...args], { cwd: checkoutPath(), env: this.#env });
   }
 
-  /** Edits the configuration for subsequent commands. Each call starts from the committed file. */
+  /** Edits the configuration for subsequent commands. Each call starts from the committed file and the lab's jump hosts. */
   async configure(edit: (configuration: Configuration) => void = () => {}): Promise<void> {
     await createWorkspace(this.name, this.#file);
     const document = parse(await readFile(this.file, "utf8")) as { config: Configuration };
@@ -181,6 +184,8 @@ export class LabStack {
         ...document.config["consortium:images"],
         credentials: { ...planted, password: this.#password },
       };
+    const jumpHosts = await labJumpHosts();
+    if (jumpHosts.length > 0) document.config["consortium:jumpHosts"] = Object.fromEntries(jumpHosts);
     edit(document.config);
     await writeFile(this.file, stringify(document));
   }
@@ -190,6 +195,14 @@ export class LabStack {
     await appendFile(this.log, `$ ${argv.join(" ")}\n${finished.stdout}${finished.stderr}\n`);
     return finished;
   }
+}
+
+/** Returns the entries of `consortium:jumpHosts` that the lab's inventory refers to. */
+async function labJumpHosts() {
+  const inventory = parse(await readFile(inventoryFile, "utf8").catch(() => "{}")) as Inventory;
+  return Object.entries(inventory)
+    .filter(([name]) => Object.values(inventory).some(({ ssh }) => ssh.jump === name))
+    .map(([name, { address, ssh, hostKey }]) => [name, { host: address, user: ssh.user, hostKey }] as const);
 }
 
 /** Parses the counts under `Resources:`. `+-` is a replacement. */
