@@ -19,8 +19,10 @@ const mocked = ["test/resources/**/*.test.ts", "src/cli/{runner,client-commands}
 const integration = "**/*.integration.test.ts";
 /** These tests need the lab, which requires Docker and root. */
 const e2e = ["test/e2e/**/*.test.ts", "dev/providers/conformance/**/*.test.ts"];
+/** These tests boot a virtual machine, which is too slow for every CI run. */
+const vm = "test/vm/**/*.test.ts";
 
-/** `npm test` runs the first two projects, and `npm run test:e2e` the others. */
+/** `npm test` runs the first two projects, `npm run test:e2e` the next two, and `npm run test:vm` the last. */
 export default defineConfig({
   test: {
     maxWorkers: "100%",
@@ -29,7 +31,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["**/*.test.ts"],
-          exclude: [...generated, ...mocked, integration, ...e2e],
+          exclude: [...generated, ...mocked, integration, ...e2e, vm],
           // Loading the same modules for each file would take most of the time.
           isolate: false,
           ...withoutLab,
@@ -59,6 +61,17 @@ export default defineConfig({
           sequence: { groupOrder: 1 },
           testTimeout: 900_000,
           hookTimeout: 900_000,
+        },
+      },
+      {
+        test: {
+          name: "vm",
+          include: [vm],
+          exclude: generated,
+          // The server is emulated, and therefore much slower than a real one.
+          env: { CONSORTIUM_TIMEOUT_FACTOR: "10" },
+          testTimeout: 3_600_000,
+          hookTimeout: 3_600_000,
         },
       },
     ],

@@ -1,0 +1,86 @@
+/**
+ * Takes a fresh Debian 13 server (a virtual machine with systemd, cgroup v2, ufw and a sudo login) from no Docker to a
+ * Fabric network, and reboots it. The tests depend on each other and run in order. Run it with `npm run test:vm`.
+ */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, expect, test } from "vitest";
+import { renderInventory } from "../../dev/lab/inventory.js";
+import { labFolder } from "../../dev/lab/lab.js";
+import { bootMachine, type VirtualMachine } from "../../dev/lab/vm/machine.js";
+import { tryRun } from "../../src/runtime/process.js";
+import { LabStack } from "../e2e/support/stack.js";
+
+let machine: VirtualMachine;
+let stack: LabStack;
+
+/** Transfers 1 from A to B, and returns the values on the peer. */
+async function transfer(): Promise<unknown> {
+  const { readings } = await stack.consortium<{ readings: { values: unknown }[] }>("verify", "--write");
+  return readings.map(({ values }) => values);
+}
+
+/** Connects to the peer from outside the server, through its firewall. */
+async function peerCertificate(): Promise<string> {
+  const connect = ["-connect", `127.0.0.1:${machine.forwardedPort}`];
+  return (await tryRun(["openssl", "s_client", ...connect], { timeoutSeconds: 120 })).stdout;
+}
+
+beforeAll(async () => {
+  machine = await bootMachine(7051, (line) => console.log(line));
+  return machine.stop;
+});
+
+beforeAll(async () => {
+  const inventory = join(labFolder, "vm-inventory.yaml");
+  await writeFile(inventory, renderInventory({ s1: machine.server }));
+  stack = await LabStack.create("vm", "test/vm/stack.yaml");
+  await stack.configure((config) => {
+    config["consortium:inventory"] = inventory;
+  });
+  // The server's disk is discarded, so the next run must start without state.
+  return () => stack.pulumi("stack", "rm", "--yes", "--force", stack.name);
+});
+
+test("the server has systemd, cgroup v2, a firewall that denies inbound traffic, and no Docker", async () => {
+  const facts = await machine.sudo(
+    "cat /proc/1/comm; stat -fc %T /sys/fs/cgroup; command -v docker dockerd || getent group docker || echo no Docker",
+  );
+  expect(facts).toBe("systemd\ncgroup2fs\nno Docker\n");
+  expect(await machine.sudo("ufw status verbose")).toMatch(
+    /^Status: active\n.*^Default: deny \(incoming\)/ms,
+  );
+});
+
+test("the rules that firewall prints can be applied", async () => {
+  const { code, stdout, stderr } = await stack.consortiumRaw(
+    "firewall",
+    ...stack.stackOptions,
+    "--format",
+    "ufw",
+  );
+  expect(code, stderr).toBe(0);
+  await machine.sudo(stdout);
+});
+
+test("check passes", () => stack.consortium("check"));
+
+test("the first up installs Docker and creates a network that commits a transaction", async () => {
+  await stack.up();
+  expect(await machine.sudo("docker info --format '{{.CgroupDriver}} {{.CgroupVersion}}'")).toBe(
+    "systemd 2\n",
+  );
+  expect(await transfer()).toEqual([{ A: "9", B: "21" }]);
+  expect(await peerCertificate()).toContain("peer0.org1.example.com");
+});
+
+test("after a reboot, the network starts by itself and commits a transaction", async () => {
+  await machine.reboot();
+  const statusCode = async () => (await stack.tryConsortium("status")).code;
+  await expect.poll(statusCode, { timeout: 1_200_000, interval: 15_000 }).toBe(0);
+  expect(await transfer()).toEqual([{ A: "8", B: "22" }]);
+  expect(await machine.sudo("ufw status")).toContain("Status: active");
+  expect(await peerCertificate()).toContain("peer0.org1.example.com");
+});
+
+test("a second up changes nothing", () => stack.up("--expect-no-changes"));
