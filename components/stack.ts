@@ -38,8 +38,8 @@ import { checkArchivedImages } from "../src/topology/rules/archived-images.js";
 import { lockFindings } from "../src/topology/rules/images.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
+import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
-import { refuseHarmfulSettings } from "./server/ssh-settings.js";
 import type { SecretEnv } from "./service/material.js";
 import { hideSecretEnv } from "./settings.js";
 import { prepareStepCommands } from "./step.js";
@@ -109,7 +109,7 @@ export async function loadCheckedStack(): Promise<CheckedStack> {
 
 /**
  * Validates and plans the loaded stack. Also reads and checks its vendor packages and image archives.
- * @throws SettingsError with all findings; pulumi.RunError if the local SSH settings are unsafe.
+ * @throws SettingsError with all findings; pulumi.RunError if the local OpenSSH client is too old.
  */
 export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   const { stack } = loaded;
@@ -127,7 +127,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     const { images, findings: imageFindings } = await loadImageCatalogue(settings, plan, packages);
     throwOnErrors(stack, imageFindings);
     warn([...findings, ...imageFindings]);
-    await refuseHarmfulSettings(plan.servers);
+    if (plan.servers.length > 0) await refuseOldOpenSsh();
     const identities = plannedIdentities(settings, plan);
     const unsafe = [
       ...identityChanges(deployedIdentities(previous), identities),

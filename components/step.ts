@@ -10,6 +10,8 @@ import { runError } from "./run-error.js";
 export interface StepArgs {
   /** Name of the step in src/steps/main.ts. */
   readonly step: string;
+  /** Name of the step that runs, with the same input, when the resource is deleted. */
+  readonly onDelete?: string;
   /** Non-secret input. Previews show it, and changing it reruns the step. */
   readonly spec: pulumi.Input<unknown>;
   /** Keys and passwords, passed on stdin. */
@@ -89,6 +91,7 @@ export function step(
     name,
     {
       create: stepCommand(args.step, name),
+      ...(args.onDelete === undefined ? {} : { delete: stepCommand(args.onDelete) }),
       environment: { CONSORTIUM_STEP: pulumi.jsonStringify(args.spec) },
       ...(args.secrets === undefined ? {} : { stdin: pulumi.secret(pulumi.jsonStringify(args.secrets)) }),
       addPreviousOutputInEnv: args.previousResult !== undefined,

@@ -13,8 +13,6 @@ export LC_ALL=C
 deadline=$((SECONDS + 28))
 way=$1
 shift
-# Put the ssh wrapper first, so that the connection to the jump host also ignores the operator's SSH settings.
-PATH=${BASH_SOURCE%/*}/bin:$PATH
 # The jump host's `ssh` runs this script again.
 export CONSORTIUM_DIAL=$BASH_SOURCE
 

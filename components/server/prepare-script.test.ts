@@ -1,6 +1,5 @@
-import { execFileSync, spawnSync } from "node:child_process";
 import {
-  chmodSync,
+  appendFileSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -16,9 +15,11 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { removeScript } from "../../src/steps/teardown/remove-script.js";
 import { markerHashOf } from "../../src/topology/drift/marker.js";
 import { prepareScript } from "./prepare-script.js";
+import { stubServer } from "./testing.js";
 
-const target = { host: "10.0.1.11", port: 22, user: "root", hostKey: "ssh-ed25519 AAAA" };
-const args = { stack: "prod", networkId: "3f9a" };
+const args = { stack: "prod", networkId: "3f9a", user: "root" };
+
+const { stub, run, calls, withEngine } = stubServer(() => root);
 
 let root: string;
 beforeEach(() => {
@@ -27,35 +28,6 @@ beforeEach(() => {
 afterEach(() => {
   rmSync(root, { recursive: true });
 });
-
-/** Puts a stub command first on the PATH. It records every call in `calls`. */
-function stub(name: string, body: string): void {
-  writeFileSync(join(root, name), `#!/bin/sh\necho "${name} $*" >>${root}/calls\n${body}\n`);
-  chmodSync(join(root, name), 0o755);
-}
-
-/** Simulates a running Docker Engine. */
-function withEngine(): void {
-  stub("dockerd", "");
-  stub("docker", "echo 20.10.24");
-}
-
-function run(script: string): { code: number | null; out: string; error: string } {
-  // Expose only the stubs and basic tools, so that a locally installed Docker is not found.
-  const tools = join(root, "tools");
-  execFileSync("sh", [
-    "-c",
-    `mkdir -p ${tools} && for t in sh mkdir chmod cat ln rm mv cmp rmdir sleep; do ln -sf "$(command -v $t)" ${tools}/$t; done`,
-  ]);
-  const { status, stdout, stderr } = spawnSync("/bin/sh", ["-s"], {
-    input: script,
-    encoding: "utf8",
-    env: { PATH: `${root}:${tools}` },
-  });
-  return { code: status, out: stdout, error: stderr };
-}
-
-const calls = () => readFileSync(join(root, "calls"), "utf8").trim().split("\n");
 
 describe("the server preparation script", () => {
   test("writes the ownership record in a directory that only root can read", () => {
@@ -129,46 +101,11 @@ describe("the server preparation script", () => {
     expect(existsSync(certificateOf("10.0.1.99:5000"))).toBe(true);
   });
 
-  test("does not reinstall or reconfigure an existing Docker Engine", () => {
+  test("accepts its ownership record with an additional line", () => {
     withEngine();
-    stub("apt-get", "");
-    run(prepareScript({ ...args, dataRoot: "/data/docker" }, root));
-    expect(calls().filter((call) => !call.startsWith("docker "))).toEqual([]);
-    expect(existsSync(join(root, "etc/docker/daemon.json"))).toBe(false);
-  });
-
-  test("installs a missing Docker Engine, sets its data-root, pins its package and starts it", () => {
-    const started = join(root, "started");
-    stub("docker", `[ -e ${started} ] && echo 26.1.5`);
-    stub("apt-get", "");
-    stub("apt-mark", "");
-    stub("systemctl", `: >${started}`);
-    stub("service", `: >${started}`);
-    const done = run(prepareScript({ ...args, dataRoot: "/data/docker" }, root));
-    expect(done).toMatchObject({ code: 0, out: "ready: Docker 26.1.5\n" });
-    expect(calls().filter((call) => call.startsWith("apt"))).toEqual([
-      "apt-get -o DPkg::Lock::Timeout=300 -qq update",
-      "apt-get -o DPkg::Lock::Timeout=300 -qq -y install docker.io",
-      "apt-mark hold docker.io",
-    ]);
-    expect(readFileSync(join(root, "etc/docker/daemon.json"), "utf8")).toBe('{"data-root":"/data/docker"}\n');
-    const stamp = (name: string) =>
-      readFileSync(join(root, "var/lib/consortium/prod/stamps", name), "utf8")
-        .split("\n")
-        .slice(1);
-    expect(stamp("engine")).toEqual(["held docker.io", ""]);
-    // printf '{"data-root":"/data/docker"}\n' | sha256sum
-    expect(stamp("engine-configuration")).toEqual([
-      `file e47208949ea47d326945e695890ce4745aa5e70c5be53bbdbdde7dce2a51d528 ${root}/etc/docker/daemon.json`,
-      "",
-    ]);
-  });
-
-  test("exits without writing the ownership record if the Docker installation fails", () => {
-    stub("docker", "exit 1");
-    stub("apt-get", "exit 100");
-    expect(run(prepareScript(args, root)).code).toBe(100);
-    expect(existsSync(join(root, "var/lib/consortium"))).toBe(false);
+    run(prepareScript(args, root));
+    appendFileSync(join(root, "var/lib/consortium/prod/owner"), "checked by ops\n");
+    expect(run(prepareScript(args, root)).code).toBe(0);
   });
 });
 
@@ -178,7 +115,7 @@ describe("the server cleanup script", () => {
     const registry = "10.0.1.11:5000";
     run(prepareScript({ ...args, registry, registryCaPem: "PEM\n" }, root));
     stub("docker", "");
-    const removed = run(removeScript({ stack: "prod", registry }, target, root));
+    const removed = run(removeScript({ stack: "prod", registry }, root));
     expect(removed).toEqual({
       code: 0,
       out: "Docker's engine stays on this server, with its packages as they are.\n",
@@ -193,7 +130,7 @@ describe("the server cleanup script", () => {
     run(prepareScript(args, root));
     run(prepareScript({ ...args, stack: "dev", registry: "other:5000", registryCaPem: "PEM\n" }, root));
     stub("docker", "");
-    run(removeScript({ stack: "prod", registry: "10.0.1.11:5000" }, target, root));
+    run(removeScript({ stack: "prod", registry: "10.0.1.11:5000" }, root));
     expect(existsSync(join(root, "var/lib/consortium/dev/owner"))).toBe(true);
     expect(existsSync(join(root, "etc/docker/certs.d/other:5000/ca.crt"))).toBe(true);
   });
@@ -214,7 +151,7 @@ describe("the server cleanup script", () => {
       writeFileSync(join(directory, "formed/kafka.json"), "{}");
       run(script);
       stub("docker", docker);
-      expect(run(removeScript({ stack: "prod", registry }, target, root))).toEqual({
+      expect(run(removeScript({ stack: "prod", registry }, root))).toEqual({
         code: 0,
         out: "Containers or volumes of stack prod are on this server, so what they need stays, too.\n",
         error: "",
@@ -230,7 +167,7 @@ describe("the server cleanup script", () => {
     run(prepareScript(args, root));
     stub("docker", "");
     rmSync(join(root, "calls"));
-    run(removeScript({ stack: "prod" }, target, root));
+    run(removeScript({ stack: "prod" }, root));
     expect(calls()).toEqual([
       "docker ps --all --quiet --filter label=consortium.stack=prod",
       "docker volume ls --quiet --filter label=consortium.stack=prod",
@@ -242,7 +179,7 @@ describe("the server cleanup script", () => {
     withEngine();
     run(prepareScript(args, root));
     stub("docker", "echo 'Cannot connect to the Docker daemon' >&2; exit 1");
-    const removed = run(removeScript({ stack: "prod" }, target, root));
+    const removed = run(removeScript({ stack: "prod" }, root));
     expect([removed.code, removed.error]).toEqual([1, "Cannot connect to the Docker daemon\n"]);
     expect(existsSync(join(root, "var/lib/consortium/prod/owner"))).toBe(true);
   });
@@ -251,11 +188,7 @@ describe("the server cleanup script", () => {
     withEngine();
     run(prepareScript(args, root));
     rmSync(join(root, "docker"));
-    expect(run(removeScript({ stack: "prod" }, target, root)).code).toBe(0);
+    expect(run(removeScript({ stack: "prod" }, root)).code).toBe(0);
     expect(existsSync(join(root, "var/lib/consortium"))).toBe(false);
-  });
-
-  test("uses sudo for a non-root user", () => {
-    expect(removeScript({ stack: "prod" }, { ...target, user: "deploy" })).toMatch(/\| sudo -n sh -s$/);
   });
 });

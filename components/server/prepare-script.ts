@@ -3,18 +3,16 @@ import { storedPaths } from "../../src/runtime/stored-names.js";
 import { mirrorCaPath, type RemoveArgs } from "../../src/steps/teardown/remove-script.js";
 import { markerDirectory, writeMarkerCommands } from "../../src/topology/drift/marker.js";
 import { sha256 } from "../../src/topology/sha256.js";
+import { engineFiles, type InstallArgs, installCommands } from "./install-script.js";
 
-export interface PrepareArgs extends RemoveArgs {
+export interface PrepareArgs extends InstallArgs, RemoveArgs {
   /** Random id of the network, written to the server's ownership record. */
   readonly networkId: string;
   /** CA certificate of the stack's own registry, PEM. Set together with `registry`. */
-  readonly registryCaPem?: string;
+  readonly registryCaPem?: string | undefined;
   /** CA certificates of the mirror, PEM. Set together with `mirror`. */
   readonly mirrorCaPem?: string | undefined;
 }
-
-/** Timeout for Docker to respond after it is started. */
-const engineStartSeconds = 60;
 
 /**
  * Returns an idempotent POSIX script, for `sh -s` as root, that prepares a server for containers. It installs Docker
@@ -36,11 +34,8 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
   const body = [
     "set -eu",
     "umask 022",
-    // The docker.io package pulls in needrestart, which must not restart unrelated services.
-    "export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l",
     `fail() { echo "$1" >&2; exit 1; }`,
-    installEngine(args, root),
-    startEngine,
+    installCommands(args, root),
     claim(directory, args),
     ...Object.entries(trusted).map(([certificate, pem]) => trustRegistry(certificate, pem)),
     removeStaleRegistries(`${folder}/prepare`, Object.keys(trusted)),
@@ -48,9 +43,11 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
   const script = sha256(body);
   return [
     body,
-    `if [ -n "\${installed:-}" ]; then`,
-    writeMarkerCommands(folder, "engine", { script, holds: ["docker.io"] }),
-    "fi",
+    ...["docker.io", "docker-ce"].flatMap((name) => [
+      `if [ "\${held:-}" = ${name} ]; then`,
+      writeMarkerCommands(folder, "engine", { script, holds: [name] }),
+      "fi",
+    ]),
     `if [ -n "\${configured:-}" ]; then`,
     writeMarkerCommands(folder, "engine-configuration", { script, files: engineFiles(args, root) }),
     "fi",
@@ -59,45 +56,6 @@ export function prepareScript(args: PrepareArgs, root = ""): string {
     "",
   ].join("\n");
 }
-
-/** Returns the configuration files for a new Docker installation. An existing installation is not changed. */
-function engineFiles({ dataRoot }: PrepareArgs, root: string): Record<string, string> {
-  if (dataRoot === undefined) return {};
-  return { [`${root}/etc/docker/daemon.json`]: `${JSON.stringify({ "data-root": dataRoot })}\n` };
-}
-
-function installEngine(args: PrepareArgs, root: string): string {
-  const configure = Object.entries(engineFiles(args, root)).flatMap(([path, content]) => [
-    `  mkdir -p ${quote(`${root}/etc/docker`)}`,
-    `  if [ ! -e ${quote(path)} ]; then`,
-    `    printf %s ${quote(content)} >${quote(path)}`,
-    "    configured=yes",
-    "  fi",
-  ]);
-  return [
-    "if ! command -v dockerd >/dev/null 2>&1; then",
-    ...configure,
-    "  apt-get -o DPkg::Lock::Timeout=300 -qq update >&2",
-    "  apt-get -o DPkg::Lock::Timeout=300 -qq -y install docker.io >&2",
-    "  apt-mark hold docker.io >/dev/null",
-    "  if [ -d /run/systemd/system ]; then systemctl enable docker >&2; fi",
-    "  installed=yes",
-    "fi",
-  ].join("\n");
-}
-
-const startEngine = [
-  "answers() { docker version --format '{{.Server.Version}}' >/dev/null 2>&1; }",
-  "if ! answers; then",
-  "  if [ -d /run/systemd/system ]; then systemctl start docker >&2; else service docker start >&2; fi",
-  `  left=${engineStartSeconds}`,
-  "  until answers; do",
-  `    [ "$left" -gt 0 ] || fail "Docker's engine was started and does not answer after ${engineStartSeconds} s; see: journalctl -u docker, /var/log/docker.log"`,
-  "    left=$((left - 1))",
-  "    sleep 1",
-  "  done",
-  "fi",
-].join("\n");
 
 /** Writes the ownership record to a temporary file and links it into place, so no other run reads a partial record. */
 function claim(directory: string, { stack, networkId }: PrepareArgs): string {
@@ -109,7 +67,7 @@ function claim(directory: string, { stack, networkId }: PrepareArgs): string {
     `printf '%s\\n' ${quote(networkId)} >"$claim"`,
     `ln "$claim" ${owner} 2>/dev/null || true`,
     'rm -f "$claim"',
-    `seen=$(cat ${owner})`,
+    `seen=$(head -n 1 ${owner})`,
     `[ "$seen" = ${quote(networkId)} ] || fail "this server is claimed for stack "${quote(stack)}" by another state (network $seen, ours is "${quote(networkId)}"). Use the state it was made with, take that network down first, or name this stack differently"`,
   ].join("\n");
 }

@@ -1,14 +1,14 @@
-import * as command from "@pulumi/command";
+import type * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import type { Host } from "../../src/runtime/host.js";
-import { rootShell } from "../../src/runtime/shell.js";
 import { stepServer } from "../../src/steps/gates/member.js";
-import { removeScript } from "../../src/steps/teardown/remove-script.js";
+import type { PrepareServerSpec } from "../../src/steps/server/prepare.js";
 import type { MirrorCa } from "../../src/topology/context.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { connection, dockerHost, dockerSshOptions } from "./connection.js";
+import { step } from "../step.js";
+import { dockerHost, dockerSshOptions } from "./connection.js";
 import { prepareScript } from "./prepare-script.js";
 
 /** Registry credentials in the Docker client's format. */
@@ -34,7 +34,7 @@ export class Server extends pulumi.ComponentResource {
 
   /** The server, with the addresses and login that steps use. */
   readonly forSteps: Host;
-  readonly prepared: command.remote.Command;
+  readonly prepared: command.local.Command;
 
   constructor(name: string, args: ServerArgs, opts: pulumi.ComponentResourceOptions) {
     super("consortium:server:Server", name, {}, opts);
@@ -42,30 +42,29 @@ export class Server extends pulumi.ComponentResource {
 
     this.forSteps = stepServer(server);
 
-    const scriptArgs = {
-      stack: network.stack,
-      ...(server.dataRoot === undefined ? {} : { dataRoot: server.dataRoot }),
-      ...(ownRegistry ? { registry: ownRegistry.address } : {}),
-      mirror: args.mirrorCa?.address,
-    };
-    this.prepared = new command.remote.Command(
+    const { dataRoot, docker: installation } = server;
+    const common = { stack: network.stack, registry: ownRegistry?.address, mirror: args.mirrorCa?.address };
+    const spec = pulumi.all([network.id, ownRegistry?.caPem]).apply(
+      ([networkId, registryCaPem]): PrepareServerSpec => ({
+        ...common,
+        server: this.forSteps,
+        archive: installation?.archive,
+        script: prepareScript({
+          ...common,
+          user: server.ssh.user,
+          dataRoot,
+          docker: installation,
+          networkId,
+          registryCaPem,
+          mirrorCaPem: args.mirrorCa?.pem,
+        }),
+      }),
+    );
+    // A local step, because command.remote has no proxy command and would store a private key in the state.
+    this.prepared = step(
       `${name}-prepare`,
-      {
-        connection: connection(server.ssh),
-        create: rootShell(server.ssh.user),
-        stdin: pulumi.all([network.id, ownRegistry?.caPem]).apply(([networkId, caPem]) =>
-          prepareScript({
-            ...scriptArgs,
-            networkId,
-            mirrorCaPem: args.mirrorCa?.pem,
-            ...(caPem === undefined ? {} : { registryCaPem: caPem }),
-          }),
-        ),
-        delete: removeScript(scriptArgs, server.ssh),
-        addPreviousOutputInEnv: false,
-      },
-      // A changed connection must not rerun the script.
-      { parent: this, ignoreChanges: ["connection"] },
+      { step: "prepare-server", onDelete: "release-server", spec },
+      { parent: this },
     );
     this.provider = new docker.Provider(
       `${name}-docker`,

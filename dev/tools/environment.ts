@@ -1,4 +1,4 @@
-import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
+import { cachePath } from "../../src/cli/checkout.js";
 
 /** Directory of the local file backend. */
 export const stateFolder: string = cachePath("state");
@@ -10,12 +10,7 @@ export const pulumiHome: string = cachePath("pulumi");
 /** Returns the variables to add to `process.env` for the Pulumi CLI and the checkout's tools. */
 export function toolEnvironment(): Record<string, string> {
   return {
-    // The first directory has an `ssh` wrapper that stops Docker from using the operator's SSH configuration.
-    PATH: [
-      checkoutPath("components", "server", "bin"),
-      cachePath("tools", "bin"),
-      process.env.PATH ?? "/usr/local/bin:/usr/bin:/bin",
-    ].join(":"),
+    PATH: [cachePath("tools", "bin"), process.env.PATH ?? "/usr/local/bin:/usr/bin:/bin"].join(":"),
     PULUMI_HOME: pulumiHome,
     PULUMI_BACKEND_URL: `file://${stateFolder}`,
     PULUMI_CONFIG_PASSPHRASE_FILE: passphraseFile,

@@ -34,7 +34,7 @@ export interface TargetOperations {
     connections: ConnectionPool,
     services: Services,
     subjects: readonly InspectionSubject[],
-  ): Promise<Pick<Observation, "servers" | "away" | "notAsked">>;
+  ): Promise<Pick<Observation, "servers" | "away" | "slow" | "notAsked">>;
   /** Measures the current resource usage. */
   measure(services: Services): Promise<StatsReport>;
   /** Lists the images that the containers run. */

@@ -4,7 +4,16 @@ import { dataPolicy, tier } from "./enums.js";
 import { images } from "./images-schema.js";
 import { networkSchemas } from "./networks.js";
 import { overrides } from "./overrides.js";
-import { host, hostKey, name, port, server, user } from "./server-schema.js";
+import {
+  dockerInstallation,
+  host,
+  hostKey,
+  localSshSettings,
+  name,
+  port,
+  server,
+  user,
+} from "./server-schema.js";
 
 /** The complete `consortium:` configuration of a stack. Unknown keys are errors. */
 export const stackSchema = z.strictObject({
@@ -35,12 +44,17 @@ export const stackSchema = z.strictObject({
         port: port.default(22).meta({ description: "SSH port." }),
         user: user.default("root").meta({ description: "SSH user." }),
         hostKey,
+        ...localSshSettings,
       }),
     )
     .default({})
     .meta({
       description: "Bastion hosts that servers reference in `ssh.jump`, each with a pinned host key.",
     }),
+  docker: dockerInstallation.optional().meta({
+    description:
+      "How Docker Engine is installed on servers that have none. An existing installation is not changed.",
+  }),
   images,
   overrides,
   accept: z.array(z.string().min(1)).default([]).meta({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bytes, milliseconds, server } from "./server-schema.js";
+import { bytes, dockerInstallation, localSshSettings, milliseconds, server } from "./server-schema.js";
 
 const dataRoot = server.shape.dataRoot;
 
@@ -29,4 +29,24 @@ test("sizes are limited to safe integers and durations to ten years", () => {
   expect(bytes.safeParse(`${"9".repeat(400)}GiB`).success).toBe(false);
   expect(milliseconds.parse("87600h")).toBe(315_360_000_000);
   expect(milliseconds.safeParse("87601h").success).toBe(false);
+});
+
+test.each([
+  {
+    schema: localSshSettings.keyFile,
+    good: ["~/.ssh/a b", "keys/prod", "${KEY}"],
+    bad: ["~ann/key", "$KEY", "a%h", "-----BEGIN PRIVATE KEY-----"],
+  },
+  {
+    schema: localSshSettings.proxyCommand,
+    good: ['nc -x "$PROXY" %h %p', "a 5%%"],
+    bad: ["nc %r", "a\nb", ""],
+  },
+  {
+    schema: dockerInstallation.shape.httpProxy,
+    good: ["http://p:3128/", "http://[fd00::1]"],
+    bad: ["http://ann:pw@p", "p:3128"],
+  },
+])("$good are accepted, and $bad are not", ({ schema, good, bad }) => {
+  expect([...good, ...bad].filter((value) => schema.safeParse(value).success)).toEqual(good);
 });

@@ -99,14 +99,83 @@ export const hostKey = z
     examples: ["ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEXAMPLEexampleEXAMPLEexampleEXAMPLEexampleK"],
   });
 
+/** The settings of a server or jump host that refer to the operator's machine. */
+export const localSshSettings = {
+  keyFile: z
+    .string()
+    .refine((text) => !text.includes("PRIVATE KEY"), {
+      error: "the path of a key file, not the key",
+      abort: true,
+    })
+    .regex(
+      /^(~\/|(?!~))([^\p{Cc}"'%\\$]|\$\{\w+\})+$/u,
+      "a path without quotes, % or \\, e.g. ~/.ssh/prod or ${DEPLOY_KEY_FILE}",
+    )
+    .optional()
+    .meta({
+      description:
+        "Private key file: absolute, relative to the project directory, or starting with `~/`. `${NAME}` is replaced by the environment variable, so that each operator can use a different file. The state stores this text, never the key. Default: the keys of the SSH agent.",
+      examples: ["~/.ssh/prod"],
+    }),
+  proxyCommand: z
+    .string()
+    .regex(
+      /^([^\p{Cc}%]|%[hp%])+$/u,
+      "a command on one line, with %h (host), %p (port) and %% (a percent sign)",
+    )
+    .optional()
+    .meta({
+      description:
+        "Local command that connects its standard input and output to the SSH port, like OpenSSH's `ProxyCommand`. It runs with `sh` in the project directory. `%h` is the host and `%p` the port. The state stores this text, so pass secrets in environment variables.",
+      examples: ["nc -X connect -x proxy.example.com:3128 %h %p"],
+    }),
+};
+
+/** How Docker Engine is installed on a server that has none. */
+export const dockerInstallation = z.strictObject({
+  archive: z
+    .string()
+    .regex(
+      /\.(tgz|tar\.gz)$/,
+      "the path of a .tgz file with Docker's static binaries, e.g. docker-27.5.1.tgz",
+    )
+    .optional()
+    .meta({
+      description:
+        "Archive of Docker's static binaries, relative to the project directory. It is uploaded only to servers without Docker Engine, which need systemd and iptables. Default: install with apt or dnf.",
+      examples: ["docker-27.5.1.tgz"],
+    }),
+  httpProxy: z
+    .string()
+    .regex(
+      /^https?:\/\/([A-Za-z0-9.-]+|\[[0-9A-Fa-f:]+\])(:\d{1,5})?\/?$/,
+      "a URL without credentials, e.g. http://proxy.example.com:3128 (configure a proxy that needs a password on the server)",
+    )
+    .optional()
+    .meta({
+      description:
+        "HTTP proxy for apt or dnf, and for the image pulls of the installed engine (requires systemd).",
+      examples: ["http://proxy.example.com:3128"],
+    }),
+  noProxy: z
+    .array(z.string().regex(/^[A-Za-z0-9.*:/_-]+$/, "a host name, a domain, an IP address or a CIDR range"))
+    .optional()
+    .meta({
+      description:
+        "Destinations that bypass `httpProxy`. Loopback addresses and the stack's registry always do.",
+    }),
+});
+
 const ssh = z
   .strictObject({
     host: host.optional().meta({ description: "SSH host name or address. Default: the server's `address`." }),
     port: port.default(22).meta({ description: "SSH port." }),
     user: user.default("root").meta({
-      description: "SSH user: root, or a member of the docker group with passwordless sudo (`sudo -n`).",
+      description:
+        "SSH user: root, or a user with passwordless sudo (`sudo -n`), who is added to the docker group.",
     }),
     jump: name.optional().meta({ description: "Name of the `jumpHosts` entry to connect through." }),
+    ...localSshSettings,
   })
   .meta({ description: "SSH connection settings." });
 
@@ -147,6 +216,9 @@ export const server = z.strictObject({
   dataRoot: diskDirectory.optional().meta({
     description:
       "Docker `data-root`, applied only when consortium installs Docker; an existing installation is not changed. Default: /data/docker on servers that run a vendor package, otherwise Docker's default.",
+  }),
+  docker: dockerInstallation.optional().meta({
+    description: "Overrides keys of the stack's `docker` settings for this server.",
   }),
   ssh: ssh.prefault({}),
 });

@@ -1,7 +1,7 @@
 import type { Host, SshHost } from "./host.js";
 import { asHost, type HostOrPod } from "./pod.js";
 import { outputOf, rootShell } from "./shell.js";
-import { messageOf } from "./ssh/errors.js";
+import { isSlow, messageOf } from "./ssh/errors.js";
 import { type Connection, type DialPolicy, dial, SshError } from "./ssh/index.js";
 
 /**
@@ -12,7 +12,7 @@ export const interactiveDialPolicy: DialPolicy = { attempts: 3, perDialSeconds: 
 
 /** A dial policy, and what happens after a server's connection has failed. */
 export interface PoolPolicy extends DialPolicy {
-  /** Reports any failure as `unreachable` and never retries that server. By default, each later use retries once. */
+  /** Reports any failure as `unreachable` or `slow`, and never retries that server. By default, each later use retries once. */
   readonly failFast?: true;
 }
 
@@ -40,7 +40,7 @@ export class ConnectionPool {
     const known = this.#unreachable.get(server.name);
     if (known) return Promise.reject(known);
     return this.#connect(server).catch((cause: unknown) => {
-      const error = new SshError("unreachable", messageOf(cause), { cause });
+      const error = new SshError(isSlow(cause) ? "slow" : "unreachable", messageOf(cause), { cause });
       this.#unreachable.set(server.name, error);
       throw error;
     });
@@ -128,7 +128,10 @@ export interface ServerOutput {
 
 /** Checks whether the error only means that the server is unreachable. Other errors need operator action. */
 export function isUnreachable(error: unknown): error is SshError {
-  return error instanceof SshError && ["unreachable", "handshake", "lost", "timeout"].includes(error.failure);
+  return (
+    error instanceof SshError &&
+    ["unreachable", "slow", "handshake", "lost", "timeout"].includes(error.failure)
+  );
 }
 
 /** Returns the distinct servers of these members. @throws Error for members in pods */

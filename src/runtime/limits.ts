@@ -1,46 +1,67 @@
 const MiB = 1024 * 1024;
 
+/** An environment variable instead of a setting, so that it applies to `destroy` and changes no resource input. */
+const factorVariable = "CONSORTIUM_TIMEOUT_FACTOR";
+
+const factor = readFactor(process.env[factorVariable] || "1");
+
+function readFactor(text: string): number {
+  if (Number(text) >= 1 && Number(text) <= 100) return Number(text);
+  process.stderr.write(
+    `warning: ${factorVariable}=${text} is ignored; set it to a number from 1 to 100, e.g. 3\n`,
+  );
+  return 1;
+}
+
+/** Multiplies a timeout by the operator's `CONSORTIUM_TIMEOUT_FACTOR` (default 1). */
+export function scaled(seconds: number): number {
+  return Math.max(seconds, Math.round(seconds * factor));
+}
+
+/** The remedy for a server that was reached, but did not finish in time. */
+export const slowRemedy = `if the server is only slow, allow more time: export ${factorVariable}=${Math.min(100, Math.ceil(factor * 3))}`;
+
 /**
  * Timeouts and size limits for requests to a server. If a server hangs, is slow or sends too much data, only the
  * request to that server fails. A healthy server stays within these limits even under load.
  */
 export const limits = {
   /** Timeout of one connection attempt (TCP, handshake and login). Pulumi's command provider uses the same value. */
-  dialSeconds: 15,
+  dialSeconds: scaled(15),
   /** Timeout for opening a channel. sshd needs milliseconds, but four lost packets in a TCP handshake take 15 s. */
-  openSeconds: 15,
+  openSeconds: scaled(15),
   /** How long a refused session is retried. Another client may be using all of the server's sessions. */
-  refusedSeconds: 10,
+  refusedSeconds: scaled(10),
   /** Timeout of a command that reads state or writes a few bytes. Under load, Docker can take seconds to respond. */
-  commandSeconds: 120,
+  commandSeconds: scaled(120),
   /** Timeout for the CLI to inspect a server and all its services. Docker's first response alone may take 20 s. */
-  lookSeconds: 60,
+  lookSeconds: scaled(60),
   /** Timeout of a mutating Docker call. Deleting a ledger takes minutes on a slow disk. */
-  dockerSeconds: 300,
+  dockerSeconds: scaled(300),
   /** Maximum time between progress messages of an image pull. Docker sends none while it verifies a large layer. */
-  pullSilenceSeconds: 600,
+  pullSilenceSeconds: scaled(600),
   /** Timeout of a command in a container, including the start-up time of the Docker CLI. */
-  programSeconds: 60,
+  programSeconds: scaled(60),
   /** Timeout for reading a container's last log lines for an error message. */
-  logSeconds: 20,
+  logSeconds: scaled(20),
   /** Timeout of a script that prepares a server. Installing Docker through a slow mirror takes minutes. */
-  installSeconds: 1800,
+  installSeconds: scaled(1800),
   /** Timeout for uploading images or a vendor package. At 100 Mbit/s, 45 GB take one hour. */
-  transferSeconds: 3600,
+  transferSeconds: scaled(3600),
   /** Timeout of a `kill` on the server, which normally takes under a second. On timeout, the connection is dropped. */
-  killSeconds: 5,
+  killSeconds: scaled(5),
   /** The grace period between TERM and KILL. */
   graceSeconds: 2,
-  /** Timeout of a lease request, including the login. After this time, the server counts as unreachable. */
+  /** Timeout of a lease request, including the login. It is not scaled, because a lease expires after a fixed time. */
   leaseAnswerSeconds: 15,
   /** Timeout of a Kubernetes API request. The API server waits up to 30 s for an admission webhook. */
-  apiSeconds: 35,
+  apiSeconds: scaled(35),
   /** Timeout for a service's response to a health check. */
-  answerSeconds: 5,
+  answerSeconds: scaled(5),
   /** Timeout for the first byte of a block. A node reads and encodes the whole block before it responds. */
-  blockSeconds: 20,
+  blockSeconds: scaled(20),
   /** The minimum transfer rate of a gRPC response: 2 Mbit/s. */
-  grpcBytesPerSecond: MiB / 4,
+  grpcBytesPerSecond: MiB / scaled(4),
   /** Maximum size of a gRPC message. Nodes send and accept up to 100 MiB by default. */
   grpcBytes: 100 * MiB,
   /** Maximum size of a container's log. Containers retain five log files of 50 MB. */

@@ -1,12 +1,14 @@
 import { shortReason } from "./exchange.js";
-/** The time at which a wait times out. */
+import { scaled } from "./limits.js";
+
+/** The time at which a wait times out. `CONSORTIUM_TIMEOUT_FACTOR` extends it. */
 export class Deadline {
   readonly seconds: number;
   readonly #end: number;
 
   constructor(seconds: number) {
-    this.seconds = seconds;
-    this.#end = Date.now() + seconds * 1000;
+    this.seconds = scaled(seconds);
+    this.#end = Date.now() + this.seconds * 1000;
   }
 
   /** The remaining milliseconds, or 0 if the deadline has passed. */

@@ -19,6 +19,8 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "quorum-check": async () => (await import("./gates/quorum-check.js")).quorumCheck,
   "stop-member": async () => (await import("./gates/stop-member.js")).stopMember,
   preflight: async () => (await import("./preflight/step.js")).preflight,
+  "prepare-server": async () => (await import("./server/prepare.js")).prepareServer,
+  "release-server": async () => (await import("./server/prepare.js")).releaseServer,
   "check-revision": async () => (await import("./revision.js")).checkRevision,
   revision: async () => (await import("./revision.js")).nextRevision,
   "publish-revision": async () => (await import("./revision.js")).publishRevision,

@@ -4,6 +4,7 @@
  */
 
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
+import { scaled } from "../runtime/limits.js";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { openRecordStore } from "./records/open.js";
 import type { RecordLocation, RecordReplica, RecordType } from "./records/record-store.js";
@@ -32,7 +33,7 @@ export type RevisionStore = RecordReplica<Revision>;
 
 const revisionRecord: RecordType = {
   name: "revision",
-  timeoutSeconds: 30,
+  timeoutSeconds: scaled(30),
   // A power cut may truncate the file. The next update rewrites it.
   ignoreCorrupt: true,
 };

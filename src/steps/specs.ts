@@ -191,8 +191,17 @@ export interface PreflightSpec {
   readonly services: readonly PreflightService[];
   /** Digest of the plan of the server's services. A new digest causes the preflight to run again on this server. */
   readonly planned: string;
-  /** The servers that this server's services connect to. Preflight tests the connection on their SSH port. */
-  readonly dials: readonly { readonly name: string; readonly address: string; readonly sshPort: number }[];
+  /** The servers that this server's services connect to. Preflight tests each of the ports. */
+  readonly dials: readonly {
+    readonly name: string;
+    readonly address: string;
+    /** `published` is set for a port that Docker publishes from a bridge network. */
+    readonly ports: readonly { readonly port: number; readonly published?: true }[];
+  }[];
+  /** The stack's own registry, from which the server's engine pulls. */
+  readonly registry?: { readonly address: string; readonly port: number };
+  /** `docker.archive`, used if the server has no Docker Engine. */
+  readonly archive?: string;
   readonly engine: EngineRange;
   /** The minimum Arm architecture version (such as v8.2), as declared in the stack file. */
   readonly armLevel?: ArmLevel;

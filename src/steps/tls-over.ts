@@ -1,6 +1,6 @@
 import type { Duplex } from "node:stream";
 import { connect, type TLSSocket } from "node:tls";
-import { limits } from "../runtime/limits.js";
+import { limits, scaled } from "../runtime/limits.js";
 
 /** A client certificate and the trusted CA, in PEM. */
 export interface TlsClient {
@@ -12,7 +12,7 @@ export interface TlsClient {
 }
 
 /** Handshake timeout. A machine whose JVMs are all starting needs several seconds. */
-const handshakeSeconds = 20;
+const handshakeSeconds = scaled(20);
 
 /**
  * Runs TLS inside a stream that the caller opened, e.g. a TCP connection forwarded by a server.

@@ -29,6 +29,7 @@ const mebibyte = 1024 ** 2;
 export function sshTarget(settings: StackSettings, name: string): SshTarget {
   const server = settings.servers?.[name];
   if (!server) throw new Error(`server ${name} is not defined in consortium:servers or the inventory`);
+  const { keyFile, proxyCommand } = server.ssh;
   const jump = server.ssh.jump === undefined ? undefined : settings.jumpHosts[server.ssh.jump];
   return {
     host: server.ssh.host ?? server.address,
@@ -36,6 +37,8 @@ export function sshTarget(settings: StackSettings, name: string): SshTarget {
     user: server.ssh.user,
     hostKey: server.hostKey,
     ...(jump ? { jump } : {}),
+    ...(keyFile === undefined ? {} : { keyFile }),
+    ...(proxyCommand === undefined ? {} : { proxyCommand }),
   };
 }
 
@@ -73,6 +76,7 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
   return inUse.map(([name, server]) => {
     const { rows, dataRoot } = needsOf({ tier: settings.tier, services, networks: own }, name);
     const folder = server.dataRoot ?? dataRoot;
+    const docker = { ...settings.docker, ...server.docker };
     return {
       name,
       address: server.address,
@@ -83,6 +87,7 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
       memoryMiB: Math.floor(server.memory / mebibyte),
       diskMiB: Math.floor(server.disk / mebibyte),
       ...(folder === undefined ? {} : { dataRoot: folder }),
+      ...(Object.keys(docker).length === 0 ? {} : { docker }),
       needs: sumOfRows(rows),
       dials: dialsOf(settings, servers, name, parts),
     };

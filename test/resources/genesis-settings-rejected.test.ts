@@ -23,5 +23,5 @@ test("a system channel that differs from the genesis settings is rejected before
   await vi.waitUntil(() => rejections().length > 0, { timeout: 60_000, interval: 100 });
 
   expect(rejections().join("\n")).toMatch(/fabric\.ordering\.systemChannel/);
-  expect(registered.filter(({ type }) => /^(docker:|command:remote:)/.test(type))).toEqual([]);
+  expect(registered.filter(({ type, name }) => /^docker:/.test(type) || /-prepare$/.test(name))).toEqual([]);
 }, 120_000);

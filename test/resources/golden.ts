@@ -138,9 +138,9 @@ function lineOf(one: Registration, all: readonly Registration[]): string {
   return `${scalar(one.name)}: { ${facts.join(", ")} }`;
 }
 
-/** Returns the server that a remote command runs on, from its parent server component. */
+/** Returns the server that a preparation runs on, from its parent server component. */
 function serverAt({ type, parent }: Registration, all: readonly Registration[]): string | undefined {
-  if (type !== "command:remote:Command") return undefined;
+  if (type !== "command:local:Command") return undefined;
   const name = parent.split("::").at(-1);
   return all.find((other) => other.type === "consortium:server:Server" && other.name === name)?.name;
 }

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks.js";
 import { sha256 } from "../../src/topology/sha256.js";
@@ -59,9 +58,6 @@ MockMonitor.prototype.registerResource = function (request: RegisterRequest, cal
   requests.set(`${request.getType()} ${request.getName()}`, request);
   return register.call(this, request, callback);
 };
-
-// The program reads the local ssh configuration, which must not affect the tests.
-process.env.PATH = `${join(import.meta.dirname, "../../components/server/bin")}:${process.env.PATH}`;
 
 const rsaKey = testRsaKey();
 

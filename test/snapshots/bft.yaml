@@ -40,15 +40,14 @@ command:local:Command:
   peers-Org1-ready: 592c5807d7784a49
   peers-Org5-formed: 4d18b86437c89ceb
   peers-Org5-ready: 0925c7569fd93bf5
-  preflight: d4f31c0f8be84bce
+  preflight: f3b1e93befb19899
   revision: debde48527b782a9
   revision-publish: dd868c812ad1448f
+  s1-prepare: 0096402ffeea2467
+  s2-prepare: 771a91b2e5a130fd
+  s3-prepare: 99f166b11e4504e9
   s4-load-images: 9a8dc009daf5aef5
-command:remote:Command:
-  s1-prepare: 6fd9b6bb58c3b46b
-  s2-prepare: f32bca31ee120c29
-  s3-prepare: cef2345fa75e5805
-  s4-prepare: fb58927885d683db
+  s4-prepare: dfa035e8dbf1b926
 docker:index/container:Container:
   bft-bar.org5.example.com: f3ada6014e55916e spec 6a831fe1012ec993
   bft-foo27.org5.example.com: 70bc9c7e248d6bd2 spec d9fd1ac7e2d77d5f
@@ -89,10 +88,10 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: c969c32fe4bfcc7e
 pulumi:providers:docker:
-  s1-docker: a08b0ff208aa5d02
-  s2-docker: fa3d4ec747e53913
-  s3-docker: f3b787cd90199b7c
-  s4-docker: ad5fef256d7056c7
+  s1-docker: 53dc00aecc69ad7a
+  s2-docker: 899c9f386c81ca92
+  s3-docker: ba0b44bc9f14e7e1
+  s4-docker: 132a9207c7ff08dd
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

@@ -38,15 +38,14 @@ command:local:Command:
   peers-Org1-ready: 5bc80c460829d511
   peers-Org5-formed: 77be9bc8f971dbb8
   peers-Org5-ready: d62ba03e53d9c0c6
-  preflight: 45f18cf1b9b47e34
+  preflight: c09ad1da41d0c309
   revision: a55594440f0b393f
   revision-publish: 4ecc47127fe884c9
   s1-load-images: 5d2205728ec07232
-command:remote:Command:
-  s1-prepare: 5e49bde9499c1ed9
-  s2-prepare: 1ee07c2f132e037a
-  s3-prepare: 0c86d541fffd959b
-  s4-prepare: 5f9dbbd39dc46a6e
+  s1-prepare: bc41ebe69a6e3408
+  s2-prepare: 20df1d13c5aa8d78
+  s3-prepare: 33fcb8a891e27d7e
+  s4-prepare: 7beadd07b227ec53
 docker:index/container:Container:
   dev-bar.org5.example.com: a0a438ec9e359041 spec 7f170916ec45e7f6
   dev-foo27.org5.example.com: d1be4612416371ec spec de02d4fafc7a4e58
@@ -84,10 +83,10 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
-  s1-docker: a1ea91d5e8716232
-  s2-docker: 45ddd69cb8a0b410
-  s3-docker: 13371a5a5db96534
-  s4-docker: 7ec780cdab1a127b
+  s1-docker: cf9fbc86470daab9
+  s2-docker: 5ccd30eb45942d83
+  s3-docker: 000c872483dbd86c
+  s4-docker: 528d9c81c7f9273c
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

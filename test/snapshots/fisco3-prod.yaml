@@ -1,12 +1,20 @@
 command:local:Command:
+  a1-prepare: bb5711ea81158fd9
+  a2-prepare: 780f2f3f078b419b
   auditor0-in-sync: a6356302c4d79e96
   auditor0-quorum-check: 28fe3387ef77a33d
   auditor1-in-sync: 58d997dae3a42fe7
   auditor1-quorum-check: fdc05fd7e1294294
+  b1-prepare: f8fc06046ad42a79
+  b2-prepare: da32439d975132a8
   bank0-in-sync: 96329e7974318f62
   bank0-quorum-check: 2e552629e081f683
   bank1-in-sync: 8cb3ea48be259074
   bank1-quorum-check: 3416c237dcdadc9c
+  c1-prepare: b6df3c14861e645b
+  c2-prepare: 477456c62d03db6f
+  d1-prepare: ecfd6e65d726a7d2
+  d2-prepare: 38e79c927747a022
   exchange0-in-sync: 08c337c7c845458a
   exchange0-quorum-check: 6d79970f121e2d6f
   exchange1-in-sync: e07bcdb442679abe
@@ -24,15 +32,6 @@ command:local:Command:
   preflight: 40a7be9adf1ba50e
   revision: 2d017f38087a628c
   revision-publish: e0c2db940fbffdee
-command:remote:Command:
-  a1-prepare: 6f0b14e16a5ecb2f
-  a2-prepare: 0ba3024fd3d18412
-  b1-prepare: 2d5e494961e22342
-  b2-prepare: 683cac87190a4228
-  c1-prepare: 85f05c422e9bc3f2
-  c2-prepare: ff2f3ffba95b1c3c
-  d1-prepare: a4b4654e13715025
-  d2-prepare: 7deab3d376313306
 docker:index/container:Container:
   fisco3-prod-auditor0: cd3bb5b0db87e7c4 spec 792f16220cd12f38
   fisco3-prod-auditor1: afd05827215dfbb3 spec 04a12f04ec0ebb6c
@@ -69,14 +68,14 @@ docker:index/volume:Volume:
   fisco3-prod-insurer1-data: 0e62b75eefe3bea0
   fisco3-prod-insurer1-log: 289d7cecc4dab1df
 pulumi:providers:docker:
-  a1-docker: b34b1adbf331442e
-  a2-docker: 62c5bfdedb3d528e
-  b1-docker: 8adb90eb6773dc1b
-  b2-docker: ac57d6ef6afe7232
-  c1-docker: 8aa45be2c10e712c
-  c2-docker: e88479f28e277de8
-  d1-docker: da96e1675fe09d0b
-  d2-docker: f85180eed0b7c4f9
+  a1-docker: 33b86695b3826419
+  a2-docker: 2612e09eeb037ba3
+  b1-docker: 03acc6e60513c24c
+  b2-docker: 1be3ca5f1494735f
+  c1-docker: 646b8b52f80cdd0c
+  c2-docker: 4b08f0fdfe592aac
+  d1-docker: a668e0af21b0d11e
+  d2-docker: c8e4e45215f90ff3
 random:index/randomBytes:RandomBytes:
   fisco-keys-admin: 93d750715791a4a6
   fisco-keys-node-auditor0: 93d750715791a4a6

@@ -1,5 +1,9 @@
 command:local:Command:
   a1-load-images: 71efef37a2095474
+  a1-prepare: 4dbf8f4935f52e22
+  a2-prepare: 823f8a8a28eff593
+  a3-prepare: aa193babb1ffb23f
+  a4-prepare: c50725b056237a62
   fisco-formed: acc5e486bbe5bff0
   fisco-founding: 87bbfbdc91247811
   fisco-membership: 1e7a62aca11aaba0
@@ -18,14 +22,9 @@ command:local:Command:
   node3-quorum-check: 5e2bbb42f6ef76c1
   node4-in-sync: 13c10ff2b00711f7
   node4-quorum-check: c664308d2ab7161a
-  preflight: cb75b60c4b790844
+  preflight: f7fcb1f09b308960
   revision: 0c380cd87d888871
   revision-publish: a939cc5f95b2c3d2
-command:remote:Command:
-  a1-prepare: 7b46d5729df8f8fd
-  a2-prepare: 2b24f5831a288b53
-  a3-prepare: b5d602b1a5f49ebf
-  a4-prepare: d887de668a25b85e
 docker:index/container:Container:
   fisco3-node0: 3d90d7e0d7d70de0 spec 1c75ffb37f3dd495
   fisco3-node1: 0505649fe49da6bd spec 5897f66bec8bf4cc
@@ -52,10 +51,10 @@ docker:index/volume:Volume:
   fisco3-node4-log: 867bd451aff324e8
   fisco3-registry-data: 242022c069fe7419
 pulumi:providers:docker:
-  a1-docker: 937676afc2c0438e
-  a2-docker: ad86d788f639a2e4
-  a3-docker: bab1b5ae1138bf98
-  a4-docker: 9717cd0e31b4a122
+  a1-docker: dbcffcf32ed42be4
+  a2-docker: 3a6edf68e65f29f4
+  a3-docker: ff07fe6eba74b565
+  a4-docker: 0960ca4fa671576c
 random:index/randomBytes:RandomBytes:
   fisco-keys-admin: 93d750715791a4a6
   fisco-keys-node-node0: 93d750715791a4a6

@@ -1,5 +1,9 @@
 command:local:Command:
   f1-load-images: 709ffaa1a0aa27a8
+  f1-prepare: 94aa8723b4f86eb2
+  f2-prepare: 3f29af50248c3ecb
+  f3-prepare: f68b7fab5d8ba2aa
+  f4-prepare: dc65d4ca6f28f1b3
   fisco-console-ready: e69c99cf49d898e3
   fisco-formed: 87069a8a687064d0
   fisco-founding: 04c3883155da384e
@@ -17,14 +21,9 @@ command:local:Command:
   node2-quorum-check: b9f1ae6d8860bdc9
   node3-in-sync: d07892cce11325ee
   node3-quorum-check: 9f9ed6941a6b6bb2
-  preflight: ce523db9576345ca
+  preflight: bcb2879edc4a7415
   revision: 26fd09ec209c8e46
   revision-publish: b7432c6b0d1c7c79
-command:remote:Command:
-  f1-prepare: ca3d049436b85380
-  f2-prepare: dd9bed098c1114f1
-  f3-prepare: 7e8fc6caa320b703
-  f4-prepare: 46bcf26e5e9242b1
 docker:index/container:Container:
   fisco4-fisco-console: 844a7226414d966d spec bbfa1607dd2b8774
   fisco4-node0: 0ef381e66542e9d0 spec 2361dba2436cf944
@@ -51,10 +50,10 @@ docker:index/volume:Volume:
   fisco4-node3-log: a7806fb6d5fee0b8
   fisco4-registry-data: 41b98ab69b065030
 pulumi:providers:docker:
-  f1-docker: 872446a9a7a314e0
-  f2-docker: b32963b0cb489d9b
-  f3-docker: 71d7593b9c64ba60
-  f4-docker: 663d21348e51df8a
+  f1-docker: fefeb91250a720cb
+  f2-docker: d2ba8ff47c5e09eb
+  f3-docker: 98f9f836aab1c530
+  f4-docker: f1787214d7da7222
 random:index/randomBytes:RandomBytes:
   fisco-keys-agency-bank: 93d750715791a4a6
   fisco-keys-agency-union: 93d750715791a4a6

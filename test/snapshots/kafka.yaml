@@ -1,5 +1,9 @@
 command:local:Command:
   b1-load-images: 9c5de27b475da335
+  b1-prepare: 46279034c3471f80
+  b2-prepare: ed3fa3d62851ac6d
+  b3-prepare: d20bbd9a1305ddd5
+  b4-prepare: b2f914225016578f
   bar.org5.example.com-in-sync: 11452cc8dafc2bd0
   bar.org5.example.com-quorum-check: 82df0a3666e2838f
   fabric-genesis: a11ebb0f334dc315
@@ -49,7 +53,7 @@ command:local:Command:
   peers-Org1-ready: 69248125b91658bc
   peers-Org5-formed: 12721764439f2d68
   peers-Org5-ready: 65fd25f4dcc90a55
-  preflight: 13a972dd694a2a2e
+  preflight: 79d44bd2b02d7880
   revision: 9244ce673a950d26
   revision-publish: 02eecdbe7a7ff1af
   system-channel-config: 80877bd672eaef35
@@ -63,11 +67,6 @@ command:local:Command:
   zookeeper2-quorum-check: 350470d2ce7d6f38
   zookeeper3-in-sync: 3829a369117d5058
   zookeeper3-quorum-check: 3830f39fe3425674
-command:remote:Command:
-  b1-prepare: c88ef302c0a4d41b
-  b2-prepare: ddb5597932597d4b
-  b3-prepare: 498fb5473da29c47
-  b4-prepare: 97ed47d361441a08
 docker:index/container:Container:
   kafka-bar.org5.example.com: f8bcbdc615087007 spec b76872d1df87fa78
   kafka-foo27.org5.example.com: bcecda30c2fad54d spec 3c097805f31567f5
@@ -129,10 +128,10 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
-  b1-docker: 8e076ed6bdca8b06
-  b2-docker: 8885484d482c903c
-  b3-docker: 5ca65b329f3fbfc4
-  b4-docker: adec7a477a79f9cf
+  b1-docker: a49be1e25bdddb9c
+  b2-docker: 021d5e763d984f03
+  b3-docker: b905e6078c44bb47
+  b4-docker: 375b3855bb6866df
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

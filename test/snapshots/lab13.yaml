@@ -7,6 +7,10 @@ command:local:Command:
   foo27.org5.example.com-quorum-check: 1e763cae9c2fe916
   images-push: c05e948a92a7ff9c
   images-registry-ready: 83edfb82f28ffb98
+  k1-prepare: a070e8b942388c51
+  k2-prepare: 1fe83204b270137f
+  k3-prepare: 6a821f7f5db2afcf
+  k4-prepare: 08f4c8f41a3a9609
   kafka-formed: 4b46fab785f55dd3
   kafka-ready: 3e8af8551804a5c1
   kafka-rights: 8e398c8b8adbc5ae
@@ -36,6 +40,9 @@ command:local:Command:
   mychannel-mycc-install-Org5: a56e1d09fed2adea
   mychannel-smoke: b2402c9f062cb9f4
   o1-load-images: 4375efdcc596439a
+  o1-prepare: 079e54eea0b81394
+  o2-prepare: 9586e27728e0d30a
+  o3-prepare: c7f3ea8103fff3ab
   orderer0.example.com-in-sync: 300f1df2443c01fb
   orderer0.example.com-quorum-check: c8c6ac18d81253d7
   orderer1.example.com-in-sync: c352641f66a73dc7
@@ -44,18 +51,24 @@ command:local:Command:
   orderer2.example.com-quorum-check: 9da923d2c762a2d2
   orderers-formed: 5afae54ec1132d18
   orderers-ready: bb1faab7789bbe54
+  p1-prepare: 0edbd6db50f644f2
+  p2-prepare: 86bbda19414b460e
+  p3-prepare: 8324bfdbb85a4927
   peer0.org1.example.com-in-sync: cfd95618e13af9f5
   peer0.org1.example.com-quorum-check: 30dadbfd83e48f20
   peers-Org1-formed: 5c7f2e6935c408c2
   peers-Org1-ready: d11557e447a8bb19
   peers-Org5-formed: 4e7c81fee50ae633
   peers-Org5-ready: 615c24e731b2e11c
-  preflight: a6c117585d882fb3
+  preflight: 5f5b6d0bbe4ec079
   revision: d80b69501813c857
   revision-publish: 4b21157dcc622902
   system-channel-config: 60fa3d3e7c4900bc
   system-channel-genesis-hash: dbb2b7a60cbfc39f
   system-channel-managed: 685e3502b0fce6f1
+  zk1-prepare: 8db4a987a0afb254
+  zk2-prepare: 860b57339d0207b7
+  zk3-prepare: 7f91ae1a8886efaf
   zookeeper-formed: db36cfa975e7df96
   zookeeper-ready: 711eb9bff9be2de4
   zookeeper1-in-sync: 3bd0df8b0ab13ced
@@ -64,20 +77,6 @@ command:local:Command:
   zookeeper2-quorum-check: 5a641f0586f6470d
   zookeeper3-in-sync: 9b28a29d61396e63
   zookeeper3-quorum-check: a66654fac96a49d7
-command:remote:Command:
-  k1-prepare: 2fd49274efb2c695
-  k2-prepare: 83f5cc6cca52ba71
-  k3-prepare: c5a6a8cadae07d6d
-  k4-prepare: 88190b4fb8f35e90
-  o1-prepare: 610e4ce879591285
-  o2-prepare: 5baa2a3457aa34e7
-  o3-prepare: 7f6419e3188d8131
-  p1-prepare: 72ca13bf9990f3e7
-  p2-prepare: "6575561757571436"
-  p3-prepare: 3ef5545949f259c3
-  zk1-prepare: 2efaa4d036888c87
-  zk2-prepare: 4e20bbdc996330b8
-  zk3-prepare: b51c1d6b3ddf5fb4
 docker:index/container:Container:
   lab13-bar.org5.example.com: 9c1b9407a0ee4bda spec 57d75c4ae6618c0f
   lab13-foo27.org5.example.com: f0cb9e5600a7575f spec 11c8c5c5161d13ee
@@ -139,19 +138,19 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
-  k1-docker: 86bc18dee759b4d5
-  k2-docker: 4069cccab8cf91c8
-  k3-docker: 0b4200fab7d0a543
-  k4-docker: 8ca76b1adc23d371
-  o1-docker: 107e614e43d8a321
-  o2-docker: e63b4b0da8488334
-  o3-docker: 80f05fa887c43bdf
-  p1-docker: 5b0872679dbce932
-  p2-docker: 89fe94ec9981cba8
-  p3-docker: 69d35ffa5878c85e
-  zk1-docker: 36820f85210ee3bd
-  zk2-docker: 083dae410c4e828a
-  zk3-docker: 8da3d145b6cdf88e
+  k1-docker: 9b4466c42fa5aab9
+  k2-docker: 564561d28261cd15
+  k3-docker: d4a3ab058dbdbd6c
+  k4-docker: 55f584aebaee3eb5
+  o1-docker: f1bd777000cbe226
+  o2-docker: 40811bf7ab72c11c
+  o3-docker: 5d212bc9a8a7bf32
+  p1-docker: 4a3d9b5b916a30ef
+  p2-docker: e57e19388f5b999c
+  p3-docker: 76c8447c9514f1e2
+  zk1-docker: 830ea580bfda1794
+  zk2-docker: 708f0a9af0b14510
+  zk3-docker: 2b5bf2b6a7970b43
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

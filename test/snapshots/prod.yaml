@@ -5,6 +5,10 @@ command:local:Command:
   fabric-teardown: "2981717049115409"
   foo27.org5.example.com-in-sync: afe76cfaf992b522
   foo27.org5.example.com-quorum-check: 70d8c0f3d125487d
+  k1-prepare: 2876f0228bb8893c
+  k2-prepare: be5d62a69a6f92cf
+  k3-prepare: f6649c676b46413b
+  k4-prepare: 01c07f4839fccc24
   kafka-formed: 8adb7d52319265c9
   kafka-ready: c88f4eefc773d780
   kafka-rights: 8f983ebe4c80f12b
@@ -16,9 +20,9 @@ command:local:Command:
   kafka3-quorum-check: 505f9bd0b624c5e1
   kafka4-in-sync: b3972a118bc2a8de
   kafka4-quorum-check: 09eba45c61949687
-  mycc-23125-mychannel-bar.org5.example.com-ready: a5763316b7eee0a3
-  mycc-23125-mychannel-foo27.org5.example.com-ready: 11608852239ca958
-  mycc-23125-mychannel-peer0.org1.example.com-ready: 847ba9248233841e
+  mycc-29140-mychannel-bar.org5.example.com-ready: 6e359dd2cb5f4248
+  mycc-29140-mychannel-foo27.org5.example.com-ready: 1927280c374e5f97
+  mycc-29140-mychannel-peer0.org1.example.com-ready: 76564128f4a965ad
   mychannel-anchors-Org1: 176d241fa1774b5a
   mychannel-anchors-Org5: 467bdd4f2802e05d
   mychannel-channel: 7c4a4de1de82f255
@@ -27,12 +31,15 @@ command:local:Command:
   mychannel-join-Org1: 43c9eadbae731e3e
   mychannel-join-Org5: b1454338aca9c266
   mychannel-managed: 11420b59fa5f5eb0
-  mychannel-mycc-approve-Org1: c8cf508c99865cf8
-  mychannel-mycc-approve-Org5: 6ab4b03812e581aa
+  mychannel-mycc-approve-Org1: de6f0d48fcc26df6
+  mychannel-mycc-approve-Org5: d441fff2249be456
   mychannel-mycc-commit: 9b2658c186fe2733
-  mychannel-mycc-install-Org1: 08da2b0a7e3e0252
-  mychannel-mycc-install-Org5: 9b1cc6b753985eb2
-  mychannel-smoke: 772686c7c700afd7
+  mychannel-mycc-install-Org1: 3012c0eba098a5d7
+  mychannel-mycc-install-Org5: c76d2fe8daf39709
+  mychannel-smoke: 2f89ea092dcd97c9
+  o1-prepare: 1be2870ce917b528
+  o2-prepare: 76156a3f8fd054a1
+  o3-prepare: 7b60831663f97d72
   orderer0.example.com-in-sync: 00d2d1265a4a01be
   orderer0.example.com-quorum-check: 3d5a7e2a4b732420
   orderer1.example.com-in-sync: 00fd98c282009b33
@@ -41,18 +48,27 @@ command:local:Command:
   orderer2.example.com-quorum-check: 72192272a5d4e6d7
   orderers-formed: 66309b33ab0949af
   orderers-ready: ee62aa195ee5ca58
+  p1-load-images: b1d0dc9047f5ddf9
+  p1-prepare: 0e13cf553b2be2cd
+  p2-load-images: 6fd63c945ea3b712
+  p2-prepare: 25e956940ef7a213
+  p3-load-images: 577dda7f47a70a39
+  p3-prepare: f9e1a2a61423b792
   peer0.org1.example.com-in-sync: a754d7d496a95417
   peer0.org1.example.com-quorum-check: 72d620f07c2c413b
   peers-Org1-formed: c5d9d825f657d983
   peers-Org1-ready: 92333eb95cf3df37
   peers-Org5-formed: b22a475385d8681d
   peers-Org5-ready: 95bbfaa50f7f048e
-  preflight: f149e6ab4ea05176
-  revision: c088fc1fb0a8589d
+  preflight: 19f8b59c8f3fa095
+  revision: 4b0a9da5939693db
   revision-publish: f40b701a631f53da
   system-channel-config: 2d7f419ec3826da8
   system-channel-genesis-hash: a353493e91440b21
   system-channel-managed: b646c722c93b40c9
+  zk1-prepare: 759b05acb2042b02
+  zk2-prepare: 4a095fd85ca2b980
+  zk3-prepare: 349e45fdfe891a07
   zookeeper-formed: c2a27332a7afac6e
   zookeeper-ready: d76587f5803e5264
   zookeeper1-in-sync: 4135507b904cd2ec
@@ -61,20 +77,6 @@ command:local:Command:
   zookeeper2-quorum-check: 8827dac8ecd08bb5
   zookeeper3-in-sync: 37d79efd1f25dba8
   zookeeper3-quorum-check: cea8ec9377b8ff14
-command:remote:Command:
-  k1-prepare: eddb7ef6e81ce933
-  k2-prepare: f723b3e07e7ed2d2
-  k3-prepare: b5c93a53cf88f6be
-  k4-prepare: 0e351149c45cb0e6
-  o1-prepare: 5b52998cd7ec8589
-  o2-prepare: f51e01177896d8b6
-  o3-prepare: 0bf65f03c83365ba
-  p1-prepare: 109bfddbefa16a68
-  p2-prepare: d4e2f16ff1e83ddf
-  p3-prepare: b5ac1b30928bbe9e
-  zk1-prepare: fbb103de6d7710e2
-  zk2-prepare: ad0bab2164fc0e79
-  zk3-prepare: 799f7379f0a6daf6
 docker:index/container:Container:
   prod-bar.org5.example.com: 40df6c6bd503b71e spec 3e03e258631563ea
   prod-foo27.org5.example.com: 7f06e75a159962c4 spec a03be6b2a9a18272
@@ -82,9 +84,9 @@ docker:index/container:Container:
   prod-kafka2: 257cb6df1a6d7ef6 spec 01d546b3f65d9ed1
   prod-kafka3: 232df71732dd231e spec ba1809a0c2a942c1
   prod-kafka4: 61221cca023cd460 spec 6deb93d89a6d4fbe
-  prod-mycc-23125-mychannel-bar.org5.example.com: ae87ce3fdf3e1442 spec 17293e635d2ebfcb
-  prod-mycc-23125-mychannel-foo27.org5.example.com: fc06252d5835c1ea spec 49fcc35c82fdc28d
-  prod-mycc-23125-mychannel-peer0.org1.example.com: b7b4ba0edc22d3c8 spec 765b6f91b3744dc3
+  prod-mycc-29140-mychannel-bar.org5.example.com: ec3bf8627460c75a spec 4fc28eeea242ab3a
+  prod-mycc-29140-mychannel-foo27.org5.example.com: 85b5d47405ae9f0e spec 372551a05bab0984
+  prod-mycc-29140-mychannel-peer0.org1.example.com: ed3367a91a928b35 spec df5ada481f3e4f23
   prod-orderer0.example.com: cf993c0adf9d63c8 spec 0fc6d4a33dbc938f
   prod-orderer1.example.com: d70ebe22d76f83f2 spec 0a83c9083feb6d5d
   prod-orderer2.example.com: aa471b934fdb7b13 spec 9af113166af53b53
@@ -97,22 +99,22 @@ docker:index/network:Network:
   prod-chaincode-on-p2: a1868cb727015e4d
   prod-chaincode-on-p3: a1868cb727015e4d
 docker:index/remoteImage:RemoteImage:
-  fabric-orderer-e737de77-on-o1: a3a4679ac4421873
-  fabric-orderer-e737de77-on-o2: a3a4679ac4421873
-  fabric-orderer-e737de77-on-o3: a3a4679ac4421873
-  fabric-peer-740c8bac-on-p1: 878e8cd1f8a85c25
-  fabric-peer-740c8bac-on-p2: 878e8cd1f8a85c25
-  fabric-peer-740c8bac-on-p3: 878e8cd1f8a85c25
-  kafka-05ee9869-on-k1: 8b1a853b35d29558
-  kafka-05ee9869-on-k2: 8b1a853b35d29558
-  kafka-05ee9869-on-k3: 8b1a853b35d29558
-  kafka-05ee9869-on-k4: 8b1a853b35d29558
-  mycc-af2795f1-on-p1: 1d901f99d342764b
-  mycc-af2795f1-on-p2: 1d901f99d342764b
-  mycc-af2795f1-on-p3: 1d901f99d342764b
-  zookeeper-67d7f9db-on-zk1: a9066c3dd7c7400a
-  zookeeper-67d7f9db-on-zk2: a9066c3dd7c7400a
-  zookeeper-67d7f9db-on-zk3: a9066c3dd7c7400a
+  fabric-orderer-02a3c23b-on-o1: eb006dd73e3ab2e5
+  fabric-orderer-02a3c23b-on-o2: eb006dd73e3ab2e5
+  fabric-orderer-02a3c23b-on-o3: eb006dd73e3ab2e5
+  fabric-peer-854adba0-on-p1: 34bed135024e0b6b
+  fabric-peer-854adba0-on-p2: 34bed135024e0b6b
+  fabric-peer-854adba0-on-p3: 34bed135024e0b6b
+  kafka-509db6a7-on-k1: 3ca1c9ecd98b391e
+  kafka-509db6a7-on-k2: 3ca1c9ecd98b391e
+  kafka-509db6a7-on-k3: 3ca1c9ecd98b391e
+  kafka-509db6a7-on-k4: 3ca1c9ecd98b391e
+  mycc-44d4969e-on-p1: 5021b8bdfef10f9a
+  mycc-44d4969e-on-p2: 5021b8bdfef10f9a
+  mycc-44d4969e-on-p3: 5021b8bdfef10f9a
+  zookeeper-5ba73412-on-zk1: 970786033438d26c
+  zookeeper-5ba73412-on-zk2: 970786033438d26c
+  zookeeper-5ba73412-on-zk3: 970786033438d26c
 docker:index/volume:Volume:
   prod-bar.org5.example.com-ledger: e9636a600cc2c405
   prod-foo27.org5.example.com-ledger: 7151880f82c0f467
@@ -133,19 +135,19 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
 pulumi:providers:docker:
-  k1-docker: 3d38caa302558b7c
-  k2-docker: c2fbf8dc56dce350
-  k3-docker: 829cfd0dc542964e
-  k4-docker: c1d8d182f9080e3c
-  o1-docker: 6a86a19330f41af0
-  o2-docker: 0eb11b21b95551cc
-  o3-docker: fdcaefccd1fb582f
-  p1-docker: 73acbfb2a54a5dc8
-  p2-docker: bc0fe8823e13bf8d
-  p3-docker: b7788937427e72e7
-  zk1-docker: 8316182492b807dd
-  zk2-docker: b011425f5d02baf8
-  zk3-docker: b9c2103ccc56b1e0
+  k1-docker: 8d9fe073ebed78fe
+  k2-docker: e5e17e9cd782b547
+  k3-docker: 4d7e62b49a4580b8
+  k4-docker: d413d48fde232e81
+  o1-docker: 2972668703f8c4ed
+  o2-docker: 66a726e69d285eca
+  o3-docker: 986d5b8707925013
+  p1-docker: 858b01a477a67049
+  p2-docker: bd1f7bbe910e771d
+  p3-docker: e240a9a78ffcb4fd
+  zk1-docker: 8e01313f86625434
+  zk2-docker: c9fa075d724e530a
+  zk3-docker: b3997119a6751544
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 tls:index/certRequest:CertRequest:

@@ -38,15 +38,14 @@ command:local:Command:
   peers-Org1-ready: 58882e951a44ffc7
   peers-Org5-formed: 05a06dea7766a055
   peers-Org5-ready: 4d35f4b787a6b6c5
-  preflight: 429cd8983f1a5f43
+  preflight: b49ff9488e26341c
   revision: f3eb358c91ac5f56
   revision-publish: 71f973d9e9693828
+  s1-prepare: 19ee68ea529e8003
+  s2-prepare: 8a9312bf9d4f3d59
+  s3-prepare: 682d6d0a2a51ac59
   s4-load-images: 9a8dc009daf5aef5
-command:remote:Command:
-  s1-prepare: 5079bb13bd117472
-  s2-prepare: 61a4c0429a882601
-  s3-prepare: a508b15dc98662bf
-  s4-prepare: 996bfb458f27267b
+  s4-prepare: cc8991fda69e4327
 docker:index/container:Container:
   raft-orgs-bar.org5.example.com: 15d295d99f5f0389 spec 7a10cd8ec24841d6
   raft-orgs-foo27.org5.example.com: 65f2183655fa5740 spec 3dba3bab4d3d6ffc
@@ -84,10 +83,10 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: f21c54928562aa30
 pulumi:providers:docker:
-  s1-docker: a08b0ff208aa5d02
-  s2-docker: fa3d4ec747e53913
-  s3-docker: f3b787cd90199b7c
-  s4-docker: ad5fef256d7056c7
+  s1-docker: 53dc00aecc69ad7a
+  s2-docker: 899c9f386c81ca92
+  s3-docker: ba0b44bc9f14e7e1
+  s4-docker: 132a9207c7ff08dd
 random:index/randomId:RandomId:
   fabric-id: f81e1c90af57c961
 random:index/randomPassword:RandomPassword:

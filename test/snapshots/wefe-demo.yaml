@@ -21,16 +21,18 @@ command:local:Command:
   fisco-record: 301e45988d7f2d12
   images-push: b1347f7981bcea3f
   images-registry-ready: aa2b7a7c229b68a3
+  m1-prepare: 963f162129c546d7
   m1-wefe-files: 438c4df0a509f18c
   network-teardown: ce80181656de6aaa
   node0-in-sync: 3ff820e9cfa38b33
   node0-quorum-check: 86393c130589aad4
   node1-in-sync: 05cf934b621b0f3e
   node1-quorum-check: 947672ebcf6042af
-  preflight: 2fc07af57c1dcc43
+  preflight: 0aa339b86896e74d
   revision: e2283122794443c4
   revision-publish: a3900e093e46703c
   u1-load-images: a2ef508fccb45ed7
+  u1-prepare: a52ff20b8dda376e
   u1-wefe-files: 146a2d423ee9049e
   union-mongo-ready: e0d360d45382548a
   union-wefe-blockchain-data-sync-ready: cd37b5987e25c045
@@ -38,9 +40,6 @@ command:local:Command:
   union-wefe-manager-website-ready: 15f6d71065e5a896
   union-wefe-union-service-ready: 254c47e03d753652
   wefe-contracts: 5977263b7ef58722
-command:remote:Command:
-  m1-prepare: 6d3cbd3c3330de9c
-  u1-prepare: 8323afc862550320
 docker:index/container:Container:
   wefe-demo-alpha-clickhouse: cd0e7dc2f4534efc spec b5180c7613c5774e
   wefe-demo-alpha-iam-portal-web: 3f614d94fea32c66 spec 2c2e852d92a773f9
@@ -111,8 +110,8 @@ docker:index/volume:Volume:
   wefe-demo-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: fb0b919491d46729
   wefe-demo-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: 03ac98e71df7db0f
 pulumi:providers:docker:
-  m1-docker: eeaa47616416b8d0
-  u1-docker: e8d00d5513fdd61f
+  m1-docker: 9d1b921a773a5624
+  u1-docker: d974e61548cd6d5c
 random:index/randomBytes:RandomBytes:
   fisco-keys-agency-union: 93d750715791a4a6
   fisco-keys-chain: 93d750715791a4a6

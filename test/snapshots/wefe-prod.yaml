@@ -27,6 +27,9 @@ command:local:Command:
   beta-wefe-gateway-ready: e7936381f2547a6c
   beta-welab-gateway-ready: aa484a137e79e1ca
   beta-welab-iam-ready: a857348ddae10af0
+  f1-prepare: 88480265406d76b7
+  f2-prepare: 61beee43c14d761e
+  f3-prepare: d08b05909daef00a
   fisco-console-ready: 987b1d7ff5e13834
   fisco-formed: ef0ea23b368853e1
   fisco-founding: e6766770c19df055
@@ -48,8 +51,11 @@ command:local:Command:
   gamma-welab-iam-ready: d39d6ec52c154496
   images-push: a449d576e242ecb4
   images-registry-ready: ad38e97e43d68a85
+  m1-prepare: 16033db0a4a0ad96
   m1-wefe-files: 547b262195c5a1d1
+  m2-prepare: 46ba0e8974b3c45f
   m2-wefe-files: a6eced59d30bc17f
+  m3-prepare: c2b0970ec5470c62
   m3-wefe-files: 15708ad8049fed64
   network-teardown: 78603a70082ec91b
   node0-in-sync: c705724320b49725
@@ -60,9 +66,10 @@ command:local:Command:
   node2-quorum-check: 08495b0ac8a99b95
   node3-in-sync: 15b445d7a2f63bed
   node3-quorum-check: 03f6edc1e4c69dd8
-  preflight: f3038faf414c4e5f
+  preflight: 7507f2636cf20b25
   revision: a50a24c83cf04e65
   revision-publish: 777d8dab348676d4
+  u1-prepare: 3376f6fead152a6a
   u1-wefe-files: c865d77bbbcd31cc
   union-mongo-ready: 76e14b6b2ea078c1
   union-wefe-blockchain-data-sync-ready: b6b7aca4963a2d64
@@ -70,14 +77,6 @@ command:local:Command:
   union-wefe-manager-website-ready: 8fe9c2bff536fd49
   union-wefe-union-service-ready: 3c7def67cde16ffd
   wefe-contracts: cf3672a0002588ef
-command:remote:Command:
-  f1-prepare: 5cbc3b60447e0a68
-  f2-prepare: 8443874b31472708
-  f3-prepare: ca2d95403e3ba708
-  m1-prepare: 5638274ad3a65c1c
-  m2-prepare: 59efc60448472141
-  m3-prepare: 9cf9abc0742bcedd
-  u1-prepare: f8dfd5d2262f6b86
 docker:index/container:Container:
   wefe-prod-alpha-clickhouse: c408ac14152f1ca9 spec b55c615972042606
   wefe-prod-alpha-iam-portal-web: 8d058322460d567a spec bcdf3b81756bbacd
@@ -227,13 +226,13 @@ docker:index/volume:Volume:
   wefe-prod-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: d32986e57904fa52
   wefe-prod-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: e49034ba13785c45
 pulumi:providers:docker:
-  f1-docker: 90147506e6ded10e
-  f2-docker: fdef512a9bdebf55
-  f3-docker: 0207b788f003cf2d
-  m1-docker: ec38d600a8c48f00
-  m2-docker: e8c564176f01a830
-  m3-docker: 5cda4b866f6eccde
-  u1-docker: 335c7c6d9732dc49
+  f1-docker: e293897589beac72
+  f2-docker: e0daae44ff6dcc00
+  f3-docker: e923212c77cfc336
+  m1-docker: 9acb4528c344092d
+  m2-docker: b2b02673c0e95992
+  m3-docker: 66853861fee1402c
+  u1-docker: 736ebb002f4badad
 random:index/randomBytes:RandomBytes:
   fisco-keys-agency-union: 93d750715791a4a6
   fisco-keys-chain: 93d750715791a4a6

@@ -75,6 +75,28 @@ describe("host and options of a docker.Provider", () => {
       hostKey: key,
       jump: { host: "203.0.113.7", port: 24, user: "hop", hostKey: other },
     },
+    {
+      host: "h",
+      port: 22,
+      user: "root",
+      hostKey: key,
+      keyFile: "~/my key",
+      proxyCommand: 'nc -x "$PROXY" %h %p',
+    },
+    {
+      host: "h",
+      port: 22,
+      user: "root",
+      hostKey: key,
+      jump: {
+        host: "j",
+        port: 22,
+        user: "hop",
+        hostKey: other,
+        keyFile: "${KEY}",
+        proxyCommand: "to '%h \\' 1%%",
+      },
+    },
     { host: "2001:db8::11", port: 22, user: "CORP\\ann", hostKey: key },
     {
       host: "2001:db8::11",

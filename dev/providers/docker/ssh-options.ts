@@ -1,5 +1,4 @@
-import { readFileSync } from "node:fs";
-import { homedir, userInfo } from "node:os";
+import { userInfo } from "node:os";
 import { parseHostKey } from "../../../src/runtime/ssh/host-key.js";
 import type { ConnectionOptions } from "../../../src/runtime/ssh/pool.js";
 import type { SshTarget } from "../../../src/runtime/ssh/target.js";
@@ -14,7 +13,7 @@ export interface SshLogin {
  * Parses a provider's `host` (`ssh://user@host:port`) and `sshOpts` (arguments for `ssh`).
  * Supports `-o KnownHostsCommand=… TYPE KEY` (the pinned key), `-o ProxyCommand=ssh -W … user@jump` with the jump
  * host's pinned key, `-o User`, `-l`, `-o Port`, `-p`, `-o IdentityFile`, `-i`, `-o IdentityAgent` and
- * `-o ConnectTimeout`. If the ProxyCommand runs dial.sh, only its jump host is read, because a shared connection does
+ * `-o ConnectTimeout`. If the ProxyCommand runs dial.sh, only its jump host or command is read, because a shared connection does
  * not need the script's retries. Other options are ignored; connections are always shared and host keys always checked.
  * @throws Error if the server or a jump host has no pinned key
  */
@@ -28,13 +27,14 @@ export function parseSshHost(host: string, sshOpts: readonly string[]): SshLogin
     throw new Error(
       `${at}: -J and ProxyJump cannot pin the jump host's key; use -o ProxyCommand=ssh -W %h:%p -o 'KnownHostsCommand=/bin/echo %%H TYPE KEY' user@jump`,
     );
-  const jump = given.proxyCommand === undefined ? undefined : parseProxyCommand(at, given.proxyCommand);
+  const { jump, proxyCommand } = parseProxyCommand(at, given.proxyCommand);
   const target: SshTarget = {
     host: server.host,
     port,
     user,
     hostKey: pinned(at, given.knownHostsCommand),
     ...(jump === undefined ? {} : { jump: jump.target }),
+    ...localSettings(given, proxyCommand),
   };
   return {
     target,
@@ -93,8 +93,8 @@ function parseOptions(words: readonly string[]): Options {
 }
 
 function setOption(options: Options, text: string): void {
-  const match = /^\s*([A-Za-z]+)(?:\s*=\s*|\s+)"?(.*?)"?\s*$/s.exec(text);
-  const value = match?.[2] ?? "";
+  const match = /^\s*([A-Za-z]+)(?:\s*=\s*|\s+)(.*?)\s*$/s.exec(text);
+  const value = match?.[2]?.replace(/^"(.*)"$/s, "$1") ?? "";
   switch (match?.[1]?.toLowerCase()) {
     case "user":
       options.user = value;
@@ -139,34 +139,43 @@ function pinned(at: string, command: string | undefined): string {
   return `${type} ${key}`;
 }
 
-/** Parses the jump host of a ProxyCommand. Returns undefined for a direct connection. */
-function parseProxyCommand(at: string, command: string): { target: SshTarget; given: Options } | undefined {
+/** Parses a ProxyCommand: a jump host, the user's own command, or neither for a direct connection. */
+function parseProxyCommand(
+  at: string,
+  command: string | undefined,
+): { jump?: { target: SshTarget; given: Options }; proxyCommand?: string } {
+  if (command === undefined) return {};
   const all = shellWords(command);
   const script = all.findIndex((word) => /(^|\/)dial\.sh$|^consortium\/dial$|^\$CONSORTIUM_DIAL$/.test(word));
   const dials = all[0] === "bash" && script > 0;
-  if (dials && all[script + 1] === "tcp") return undefined;
+  if (dials && all[script + 1] === "tcp") return {};
   const [program, ...words] = dials ? all.slice(script + 2) : all;
-  const given = parseOptions(words);
+  if (dials && program === "sh") return { proxyCommand: words[1]?.replace(/^exec /, "") ?? "" };
+  const given = parseOptions(words.map((word) => word.replaceAll("%%", "%")));
   const destination = given.rest[0];
   if (program?.split("/").at(-1) !== "ssh" || destination === undefined)
     throw new Error(`${at}: the ProxyCommand is not of the form ssh -W %h:%p … user@jump`);
   const jump = parseDestination(destination);
-  const inner = given.proxyCommand === undefined ? undefined : parseProxyCommand(at, given.proxyCommand);
+  const inner = parseProxyCommand(at, given.proxyCommand);
+  const target = {
+    host: jump.host,
+    port: Number(jump.port || given.port || 22),
+    user: jump.user || given.user || userInfo().username,
+    hostKey: pinned(`${at}: jump host ${destination}`, given.knownHostsCommand),
+    ...(inner.jump === undefined ? {} : { jump: inner.jump.target }),
+    ...localSettings(given, inner.proxyCommand),
+  };
+  return { jump: { given, target } };
+}
+
+function localSettings({ identityFile = "none" }: Options, proxyCommand: string | undefined) {
   return {
-    given,
-    target: {
-      host: jump.host,
-      port: Number(jump.port || given.port || 22),
-      user: jump.user || given.user || userInfo().username,
-      hostKey: pinned(`${at}: jump host ${destination}`, given.knownHostsCommand),
-      ...(inner === undefined ? {} : { jump: inner.target }),
-    },
+    ...(identityFile === "none" ? {} : { keyFile: identityFile }),
+    ...(proxyCommand === undefined ? {} : { proxyCommand }),
   };
 }
 
 function login(key: "credentials" | "jumpCredentials", given: Options): ConnectionOptions {
-  if (given.identityFile !== undefined)
-    return { [key]: { privateKey: readFileSync(given.identityFile.replace(/^~(?=\/)/, homedir()), "utf8") } };
   if (given.identityAgent !== undefined && given.identityAgent !== "SSH_AUTH_SOCK")
     return { [key]: { agentSocket: given.identityAgent } };
   return {};

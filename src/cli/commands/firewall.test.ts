@@ -55,7 +55,13 @@ test.each([
     title: "--out is rejected for the table format",
     server: [],
     print: { ...print, out: "somewhere" },
-    says: "--out requires --format nftables or ufw, not table",
+    says: "--out requires --format nftables, nftables-unit, ufw, firewalld, not table",
+  },
+  {
+    title: "policy drop is rejected for firewalld",
+    server: ["k1"],
+    print: { ...print, format: "firewalld", policy: "drop" },
+    says: "--policy drop does not apply to firewalld",
   },
 ] as const)("$title", async ({ server, print: how, says }) => {
   const firewalls = await selectFirewalls(place, { ...options, server });

@@ -2,8 +2,9 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
 import { readStackFile } from "../../config/load.js";
+import { firewalldOf } from "../../topology/firewall/firewalld.js";
 import { addressOrNetwork } from "../../topology/firewall/network.js";
-import { nftablesOf } from "../../topology/firewall/nftables.js";
+import { nftablesOf, nftablesUnitOf } from "../../topology/firewall/nftables.js";
 import {
   firewallsOf,
   type Opening,
@@ -22,8 +23,10 @@ const details = `
 Generates each server's inbound rules from the stack file, without contacting any server. The rules identify sources by
 IP address, never by host name. Loopback traffic is always allowed.
 
-  --format nftables   generates a file for nft -f that replaces only this stack's nftables table
-  --format ufw        generates a shell script
+  --format nftables        generates a file for nft -f that replaces only this stack's nftables table
+  --format nftables-unit   generates a shell script that installs that file with a systemd unit, to survive reboots
+  --format ufw             generates a shell script for ufw
+  --format firewalld       generates a shell script that opens the ports in the server's firewalld zone
 
   --policy accept     filters only the ports of the stack's services; SSH and other ports are not affected (default)
   --policy drop       drops all inbound traffic that the generated rules do not allow
@@ -46,12 +49,14 @@ Exit status:
   1  the stack file has errors
   2  invalid usage`;
 
-const formats = ["table", "nftables", "ufw", "json"] as const;
+const formats = ["table", "nftables", "nftables-unit", "ufw", "firewalld", "json"] as const;
 type Format = (typeof formats)[number];
 /** Formats with one file per server, and their file extensions. */
 const scripts = {
   nftables: { ending: "nft", render: nftablesOf },
+  "nftables-unit": { ending: "nft.sh", render: nftablesUnitOf },
   ufw: { ending: "ufw.sh", render: ufwOf },
+  firewalld: { ending: "firewalld.sh", render: firewalldOf },
 } as const;
 
 /** Parsed command-line options. */
@@ -68,7 +73,7 @@ export interface FirewallOptions {
 export const firewall: CliCommand<FirewallOptions> = {
   name: "firewall",
   summary: "Generate firewall rules for each server",
-  description: "Generate each server's inbound firewall rules as a table, nftables, ufw or JSON.",
+  description: "Generate each server's inbound firewall rules as a table, nftables, ufw, firewalld or JSON.",
   details,
   needs: "stack",
   stackOfFile: (file) => readStackFile(file).stack,
@@ -83,7 +88,7 @@ export const firewall: CliCommand<FirewallOptions> = {
       )
       .option("--operator <network>", "allow SSH from this address or CIDR (repeatable)", appendNetwork, [])
       .option("--clients <network>", "allow clients from this IP or CIDR (repeatable)", appendNetwork, [])
-      .option("--out <directory>", "write one file per server to this directory (nftables, ufw)"),
+      .option("--out <directory>", "write one file per server to this directory (not for table and json)"),
   json: "same as --format json",
   async run({ place, options }) {
     const firewalls = await selectFirewalls(place, options);
@@ -117,9 +122,13 @@ export function renderFirewalls(
   const format = options.json ? "json" : options.format;
   if (format === "table" || format === "json") {
     if (out !== undefined)
-      throw new UsageError(`--out requires --format ${Object.keys(scripts).join(" or ")}, not ${format}`);
+      throw new UsageError(`--out requires --format ${Object.keys(scripts).join(", ")}, not ${format}`);
     return format === "table" ? tableOf(firewalls) : `${JSON.stringify(firewalls, null, 2)}\n`;
   }
+  if (policy === "drop" && format === "firewalld")
+    throw new UsageError(
+      "--policy drop does not apply to firewalld, whose zone already rejects what it does not allow; omit --policy",
+    );
   if (policy === "drop" && operator.length === 0)
     throw new UsageError(
       "--policy drop without --operator would either leave SSH open to everyone or lock you out; pass your source address, e.g. --operator 203.0.113.7",

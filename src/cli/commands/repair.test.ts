@@ -14,7 +14,18 @@ describe("rerun preparation", () => {
       prepare("k1", stamping),
       prepare("k2", "set -eu\necho ready\n"),
       { ...prepare("k3", stamping), type: "command:local:Command" },
+      {
+        urn: "urn:pulumi:prod::consortium::command:local:Command::k4-prepare",
+        type: "command:local:Command",
+        inputs: {
+          create: `node -e "import('consortium/step')" prepare-server`,
+          environment: { CONSORTIUM_STEP: JSON.stringify({ script: stamping }) },
+        },
+      },
     ];
-    expect([...preparationScripts({ deployment: { resources } })]).toEqual([["k1", stamping]]);
+    expect([...preparationScripts({ deployment: { resources } })]).toEqual([
+      ["k1", stamping],
+      ["k4", stamping],
+    ]);
   });
 });

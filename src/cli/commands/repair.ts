@@ -1,5 +1,6 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
+import { scaled } from "../../runtime/limits.js";
 import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
@@ -157,7 +158,7 @@ function reportOf({ stack }: StackRef, state: StateExport, found: FoundOrphans) 
 }
 
 /** Timeout of the preparation script when Docker is already installed. */
-const prepareSeconds = 180;
+const prepareSeconds = scaled(180);
 
 /** Returns each server's last applied preparation script. Omits a script that writes no marker file. */
 export function preparationScripts(state: StateExport): ReadonlyMap<string, string> {

@@ -20,8 +20,8 @@ const state = {
       ...["k1", "k2"].flatMap((name) => [
         { urn: component(name), type: "consortium:server:Server" },
         {
-          urn: urn("command:remote:Command", `${name}-prepare`),
-          type: "command:remote:Command",
+          urn: urn("command:local:Command", `${name}-prepare`),
+          type: "command:local:Command",
           parent: component(name),
         },
         {
@@ -29,7 +29,7 @@ const state = {
           type: "pulumi:providers:docker",
           id: "p",
           parent: component(name),
-          dependencies: [urn("command:remote:Command", `${name}-prepare`)],
+          dependencies: [urn("command:local:Command", `${name}-prepare`)],
         },
       ]),
       {
@@ -45,7 +45,7 @@ const state = {
           },
         },
         outputs: { environment: { CONSORTIUM_STEP: "old" } },
-        dependencies: ["k1", "k2"].map((name) => urn("command:remote:Command", `${name}-prepare`)),
+        dependencies: ["k1", "k2"].map((name) => urn("command:local:Command", `${name}-prepare`)),
       },
       ...["1", "2"].flatMap((n) => [
         {

@@ -67,7 +67,7 @@ function pruned(resource: StateResource, removed: ReadonlySet<string>): StateRes
 }
 
 /**
- * Checks whether a resource is the teardown, the only step that runs on deletion. It removes the volumes on every
+ * Checks whether a resource is the teardown, which removes the volumes on every
  * server in its spec.
  */
 function isTeardown({ type, inputs }: StateResource): boolean {

@@ -1,6 +1,5 @@
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { componentType } from "../../topology/model/component.js";
-import { checkoutPath } from "../checkout.js";
 import { UsageError } from "../cli-command.js";
 
 /** Options for running the Pulumi CLI. */
@@ -19,7 +18,7 @@ export const pulumiMissing = "pulumi is not on the PATH. Install it: https://www
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export async function attemptPulumi(
   args: readonly string[],
-  { folder, stack, component, env, ...options }: PulumiOptions,
+  { folder, stack, component, ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
   const updates =
     ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "") && !args.includes("--target");
@@ -29,9 +28,7 @@ export async function attemptPulumi(
     ...(component && updates ? ["--target", `**${componentType}**`] : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;
-  // The `ssh` wrapper stops Docker from using the operator's SSH configuration.
-  const PATH = `${checkoutPath("components", "server", "bin")}:${process.env.PATH}`;
-  const result = await tryRun(argv, { ...options, cwd: folder, env: { PATH, ...env } });
+  const result = await tryRun(argv, { ...options, cwd: folder });
   return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", pulumiMissing) };
 }
 

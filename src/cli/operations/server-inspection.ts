@@ -1,6 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import type { ObservedContainer } from "../../runtime/docker/container-state.js";
 import { inspectContainersCommand, toObservedContainer } from "../../runtime/docker/inspect.js";
+import { scaled } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
 import { directoryFormat } from "../../runtime/volume-directory.js";
@@ -16,7 +17,7 @@ import type { ObservedCertificate, ObservedDisk, ObservedServer } from "../../to
 export type InspectionSubject = "disks" | "certificates";
 
 /** Timeout per Docker call. */
-const answerSeconds = 20;
+const answerSeconds = scaled(20);
 
 /** Shell function `space VOLUME PATH`, which prints the usage of the file system at that path. */
 export const spaceFunction = `space() { df -Pk "$2" 2>/dev/null | awk -v of="$1" 'NR == 2 { sub(/%/, "", $5); print "disk", of, $2, $4, $5, $6 }'; }`;

@@ -5,6 +5,7 @@ import { readImageIds } from "../../artifacts/images/ids.js";
 import { type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { lastLines } from "../../runtime/process.js";
+import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
 import { servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { UsageError } from "../cli-command.js";
@@ -82,6 +83,7 @@ export async function loadPlanAndSettings(place: StackRef, edit = (written: RawS
   const { raw, findings } = readSettings(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
   const directory = findProject(folder)?.programFolder ?? folder;
+  resolveSshPathsFrom(directory);
   const loaded = loadStack(edit(raw), { stack: label, directory });
   const { good, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },

@@ -85,9 +85,17 @@ export function serverOf({ provider }: Pick<StateResource, "provider">): string 
 export function preparationsIn(resources: readonly StateResource[]) {
   return resources.flatMap(({ urn, type, inputs }) => {
     const server = /^(.*)-prepare$/.exec(nameIn(urn))?.[1];
-    if (type !== "command:remote:Command" || server === undefined) return [];
-    const stdin = revealSecrets(inputs?.stdin);
-    return [{ server, script: typeof stdin === "string" ? stdin : undefined }];
+    if (server === undefined) return [];
+    const { create, stdin, environment } = (revealSecrets(inputs) ?? {}) as {
+      readonly create?: string;
+      readonly stdin?: string;
+      readonly environment?: { readonly CONSORTIUM_STEP?: string };
+    };
+    // Earlier releases ran the script as a remote command.
+    if (type === "command:remote:Command") return [{ server, script: stdin }];
+    if (!create?.endsWith(" prepare-server")) return [];
+    const { script } = JSON.parse(environment?.CONSORTIUM_STEP ?? "{}") as { readonly script?: string };
+    return [{ server, script }];
   });
 }
 

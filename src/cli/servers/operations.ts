@@ -2,7 +2,7 @@ import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
+import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
 import { acceptScript } from "../../steps/gates/bootstrap-marker.js";
@@ -57,7 +57,7 @@ export function serverOperations(plan: Plan): TargetOperations {
     requireDurableVolumes: async () => {},
     findings: async () => [],
     async inspect(connections, services, subjects) {
-      const { found, away } = await queryEach(serversOf(plan, services), async (server) => {
+      const { found, away, slow } = await queryEach(serversOf(plan, services), async (server) => {
         const own = services.filter((service) => service.server === server.name);
         const script = inspectionScript(plan.stack, server, own, subjects);
         return parseInspection(
@@ -65,7 +65,7 @@ export function serverOperations(plan: Plan): TargetOperations {
         );
       });
       const errors = Object.entries(away).map(([server, error]) => [server, onOneLine(error)]);
-      return { servers: Object.fromEntries(found), away: Object.fromEntries(errors) };
+      return { servers: Object.fromEntries(found), away: Object.fromEntries(errors), slow };
     },
     async measure(services) {
       const { found, away } = await query(services, "measuring", statsScript(plan.stack), (printed, server) =>
@@ -118,15 +118,17 @@ function serversOf(plan: Plan, services: readonly PlannedService[]): PlannedServ
 /** Queries servers in parallel. Returns the results (in the order of `servers`) and the errors by server name. */
 async function queryEach<T>(servers: readonly PlannedServer[], query: (server: PlannedServer) => Promise<T>) {
   const away: Record<string, string> = {};
+  const slow: string[] = [];
   const results = servers.map(async (server): Promise<[string, T][]> => {
     try {
       return [[server.name, await query(server)]];
     } catch (error) {
       away[server.name] = messageOf(error);
+      if (isSlow(error)) slow.push(server.name);
       return [];
     }
   });
-  return { found: new Map((await Promise.all(results)).flat()), away };
+  return { found: new Map((await Promise.all(results)).flat()), away, slow };
 }
 
 /** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */

@@ -1,6 +1,6 @@
 import type { ConnectionPool } from "../connection-pool.js";
 import type { Host } from "../host.js";
-import { limits } from "../limits.js";
+import { limits, scaled } from "../limits.js";
 import { asHost } from "../pod.js";
 import type { Action, ActionTarget, Platform, Runtime, ServiceHandle } from "../runtime.js";
 import { dockerOf, outputOf, rootShell } from "../shell.js";
@@ -32,7 +32,15 @@ export function dockerPlatform({ name, ssh }: Host): Platform {
     unit: "server",
     logCommand(container) {
       const jump = ssh.jump ? ["-J", describeTarget(ssh.jump)] : [];
-      const login = [...jump, "-p", String(ssh.port), `${ssh.user}@${ssh.host}`];
+      const proxy = ssh.proxyCommand ? ["-o", `ProxyCommand=${ssh.proxyCommand}`] : [];
+      const login = [
+        ...jump,
+        ...proxy,
+        ...(ssh.keyFile ? ["-i", ssh.keyFile] : []),
+        "-p",
+        String(ssh.port),
+        `${ssh.user}@${ssh.host}`,
+      ];
       return commandLine(["ssh", ...login, "docker", "logs", "--tail", "200", container]);
     },
     logHint: (stack, service) =>
@@ -46,7 +54,7 @@ export function dockerPlatform({ name, ssh }: Host): Platform {
 }
 
 /** Extra time in seconds that a Docker command may take beyond the service's stop timeout. */
-const dockerSeconds = 60;
+const dockerSeconds = scaled(60);
 
 /** Returns the Docker command for an action, with the service's stop timeout where it applies. */
 export function actionCommand(

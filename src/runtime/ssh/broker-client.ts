@@ -21,7 +21,7 @@ export async function connectViaBroker(path: string, target: SshTarget): Promise
 }
 
 /** Sends a request to the broker and reads the response line. Returns the socket with the remaining data unread. */
-async function sendBrokerRequest(path: string, request: BrokerRequest): Promise<Socket> {
+export async function sendBrokerRequest(path: string, request: BrokerRequest): Promise<Socket> {
   const server = describeTarget(request.target);
   const socket = connect({ path, allowHalfOpen: true });
   socket.on("error", () => {});
@@ -65,10 +65,10 @@ async function exec(
   });
   feed(socket, options.stdin);
   try {
-    const code = await Promise.race([deliver(socket, sinks), cancelled]);
-    if (code === undefined)
+    const exit = await Promise.race([deliver(socket, sinks), cancelled]);
+    if (exit === undefined)
       throw new SshError("lost", `${server}: the SSH broker disconnected while a command was running`);
-    return { code, ...sinks.text() };
+    return { ...exit, ...sinks.text() };
   } finally {
     unwatch();
     socket.destroy();
@@ -79,8 +79,10 @@ function aborted(server: string): SshError {
   return new SshError("aborted", `${server}: the command was cancelled`);
 }
 
+type Exit = Pick<ExecResult, "code" | "preamble">;
+
 /** Forwards the output with backpressure. Returns the exit status, or undefined if the broker disconnected first. */
-async function deliver(socket: Socket, sinks: OutputSinks): Promise<number | undefined> {
+async function deliver(socket: Socket, sinks: OutputSinks): Promise<Exit | undefined> {
   const reader = new FrameReader();
   const pieces = socket[Symbol.asyncIterator]();
   for (;;) {
@@ -90,8 +92,8 @@ async function deliver(socket: Socket, sinks: OutputSinks): Promise<number | und
       if (kind === frame.stdout) await sinks.stdout(payload);
       else if (kind === frame.stderr) await sinks.stderr(payload);
       else if (kind === frame.exit) {
-        const end = JSON.parse(payload.toString()) as { code: number } | (BrokerResponse & { ok: false });
-        if ("code" in end) return end.code;
+        const end = JSON.parse(payload.toString()) as Exit | (BrokerResponse & { ok: false });
+        if ("code" in end) return end;
         throw new SshError(end.failure, end.message);
       }
     }

@@ -11,7 +11,7 @@ import type { SshTarget } from "./target.js";
 
 /** The first line on a broker connection. */
 export type BrokerRequest = { readonly target: SshTarget } & (
-  | { readonly kind: "connect" }
+  | { readonly kind: "connect" | "disconnect" }
   | {
       readonly kind: "exec";
       readonly command: string;
@@ -74,6 +74,10 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
     case "connect":
       socket.end(responseLine({ ok: true }));
       return;
+    case "disconnect":
+      await connection.close();
+      socket.end(responseLine({ ok: true }));
+      return;
     case "tcp":
       splice(socket, await connection.connectTcp(request.host, request.port));
       return;
@@ -103,7 +107,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
   if (socket.destroyed) abort.abort();
   socket.resume();
   try {
-    const { code } = await connection.exec(request.command, {
+    const { code, preamble } = await connection.exec(request.command, {
       stdin,
       signal: abort.signal,
       onStdout: (chunk) => sendFrame(socket, frame.stdout, chunk),
@@ -111,7 +115,7 @@ async function serve(pool: SshPool, socket: Socket): Promise<void> {
       timeoutSeconds: request.timeoutSeconds ?? noLimit,
       ...(request.env === undefined ? {} : { env: request.env }),
     });
-    writeFrame(socket, frame.exit, Buffer.from(JSON.stringify({ code })));
+    writeFrame(socket, frame.exit, Buffer.from(JSON.stringify({ code, preamble })));
   } catch (error) {
     if (!socket.destroyed) writeFrame(socket, frame.exit, Buffer.from(JSON.stringify(errorResponse(error))));
   }

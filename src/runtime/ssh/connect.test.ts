@@ -46,4 +46,11 @@ describe("explain", () => {
     // A rejected login is never transient, and sshd penalises a source address that keeps retrying.
     expect(isRetryable(explained)).toBe(failure !== "authentication");
   });
+
+  test("a login that times out after the server accepted the connection is classified as slow", () => {
+    const late = Object.assign(new Error("Timed out while waiting for handshake"), {
+      level: "client-timeout",
+    });
+    expect(explain(target, late, { timeoutSeconds: 15, tried: "", reached: true }).failure).toBe("slow");
+  });
 });

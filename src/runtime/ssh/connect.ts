@@ -1,9 +1,10 @@
 import type { Duplex } from "node:stream";
 import type { Client, ConnectConfig, ParsedKey } from "ssh2";
-import { limits } from "../limits.js";
+import { limits, slowRemedy } from "../limits.js";
 import { tryRun } from "../process.js";
 import { messageOf, SshError } from "./errors.js";
 import { algorithmsFor, fingerprint, hostKeyMismatch, pinnedKey } from "./host-key.js";
+import { readKeyFile, startProxy } from "./local.js";
 import { onAbort } from "./on-abort.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
 
@@ -31,7 +32,14 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   // ssh2 is loaded on demand, because a step that connects through the broker never needs it.
   const { default: ssh2 } = await import("ssh2");
   const client = new ssh2.Client();
+  const proxy = target.proxyCommand === undefined ? undefined : startProxy(target, target.proxyCommand);
+  const sock = options.sock ?? proxy?.stream;
   let observed: Buffer | undefined;
+  // Behind a proxy command or a jump host, only a host key proves that the server itself was reached.
+  let accepted = false;
+  client.once("connect", () => {
+    accepted = sock === undefined;
+  });
   let unwatch = () => {};
   const attempt = new Promise<void>((resolve, reject) => {
     client.once("ready", resolve);
@@ -42,7 +50,7 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
     client.connect({
       ...keepalive,
       ...login,
-      ...(options.sock === undefined ? { host: target.host, port: target.port } : { sock: options.sock }),
+      ...(sock === undefined ? { host: target.host, port: target.port } : { sock }),
       username: target.user,
       readyTimeout: timeoutSeconds * 1000,
       algorithms: { serverHostKey: algorithmsFor(expected) as never },
@@ -55,15 +63,18 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   try {
     await attempt;
   } catch (error) {
+    const proxyFailure = proxy?.failure();
     client.destroy();
+    proxy?.stream.destroy();
     if (options.signal?.aborted)
       throw new SshError("aborted", `${describeTarget(target)}: connecting was cancelled`);
     if (observed !== undefined && !observed.equals(expected.blob))
       throw hostKeyMismatch(target, expected, observed);
     if (/no matching host key format/i.test(messageOf(error)))
       throw hostKeyMismatch(target, expected, undefined);
-    const tried = loginRefused(error) ? await triedLogins(credentials) : "";
-    throw explain(target, error, { timeoutSeconds, tried });
+    if (proxyFailure && observed === undefined) throw proxyFailure;
+    const tried = loginRefused(error) ? await triedLogins(target, credentials, login) : "";
+    throw explain(target, error, { timeoutSeconds, tried, reached: accepted || observed !== undefined });
   } finally {
     unwatch();
   }
@@ -83,11 +94,27 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
     };
   if (credentials.password !== undefined) return { password: credentials.password };
   const agent = credentials.agentSocket ?? process.env.SSH_AUTH_SOCK;
+  if (target.keyFile !== undefined) {
+    const privateKey = await readKeyFile(target, target.keyFile);
+    const { default: ssh2 } = await import("ssh2");
+    const key = ssh2.utils.parseKey(privateKey);
+    if (!(key instanceof Error) && key.isPrivateKey()) return { privateKey };
+    // Like OpenSSH, use the agent's copy of a key that has a passphrase.
+    const encrypted = key instanceof Error && /encrypted/i.test(key.message);
+    if (!encrypted || !agent)
+      throw new SshError(
+        "key",
+        `${describeTarget(target)}: keyFile ${target.keyFile} ` +
+          (encrypted
+            ? `has a passphrase. Add it to an agent: eval "$(ssh-agent)" && ssh-add ${target.keyFile}`
+            : `is not an Ed25519, ECDSA or RSA private key in OpenSSH format. Use the file without .pub, or convert a PKCS #8 key: ssh-keygen -p -f ${target.keyFile}`),
+      );
+  }
   if (agent === undefined || agent === "")
     throw new SshError(
       "authentication",
       `${describeTarget(target)}: there is no ssh agent (SSH_AUTH_SOCK is not set). ` +
-        `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>`,
+        `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   Or set keyFile for this host in the stack file`,
     );
   const keys = await agentKeys(agent).catch((error: unknown) => {
     throw new SshError(
@@ -106,7 +133,12 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
 }
 
 /** Describes the credentials that a server rejected, for the error message. */
-async function triedLogins(credentials: SshCredentials): Promise<string> {
+async function triedLogins(
+  { keyFile }: SshTarget,
+  credentials: SshCredentials,
+  login: ConnectConfig,
+): Promise<string> {
+  if (keyFile !== undefined && login.agent === undefined) return `keyFile ${keyFile}`;
   if (credentials.privateKey !== undefined) return "the given private key";
   if (credentials.password !== undefined) return "the given password";
   const agent = credentials.agentSocket ?? process.env.SSH_AUTH_SOCK ?? "";
@@ -146,11 +178,18 @@ function loginRefused(error: unknown): boolean {
   return tooMany.test(messageOf(error)) || /authentication methods failed/i.test(messageOf(error));
 }
 
-/** Converts an ssh2 or system error to an SshError with a remedy. `tried` describes the rejected credentials. */
+/**
+ * Converts an ssh2 or system error to an SshError with a remedy. `tried` describes the rejected credentials, and
+ * `reached` is set if the server accepted the connection.
+ */
 export function explain(
   target: SshTarget,
   error: unknown,
-  { timeoutSeconds, tried }: { readonly timeoutSeconds: number; readonly tried: string },
+  {
+    timeoutSeconds,
+    tried,
+    reached,
+  }: { readonly timeoutSeconds: number; readonly tried: string; readonly reached?: boolean },
 ): SshError {
   const server = describeTarget(target);
   const text = messageOf(error);
@@ -169,7 +208,13 @@ export function explain(
       `the server rejected all credentials (tried ${tried}). ` +
         `Add the public key to ~${target.user}/.ssh/authorized_keys on the server`,
     );
-  if (level === "client-timeout" || /timed out while waiting for handshake/i.test(text))
+  const late = level === "client-timeout" || /timed out while waiting for handshake/i.test(text);
+  if (late && reached)
+    return because(
+      "slow",
+      `no SSH session was established within ${timeoutSeconds} s, although the server accepted the connection; ${slowRemedy}`,
+    );
+  if (late)
     return because(
       "unreachable",
       `no SSH session was established within ${timeoutSeconds} s. Check that the server is running, the address and port are correct, and no firewall drops the packets`,
@@ -177,7 +222,7 @@ export function explain(
   if (code === "ENOTFOUND" || code === "EAI_AGAIN")
     return because(
       "unreachable",
-      `cannot resolve the name ${target.host} (${code}). ~/.ssh/config is not read: if the name is an alias there, copy its HostName, Port and User to the stack file`,
+      `cannot resolve the name ${target.host} (${code}). ~/.ssh/config is not read: if the name is an alias there, copy its HostName, Port and User to the stack file, and IdentityFile and ProxyCommand as keyFile and proxyCommand`,
     );
   if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(String(code)))
     return because(

@@ -3,11 +3,12 @@ import { setMaxListeners } from "node:events";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client, ClientChannel } from "ssh2";
-import { limits, noLimit } from "../limits.js";
+import { limits, noLimit, slowRemedy } from "../limits.js";
+import { lastLines } from "../process.js";
 import { ChannelStream } from "./channel-stream.js";
 import { messageOf, SshError } from "./errors.js";
+import { loginCommand } from "./login-shell.js";
 import { onAbort } from "./on-abort.js";
-import { quote } from "./quote.js";
 import { attach, type Streams } from "./streams.js";
 import type { ExecOptions, ExecResult } from "./types.js";
 
@@ -104,7 +105,7 @@ export class SshConnection {
   }
 
   #timeoutError(what: string): SshError {
-    return new SshError("timeout", `${this.server}: ${what}`);
+    return new SshError("timeout", `${this.server}: ${what}; ${slowRemedy}`);
   }
 
   #lostError(error?: unknown): SshError {
@@ -133,7 +134,7 @@ export class SshConnection {
         stop.abort(this.#timeoutError(`the server did not start a command within ${limits.openSeconds} s`));
       const timer = setTimeout(silent, limits.openSeconds * 1000);
       watches.push(() => clearTimeout(timer));
-      const line = `exec env ${mark} sh -c ${quote(command)}`;
+      const line = loginCommand(command, mark);
       const starting = this.#session(line, options.env ?? {}, stop.signal, (opened) => {
         clearTimeout(timer);
         channel = opened;
@@ -146,6 +147,12 @@ export class SshConnection {
       stop.signal.throwIfAborted();
       const code = streams?.code();
       if (streams === undefined || code === undefined) throw this.#lostError();
+      const refusal = streams.refusal();
+      if (refusal !== undefined)
+        throw new SshError(
+          "shell",
+          `${this.server}: the server accepted the login, but did not run the command (exit status ${code}): ${lastLines(refusal.trim(), 3).slice(0, 300) || "no output"}`,
+        );
       return { code, ...streams.text() };
     } finally {
       for (const unwatch of watches) unwatch();
@@ -242,7 +249,7 @@ export class SshConnection {
     try {
       await new Promise<void>((resolve, reject) => {
         onAbort(this.#lost.signal, resolve);
-        this.#session(command, {}, this.#lost.signal, (channel) => {
+        this.#session(loginCommand(command), {}, this.#lost.signal, (channel) => {
           channel.once("close", resolve);
           attach(channel, {}, new AbortController(), this.server);
         }).catch(reject);

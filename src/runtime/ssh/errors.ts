@@ -6,6 +6,12 @@ export type SshFailure =
   | "host-key"
   /** The server rejected all keys, or no SSH agent is available. */
   | "authentication"
+  /** The key file cannot be used. */
+  | "key"
+  /** The server accepted the login, but ran something else instead of the command. */
+  | "shell"
+  /** The server accepted the TCP connection, but did not complete the login in time. */
+  | "slow"
   /** The connection was lost during the handshake (often sshd's MaxStartups). */
   | "handshake"
   /** The connection was lost while in use. */
@@ -33,7 +39,12 @@ export class SshError extends Error {
 
 /** Checks whether a retry can succeed. A wrong host key or a rejected login is never transient. */
 export function isRetryable(error: unknown): boolean {
-  return error instanceof SshError && (error.failure === "unreachable" || error.failure === "handshake");
+  return error instanceof SshError && ["unreachable", "slow", "handshake"].includes(error.failure);
+}
+
+/** Checks whether the server was reached, but did not finish a login or request in time. */
+export function isSlow(error: unknown): error is SshError {
+  return error instanceof SshError && (error.failure === "slow" || error.failure === "timeout");
 }
 
 /** Returns the message of any thrown value. A JSON parse error gets a fixed text, because it may quote a secret. */

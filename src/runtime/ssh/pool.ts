@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
+import { scaled } from "../limits.js";
 import { connect } from "./connect.js";
 import { SshConnection } from "./connection.js";
 import { isRetryable, SshError } from "./errors.js";
@@ -72,7 +73,7 @@ export class SshPool {
 
   async #dial(target: SshTarget, options: ConnectionOptions, closed: () => void): Promise<SshConnection> {
     const attempts = options.attempts ?? 10;
-    const deadline = Date.now() + (options.deadlineSeconds ?? 60) * 1000;
+    const deadline = Date.now() + scaled(options.deadlineSeconds ?? 60) * 1000;
     // Connect to the jump host first. Otherwise, each attempt here would repeat all of the jump host's retries.
     if (target.jump !== undefined) await this.connection(target.jump, jumpOptions(options));
     for (let attempt = 1, waitMs = 100; ; attempt += 1, waitMs = Math.min(waitMs * 1.5, 5000)) {
@@ -108,7 +109,7 @@ export class SshPool {
     const client = await connect(target, {
       signal: this.#stop.signal,
       ...(options.credentials === undefined ? {} : { credentials: options.credentials }),
-      ...(options.perDialSeconds === undefined ? {} : { timeoutSeconds: options.perDialSeconds }),
+      ...(options.perDialSeconds === undefined ? {} : { timeoutSeconds: scaled(options.perDialSeconds) }),
       ...(sock === undefined ? {} : { sock }),
     });
     return new SshConnection(client, describeTarget(target), closed);
@@ -129,7 +130,14 @@ function keyOf(target: SshTarget, { credentials, jumpCredentials }: ConnectionOp
   const logins = [credentials ?? {}, target.jump === undefined ? {} : (jumpCredentials ?? {})];
   const hops: unknown[] = [];
   for (let hop: SshTarget | undefined = target; hop !== undefined; hop = hop.jump)
-    hops.push([hop.host, hop.port, hop.user, hop.hostKey.trim().split(/\s+/).slice(0, 2)]);
+    hops.push([
+      hop.host,
+      hop.port,
+      hop.user,
+      hop.hostKey.trim().split(/\s+/, 2),
+      hop.keyFile,
+      hop.proxyCommand,
+    ]);
   return createHash("sha256")
     .update(JSON.stringify([hops, logins]))
     .digest("hex");

@@ -1,6 +1,7 @@
 import { constants } from "node:os";
 import { Readable } from "node:stream";
 import type { ClientChannel } from "ssh2";
+import { MarkedOutput } from "./login-shell.js";
 import { outputSinks } from "./output.js";
 import type { ExecOptions, ExecResult } from "./types.js";
 
@@ -9,7 +10,9 @@ export interface Streams {
   /** Returns the command's exit status, or undefined until the server reports it. */
   code(): number | undefined;
   /** Returns the collected output. */
-  text(): Pick<ExecResult, "stdout" | "stderr">;
+  text(): Omit<ExecResult, "code">;
+  /** Returns what the server printed instead of starting the command, or undefined if the command has started. */
+  refusal(): string | undefined;
 }
 
 /** Connects the streams of a started command. Stops the command if a receiver fails. */
@@ -25,18 +28,30 @@ export function attach(
   });
   channel.on("error", () => {});
   const sinks = outputSinks(options, server);
-  deliver(channel, sinks.stdout, stop);
-  deliver(channel.stderr, sinks.stderr, stop);
+  const [stdout, stderr] = [new MarkedOutput("stdout"), new MarkedOutput("stderr")];
+  deliver(channel, stdout, sinks.stdout, stop);
+  deliver(channel.stderr, stderr, sinks.stderr, stop);
   feed(channel, options.stdin);
-  return { code: () => code, text: sinks.text };
+  return {
+    code: () => code,
+    text: () => ({ ...sinks.text(), ...(stdout.preamble === "" ? {} : { preamble: stdout.preamble }) }),
+    refusal: () => (stdout.started ? undefined : stdout.preamble + stderr.preamble),
+  };
 }
 
 /** Forwards incoming data, and pauses the stream while the receiver is busy. */
-function deliver(from: Readable, to: (chunk: Buffer) => unknown, stop: AbortController): void {
+function deliver(
+  from: Readable,
+  marked: MarkedOutput,
+  to: (chunk: Buffer) => unknown,
+  stop: AbortController,
+): void {
   from.on("data", (chunk: Buffer) => {
     if (stop.signal.aborted) return;
     try {
-      const busy = to(chunk);
+      const output = marked.push(chunk);
+      if (output.length === 0) return;
+      const busy = to(output);
       if (!(busy instanceof Promise)) return;
       from.pause();
       busy.finally(() => from.resume()).catch((error: unknown) => stop.abort(error));

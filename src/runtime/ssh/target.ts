@@ -11,6 +11,10 @@ export interface SshTarget {
   readonly hostKey: string;
   /** The jump host to connect through (direct-tcpip). It has its own pinned host key. */
   readonly jump?: SshTarget;
+  /** The private key's path as written in the stack file, e.g. `~/.ssh/prod`. Default: the keys of the SSH agent. */
+  readonly keyFile?: string | undefined;
+  /** A local command whose standard input and output connect to the SSH port. Never set together with `jump`. */
+  readonly proxyCommand?: string | undefined;
 }
 
 /** SSH credentials. The default is the agent at `SSH_AUTH_SOCK`. A stack never stores them unencrypted. */

@@ -39,7 +39,11 @@ export function sshdConfig(options: {
 }
 
 /** Starts a real OpenSSH server on loopback for the current user, with its default limits. */
-export async function startSshd(options: { readonly authorized: string }): Promise<TestServer> {
+export async function startSshd(options: {
+  readonly authorized: string;
+  /** Additional lines of sshd_config. */
+  readonly settings?: readonly string[];
+}): Promise<TestServer> {
   const directory = await mkdtemp(join(tmpdir(), "consortium-sshd-"));
   await chmod(directory, 0o700);
   const hostKey = join(directory, "host");
@@ -48,7 +52,11 @@ export async function startSshd(options: { readonly authorized: string }): Promi
   const port = await freePort();
   await writeFile(
     join(directory, "config"),
-    sshdConfig({ port, hostKey, authorized: join(directory, "authorized") }),
+    [
+      sshdConfig({ port, hostKey, authorized: join(directory, "authorized") }),
+      ...(options.settings ?? []),
+      "",
+    ].join("\n"),
   );
   if (userInfo().uid === 0) await mkdir("/run/sshd", { recursive: true });
   const child = spawn(sshd, ["-D", "-e", "-f", join(directory, "config")], {

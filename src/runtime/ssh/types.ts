@@ -8,6 +8,8 @@ export interface ExecResult {
   readonly stdout: string;
   /** All of standard error, decoded as UTF-8; empty when `onStderr` was given. */
   readonly stderr: string;
+  /** What the login shell printed to standard output before the command started, if anything. */
+  readonly preamble?: string;
 }
 
 export interface ExecOptions {
@@ -33,7 +35,7 @@ export interface ExecOptions {
 /** A connection to one server. Any number of operations may run at the same time. */
 export interface Connection {
   /**
-   * Runs a command line with the login shell of the user. A non-zero exit status is a result, not an error.
+   * Runs a command line with `sh`, whatever the user's login shell is. A non-zero exit status is a result, not an error.
    * @throws SshError if the command cannot be started, times out or writes more than `limits.outputBytes`, or if the
    * connection is lost.
    */

@@ -163,7 +163,7 @@ describe("the server probe", () => {
     const state = join(root, "var/lib/consortium/prod");
     mkdirSync(join(state, "stamps"), { recursive: true });
     mkdirSync(join(state, "formed"));
-    writeFileSync(join(state, "owner"), "3f9a\n");
+    writeFileSync(join(state, "owner"), "3f9a\nchecked by ops\n");
     writeFileSync(join(state, "hibernation.json"), "{}");
     writeFileSync(
       join(state, "stamps/prepare"),

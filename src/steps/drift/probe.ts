@@ -45,7 +45,7 @@ export function probeScript(desired: Desired, server: string, root = ""): string
       .join(" ")} | sort -u); do`,
     `  docker network inspect --format 'bridge {{.Name}} {{with .IPAM.Config}}{{(index . 0).Subnet}}{{else}}-{{end}} {{index .Labels "${labelKey.network}"}}' "$n" 2>/dev/null || true`,
     "done",
-    `if [ -f ${quote(`${state}/owner`)} ]; then printf 'owner %s\\n' "$(cat ${quote(`${state}/owner`)})"; fi`,
+    `if [ -f ${quote(`${state}/owner`)} ]; then printf 'owner %s\\n' "$(head -n 1 ${quote(`${state}/owner`)})"; fi`,
     `for stamp in ${quote(folder)}/*; do`,
     '  [ -f "$stamp" ] || continue',
     `  while IFS=' ' read -r word hash path; do`,

@@ -1,3 +1,4 @@
+import { scaled } from "../../runtime/limits.js";
 import type { HostOrPod } from "../../runtime/pod.js";
 import { asUser } from "./as-user.js";
 import type { RequestFailure } from "./organization-client.js";
@@ -17,7 +18,7 @@ export interface CalledChaincode {
 }
 
 /** Timeout for one call. A chaincode responds in milliseconds. */
-const callSeconds = 10;
+const callSeconds = scaled(10);
 
 /**
  * The default probe. The chaincode need not implement this function, because an error response also proves that it is

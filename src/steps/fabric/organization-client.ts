@@ -3,6 +3,7 @@ import { type common, gateway, peer } from "@hyperledger/fabric-protos";
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
+import { scaled } from "../../runtime/limits.js";
 import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { readBlock } from "../../topology/fabric/blocks/block.js";
@@ -38,9 +39,9 @@ export interface RequestFailure {
 export type ChaincodeResponse = { readonly payload: Buffer } | RequestFailure;
 
 /** Timeout for a call to a peer. The slowest case is installing a package on a machine that is starting. */
-const callSeconds = 60;
+const callSeconds = scaled(60);
 /** Timeout for a transaction to be committed. */
-const blockSeconds = 60;
+const blockSeconds = scaled(60);
 
 /**
  * A client for the network's peers and orderers that acts as one identity of an organisation. It connects through the

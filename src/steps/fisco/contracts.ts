@@ -1,6 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Host } from "../../runtime/host.js";
+import { scaled } from "../../runtime/limits.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { progress } from "../images/progress.js";
 import type { Step } from "../step.js";
@@ -103,7 +104,7 @@ async function runConsole(
   { server, container }: FiscoContractsSpec,
   words: readonly string[],
 ) {
-  const result = await service.run(["./console.sh", ...words], { timeoutSeconds: 300 });
+  const result = await service.run(["./console.sh", ...words], { timeoutSeconds: scaled(300) });
   return consoleOutput(`${server.name}: ${container}: ${words.join(" ")}`, result);
 }
 

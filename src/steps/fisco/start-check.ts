@@ -2,6 +2,7 @@ import { dirname } from "node:path/posix";
 import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Host } from "../../runtime/host.js";
+import { scaled } from "../../runtime/limits.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
@@ -300,7 +301,7 @@ while docker container inspect ${probe} >/dev/null 2>&1; do docker rm ${probe} >
     return outputOf(
       server.name,
       action,
-      await connection.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: 120 }),
+      await connection.exec(rootShell(server.ssh.user), { stdin, timeoutSeconds: scaled(120) }),
     );
   }
 }

@@ -1,4 +1,5 @@
 import type { WaitingReason } from "../../runtime/docker/container-state.js";
+import { scaled } from "../../runtime/limits.js";
 import { sleep, TimeoutError } from "../../runtime/poll.js";
 import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import { requireLease } from "./lease.js";
@@ -98,8 +99,8 @@ export async function waitUntil({
     const looping = restartedMembers.find(({ times }) => times >= crashLoop.restarts);
     if (looping && now - progressAt >= crashLoop.seconds * 1000)
       throw new WaitError(`${looping.member} ${restarted(looping.times)}`, open);
-    if (now - progressAt >= deadlineSeconds * 1000)
-      throw new WaitError(`timed out: no progress for ${deadlineSeconds} s`, open);
+    if (now - progressAt >= scaled(deadlineSeconds) * 1000)
+      throw new WaitError(`timed out: no progress for ${scaled(deadlineSeconds)} s`, open);
     if (now - loggedAt >= reportIntervalMs) {
       loggedAt = now;
       const seconds = Math.round((now - startedAt) / 1000);

@@ -1,4 +1,5 @@
 import { containerState, lastLogLines } from "../../runtime/docker/container.js";
+import { scaled } from "../../runtime/limits.js";
 import { poll, TimeoutError } from "../../runtime/poll.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Connection } from "../../runtime/ssh/index.js";
@@ -22,11 +23,12 @@ export async function awaitRegistry(
   const failure = await poll(
     { pauseMs: 300 },
     () => client.check().then(() => undefined, messageOf),
-    (failed, elapsedMs, pauseMs) => failed === undefined || elapsedMs + pauseMs > deadlineSeconds * 1000,
+    (failed, elapsedMs, pauseMs) =>
+      failed === undefined || elapsedMs + pauseMs > scaled(deadlineSeconds) * 1000,
   );
   if (failure === undefined) return { ready: true };
   throw new TimeoutError(
-    `server ${registry.server.name}: the registry is not ready after ${deadlineSeconds} s. Last error: ${failure}\n` +
+    `server ${registry.server.name}: the registry is not ready after ${scaled(deadlineSeconds)} s. Last error: ${failure}\n` +
       (await describeContainerFailure(connection, container).catch(messageOf)),
   );
 }

@@ -11,7 +11,7 @@ export const checks = {
   ssh: {
     passes: "the login succeeds, the server presents its pinned host key, and the connection is stable",
   },
-  system: { passes: "the server runs Debian or Ubuntu" },
+  system: { passes: "the server runs Linux, of any distribution, and has bash and the standard commands" },
   architecture: { passes: "the CPU matches `servers.NAME.arch`" },
   "processor level": {
     passes:
@@ -35,20 +35,31 @@ export const checks = {
       "the server's clock is within 1 s of the local clock (a server whose clock is behind rejects new certificates as not yet valid)",
     warns: "the clocks differ by 1 to 5 s (fails above 5 s)",
   },
+  "login shell": {
+    passes: "the SSH user's shell prints nothing to standard output before it runs a command",
+  },
   login: {
     passes: "the SSH user is root. For other users, the `sudo` and `docker group` checks apply instead",
   },
   sudo: { passes: "the user may run a shell with `sudo -n`" },
-  "docker group": { passes: "the user is in the `docker` group, which grants root-equivalent access" },
+  "docker group": {
+    passes:
+      "the user can access Docker's socket, or will be added to the `docker` group (both are equivalent to root)",
+  },
   "ssh TCP forwarding": { passes: "sshd forwards TCP connections" },
   "ssh socket forwarding": {
     passes: "sshd forwards Unix sockets (checked if its configuration is readable)",
   },
   engine: {
-    passes: "a supported version of Docker Engine is running, installed or installable",
-    warns: "Docker Engine is not installed, and apt has no package lists to check",
+    passes:
+      "a supported version of Docker Engine and its client are installed, or installable with apt, dnf or `docker.archive`",
+    warns: "Docker Engine is not installed, and the package manager has no package lists to check",
   },
   "docker API": { passes: "if Docker Engine is running, its API responds to the SSH user" },
+  "docker proxy": {
+    passes: "if Docker Engine has an HTTP proxy, its `NO_PROXY` covers the stack's registry",
+    warns: "the registry is not covered, but the server already runs the stack",
+  },
   claim: { passes: "the server is not owned by a stack with the same name in another Pulumi state" },
   port: {
     passes: "each planned port is free, or used by that service's own container",
@@ -63,7 +74,11 @@ export const checks = {
     passes:
       "a planned bridge network overlaps no route or other Docker network, and its name is free or owned by this stack",
   },
-  reach: { passes: "the server can reach the SSH port of every server that its services connect to" },
+  reach: {
+    passes:
+      "every port of another server that this server's services connect to accepts or refuses a connection",
+    warns: "only ports that Docker will publish are blocked",
+  },
 } as const satisfies Readonly<Record<string, PreflightCheck>>;
 
 /** All cluster preflight checks by name. */

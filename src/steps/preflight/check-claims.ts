@@ -42,7 +42,7 @@ function checkPorts(spec: PreflightSpec, facts: Facts): PreflightRow[] {
         "port",
         "unknown",
         `${desired} free`,
-        "run apt-get install iproute2 on the server to enable this check",
+        "install ss (package iproute2 or iproute) on the server to enable this check",
       ),
     ];
   const taken = ports.flatMap(({ service, name, address, port }) => {
@@ -132,16 +132,20 @@ function checkVolumes({ stack, network, services }: PreflightSpec, { volumes }: 
 
 function checkReachability({ dials }: PreflightSpec, { reachability }: Facts): PreflightRow[] {
   if (dials.length === 0) return [];
-  const desired = dials.map(({ name }) => name).join(", ");
-  // A refused connection is a response from the server itself, so it is reachable.
-  const missed = dials.filter(
-    ({ name }) => reachability[name] !== "open" && reachability[name] !== "refused",
-  );
-  if (missed.length === 0) return [pass("reach", "all", desired)];
-  return missed.map(({ name, address }) => {
-    const remedy = `check servers.${name}.address, and the routes and firewalls between the two servers`;
-    return withSubject(name, fail("reach", reachability[name] ?? "not tried", `${address} responds`, remedy));
+  const missed = dials.flatMap(({ name, address, ports }) => {
+    const resultOf = (port: number) => reachability[`${name}:${port}`] ?? "not tried";
+    // A refused connection is a response from the server itself: the service has not started yet.
+    const blocked = ports.filter(({ port }) => !["open", "refused"].includes(resultOf(port)));
+    if (blocked.length === 0) return [];
+    const found = blocked.map(({ port }) => `${port}: ${resultOf(port)}`).join(", ");
+    const open = `open these ports on ${name} (see ./consortium firewall) and in any security group`;
+    const remedy =
+      blocked.length < ports.length ? open : `${open}, and check servers.${name}.address and the routes`;
+    // Once its container runs, a port that Docker publishes bypasses the server's input rules.
+    const row = blocked.every(({ published }) => published) ? warn : fail;
+    return withSubject(name, row("reach", found, `${address} responds`, remedy));
   });
+  return missed.length > 0 ? missed : [pass("reach", "all", dials.map(({ name }) => name).join(", "))];
 }
 
 /**

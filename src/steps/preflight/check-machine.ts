@@ -3,6 +3,7 @@ import { labelKey } from "../../runtime/stored-names.js";
 import { runNetworkPreflights } from "../networks.js";
 import type { PreflightSpec } from "../specs.js";
 import type { ConnectionFacts, Facts } from "./facts.js";
+import { requiredCommands } from "./facts-script.js";
 import { fail, type PreflightRow, pass, passIf, warn } from "./report.js";
 
 /** Allowance for firmware and metadata, which make reported memory and disk sizes smaller than nominal. */
@@ -33,15 +34,12 @@ export function checkMachine(spec: PreflightSpec, facts: Facts, connection: Conn
   ];
 }
 
-function checkSystem({ os }: Facts): PreflightRow {
-  const supported = /^(debian|ubuntu)\b/.test(os);
-  return passIf(
-    supported,
-    "system",
-    os || "unknown",
-    "Debian or Ubuntu",
-    "use a server with Debian or Ubuntu",
-  );
+function checkSystem({ os, kernel, missing }: Facts): PreflightRow {
+  const desired = "Linux with standard commands";
+  if (kernel !== "Linux") return fail("system", kernel || "unknown", desired, "use a Linux server");
+  const lacking = requiredCommands.filter((name) => missing.includes(name)).join(", ");
+  const found = `${os || kernel}${lacking && ` without ${lacking}`}`;
+  return passIf(lacking === "", "system", found, desired, `install the packages that provide ${lacking}`);
 }
 
 function checkArchitecture({ arch, server }: PreflightSpec, facts: Facts): PreflightRow {
@@ -127,10 +125,12 @@ function checkFreeFraction(totalMiB: number, freeMiB: number): PreflightRow {
 }
 
 function checkClock({ clock: { aheadSeconds, uncertainSeconds } }: ConnectionFacts): PreflightRow {
+  if (Number.isNaN(aheadSeconds))
+    return fail("clock", "unknown", "the output of date +%s.%N", "fix the date command on the server");
   const off = Math.max(0, Math.abs(aheadSeconds) - uncertainSeconds);
   const found = `${off.toFixed(1)} s ${aheadSeconds < 0 ? "behind" : "ahead"}`;
   const desired = `within ${clockWarnSeconds} s of this machine`;
-  const remedy = "synchronise both clocks with NTP: apt-get install chrony, then chronyc makestep";
+  const remedy = "synchronise both clocks with NTP: install chrony, then run chronyc makestep";
   if (off > clockFailSeconds) return fail("clock", found, desired, remedy);
   return off > clockWarnSeconds
     ? warn("clock", found, desired, remedy)

@@ -45,7 +45,18 @@ describe("machine", () => {
   test.each<Case>([
     { title: "a server that matches the plan", says: [] },
     { title: "Ubuntu", facts: { os: "ubuntu 24.04" }, says: [] },
-    { title: "an unsupported OS", facts: { os: "rocky 9.4" }, says: ["fail system: rocky 9.4"] },
+    { title: "Rocky Linux", facts: { os: "rocky 9.4" }, says: [] },
+    { title: "Kylin without systemd", facts: { os: "kylin V10", missing: ["systemd"] }, says: [] },
+    {
+      title: "Alpine",
+      facts: { os: "alpine 3.20", missing: ["bash"] },
+      says: ["fail system: alpine 3.20 without bash"],
+    },
+    {
+      title: "a date command without a usable result",
+      link: clock(Number.NaN),
+      says: ["fail clock: unknown"],
+    },
     { title: "another architecture", facts: { arch: "aarch64" }, says: ["fail architecture: aarch64"] },
     {
       title: "WeFe with its data in a real directory, on a disk of the required size",
@@ -87,9 +98,9 @@ describe("machine", () => {
     },
     {
       title: "macOS, which has no os-release and reports a different architecture name",
-      facts: { arch: "arm64", os: "" },
+      facts: { arch: "arm64", os: "", kernel: "Darwin" },
       spec: { arch: "arm64" },
-      says: ["fail system: unknown", "fail architecture: arm64"],
+      says: ["fail system: Darwin", "fail architecture: arm64"],
     },
     { title: "a planned arm64 server", facts: { arch: "aarch64" }, spec: { arch: "arm64" }, says: [] },
     { title: "fewer CPUs than declared", facts: { cpus: 2 }, says: ["fail processors: 2"] },
@@ -168,11 +179,24 @@ describe("Docker and privileges", () => {
       title: "a user without sudo or the docker group",
       facts: { user: "deploy", groups: ["deploy"], root: false },
       link: { dockerApi: "permission denied" },
-      says: [
-        "fail sudo: denied for deploy",
-        "fail docker group: deploy is not a member",
-        "fail docker API: permission denied",
-      ],
+      says: ["fail sudo: denied for deploy"],
+    },
+    {
+      title: "a user with sudo, who will be added to the docker group",
+      facts: { user: "deploy", groups: ["deploy"] },
+      link: { dockerApi: "permission denied" },
+      says: [],
+    },
+    {
+      title: "a socket that belongs to root, so that the docker group would not help",
+      facts: { ...deploy, socketGroup: "root" },
+      link: { dockerApi: "permission denied" },
+      says: ["fail docker group: the socket belongs to the group root"],
+    },
+    {
+      title: "a login shell that prints a greeting",
+      link: { preamble: "Welcome\n" },
+      says: ['fail login shell: prints "Welcome\\n"'],
     },
     {
       title: "disabled TCP forwarding",
@@ -191,43 +215,6 @@ describe("Docker and privileges", () => {
       says: ["fail engine: 19.03.15, running"],
     },
   ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
-
-  test.each([
-    { title: "stopped", known: without("running"), row: "pass 20.10.24+dfsg1, stopped, will be started" },
-    {
-      title: "absent but available from apt",
-      known: { ...without("running", "engine"), candidate: "26.1.5+dfsg1-9" },
-      row: "pass 26.1.5+dfsg1-9, will be installed from apt",
-    },
-    {
-      title: "absent while apt has no lists",
-      known: { ...without("running", "engine"), candidate: "unlisted" },
-      row: "warn no Docker Engine, and apt has no package lists yet",
-    },
-    {
-      title: "absent and unavailable from apt",
-      known: without("running", "engine"),
-      row: "fail no Docker Engine, and apt has no docker.io package",
-    },
-  ])("an engine that is $title is reported as $row", ({ known, row }) => {
-    const engine = checkDocker(spec, known, link).find(({ check }) => check === "engine");
-    expect(`${engine?.verdict} ${engine?.found}`).toBe(row);
-  });
-
-  test.each([
-    { user: "deploy", sudoers: "deploy", word: "deploy" },
-    { user: "ann@corp.example", sudoers: "ann\\@corp.example", word: "ann@corp.example" },
-    { user: "CORP\\ann", sudoers: "CORP\\\\ann", word: "'CORP\\ann'" },
-  ])(
-    "the remedy for the missing privileges of $user lists the commands to run",
-    ({ user, sudoers, word }) => {
-      const [sudo, group] = checkDocker(spec, { ...facts, user, groups: [], root: false }, link);
-      expect(sudo?.remedy).toBe(
-        `run as root on the server: echo '${sudoers} ALL=(root) NOPASSWD: ALL' >/etc/sudoers.d/consortium && chmod 0440 /etc/sudoers.d/consortium`,
-      );
-      expect(group?.remedy).toContain(`usermod -aG docker ${word};`);
-    },
-  );
 });
 
 const ours = { id: "c1", name: "prod-kafka1", state: "running", stack: "prod", network: "3f9a" };
@@ -295,18 +282,30 @@ describe("ports, names, data and reachability", () => {
     },
     {
       title: "a server that is reachable but refuses the connection",
-      facts: { reachability: { zk1: "refused" } },
+      facts: { reachability: { "zk1:2181": "refused" } },
       says: [],
     },
     {
       title: "a server that does not respond",
-      facts: { reachability: { zk1: "timeout" } },
-      says: ["fail reach zk1: timeout"],
+      facts: { reachability: { "zk1:2181": "timeout" } },
+      says: ["fail reach zk1: 2181: timeout"],
     },
     {
       title: "a server that was not tried",
       facts: { reachability: {} },
-      says: ["fail reach zk1: not tried"],
+      says: ["fail reach zk1: 2181: not tried"],
+    },
+    {
+      title: "a port that firewalld rejects, beside an open one",
+      spec: { dials: [{ name: "zk1", address: "10.0.1.11", ports: [{ port: 2181 }, { port: 2888 }] }] },
+      facts: { reachability: { "zk1:2181": "open", "zk1:2888": "No route to host" } },
+      says: ["fail reach zk1: 2888: No route to host"],
+    },
+    {
+      title: "a blocked port that Docker will publish",
+      spec: { dials: [{ name: "m1", address: "10.0.1.11", ports: [{ port: 8080, published: true }] }] },
+      facts: { reachability: { "m1:8080": "timeout" } },
+      says: ["warn reach m1: 8080: timeout"],
     },
   ])("the preflight reports $says for $title", (one) => expect(openRows(one)).toEqual(one.says));
 
@@ -473,6 +472,7 @@ test("every passing check reports its found and wanted values", () => {
     "pass disk size",
     "pass disk free",
     "pass clock",
+    "pass login shell",
     "pass login",
     "pass ssh TCP forwarding",
     "pass engine",

@@ -1,16 +1,56 @@
+import { scaled } from "../../runtime/limits.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, storedPaths } from "../../runtime/stored-names.js";
+import { detectEngine, findEnginePackage } from "../server/engine.js";
 import type { PreflightSpec } from "../specs.js";
 
 /** Timeout for connecting to another server. */
-const connectTimeoutSeconds = 4;
+const connectTimeoutSeconds = scaled(4);
 
 /**
  * A command that runs the script from stdin as root if permitted, otherwise as the SSH user. Missing privileges are
- * reported as a finding.
+ * reported as a finding. The script's arguments are the addresses of the SSH connection, which sudo would not pass on.
  */
-export const factsShell =
-  'if [ "$(id -u)" = 0 ]; then sh -s; elif printf : | sudo -n sh -s >/dev/null 2>&1; then sudo -n sh -s; else sh -s; fi';
+export const factsShell = `if [ "$(id -u)" = 0 ]; then sh -s $SSH_CONNECTION
+elif said=$(printf : | LC_ALL=C sudo -n sh -s 2>&1); then sudo -n sh -s $SSH_CONNECTION
+else printf 'sudo-error %s\\n' "$(printf %s "$said" | tail -n 1)"; sh -s $SSH_CONNECTION
+fi`;
+
+/** The commands that the stack's scripts run on a server, besides those of coreutils that every system has. */
+export const requiredCommands = [
+  "bash",
+  "awk",
+  "sed",
+  "grep",
+  "find",
+  "tar",
+  "timeout",
+  "sha256sum",
+  "nsenter",
+];
+
+/** Prints the state of Docker Engine, its proxy settings, or the package that would be installed. */
+const engineFacts = `${detectEngine()}
+${findEnginePackage}
+echo "engine-state $engine"
+case $engine in
+  running)
+    echo "running $running"
+    stat -L -c 'socket-group %G' /var/run/docker.sock 2>/dev/null
+    docker info --format '{{if .HTTPSProxy}}proxy {{.HTTPSProxy}} {{.NoProxy}}{{end}}' 2>/dev/null ;;
+  stopped) dockerd --version 2>/dev/null | sed 's/^Docker version \\([^, ]*\\).*/engine \\1/' ;;
+  none)
+    find_engine_package
+    listed=unlisted
+    case $manager in
+      apt) ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1 || listed=listed ;;
+      dnf) [ -z "$(dnf -q -C repoquery --available bash 2>/dev/null </dev/null)" ] || listed=listed ;;
+    esac
+    [ -z "$manager" ] || echo "engine-package $manager $listed $package $version" ;;
+esac
+for name in ${requiredCommands.join(" ")} iptables; do has "$name" || echo "missing $name"; done
+[ -d /run/systemd/system ] || echo "missing systemd"
+`;
 
 /** Prints the CPU features, one line per CPU type. */
 const armFeatures = `sed -n 's/^Features[[:space:]]*: */features /p' /proc/cpuinfo | sort -u
@@ -46,25 +86,18 @@ const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
 /** Returns a read-only script that prints facts about a server, one per line. Unavailable facts are omitted. */
 export function factsScript(spec: PreflightSpec): string {
   const volumes = spec.services.flatMap((service) => service.volumes.map(({ name }) => name));
-  return `export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
-user=\${SUDO_USER:-$(id -un)}
+  return `export LC_ALL=C
+user=\${SUDO_USER:-$(id -un)} login="host=\${1:-},addr=\${1:-},laddr=\${3:-},lport=\${4:-22}"
 echo "user $user"
 [ "$(id -u)" = 0 ] && echo "root yes"
 echo "groups $(id -nG "$user")"
-( . /etc/os-release; echo "os $ID \${VERSION_ID:-}" )
+( . /etc/os-release && echo "os $ID \${VERSION_ID:-}" ) 2>/dev/null
+echo "kernel $(uname -s)"
 echo "arch $(uname -m)"
 echo "cpus $(nproc)"
 ${spec.armLevel === undefined ? "" : armFeatures}echo "memory-kib $(sed -n 's/^MemTotal: *\\([0-9]*\\) kB/\\1/p' /proc/meminfo)"
 
-if command -v dockerd >/dev/null; then
-  echo "engine $(dockerd --version | sed 's/^Docker version \\([^, ]*\\).*/\\1/')"
-else
-  candidate=$(apt-cache policy docker.io 2>/dev/null | sed -n 's/^ *Candidate: *//p')
-  if [ -n "$candidate" ] && [ "$candidate" != "(none)" ]; then echo "candidate $candidate"
-  elif ! ls /var/lib/apt/lists/*_Packages* >/dev/null 2>&1; then echo "candidate unlisted"; fi
-fi
-running=$(docker version --format '{{.Server.Version}}' 2>/dev/null) && echo "running $running"
-data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || data=
+${engineFacts}data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || data=
 [ -n "$data" ] || data=${quote(spec.dataRoot ?? "/var/lib/docker")}
 ${spec.vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
 df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
@@ -81,13 +114,11 @@ fi
 
 if [ -n "$running" ]; then
   docker ps -a --no-trunc --format 'container {{.ID}}|{{.Names}}|{{.State}}|{{.Label "${labelKey.stack}"}}|{{.Label "${labelKey.network}"}}'
-  for volume in $( (docker volume ls -q --filter ${quote(`label=${labelKey.stack}=${spec.stack}`)}; printf '%s\\n' ${volumes.map(quote).join(" ")}) | sort -u); do
-    docker volume inspect --format 'volume {{.Name}} {{json .Labels}}' "$volume" 2>/dev/null
-  done
+  docker volume inspect --format 'volume {{.Name}} {{json .Labels}}' $( (docker volume ls -q --filter ${quote(`label=${labelKey.stack}=${spec.stack}`)}; printf '%s\\n' ${volumes.map(quote).join(" ")}) | sort -u) 2>/dev/null
 ${spec.bridges === undefined ? "" : bridgeFacts(spec.stack)}fi
 ${spec.bridges === undefined ? "" : routes}owner=${quote(storedPaths(spec.stack).owner)}
-[ -r "$owner" ] && echo "owner $(cat "$owner")"
-sshd -T 2>/dev/null | sed -n 's/^\\(allowtcpforwarding\\|allowstreamlocalforwarding\\) /sshd &/p'
+[ -r "$owner" ] && echo "owner $(head -n 1 "$owner")"
+{ sshd -T -C "user=$user,$login" || sshd -T; } 2>/dev/null | sed -n -E 's/^(allowtcpforwarding|allowstreamlocalforwarding|disableforwarding|permitopen) /sshd &/p'
 
 reach() {
   said=$(timeout ${connectTimeoutSeconds} bash -c 'exec 3<>"/dev/tcp/$1/$2"' reach "$2" "$3" 2>&1)
@@ -98,7 +129,7 @@ reach() {
     *) echo "reach $1 \${said##*: }" ;;
   esac
 }
-${spec.dials.map(({ name, address, sshPort }) => `reach ${quote(name)} ${quote(address)} ${sshPort} &`).join("\n")}
+${spec.dials.flatMap(({ name, address, ports }) => ports.map(({ port }) => `reach ${quote(`${name}:${port}`)} ${quote(address)} ${port} &`)).join("\n")}
 wait
 echo complete
 `;

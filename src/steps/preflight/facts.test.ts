@@ -8,6 +8,11 @@ const printed = `user deploy
 root yes
 groups deploy docker
 os debian 12
+kernel Linux
+missing iptables
+engine-state running
+socket-group docker
+proxy http://proxy:3128 localhost, .corp
 arch x86_64
 cpus 2
 features fp asimd crc32
@@ -47,6 +52,11 @@ describe("the script's output", () => {
       root: true,
       groups: ["deploy", "docker"],
       os: "debian 12",
+      kernel: "Linux",
+      missing: ["iptables"],
+      engineState: "running",
+      socketGroup: "docker",
+      proxy: { url: "http://proxy:3128", noProxy: "localhost, .corp" },
       arch: "x86_64",
       cpus: 2,
       memoryMiB: 24068,

@@ -1,11 +1,18 @@
 import type { Network } from "../../topology/ipv4.js";
+import { type EngineState, engineStates } from "../server/engine.js";
 
 /** The facts about a server, from the facts script and from the connection itself. */
 export interface Facts {
   readonly user: string;
   /** Whether the script ran as root, directly or by `sudo -n`. */
   readonly root: boolean;
+  /** The last line that sudo printed if it refused. */
+  readonly sudoError?: string;
   readonly groups: readonly string[];
+  /** Output of `uname -s`. */
+  readonly kernel: string;
+  /** The commands that the server lacks, and `systemd` if that is not running. */
+  readonly missing: readonly string[];
   /** `ID` and `VERSION_ID` of os-release, e.g. `debian 12`. */
   readonly os: string;
   /** Output of `uname -m`. */
@@ -24,10 +31,20 @@ export interface Facts {
   }[];
   /** Docker's data-root and its path with symbolic links resolved; read if a vendor's package is planned. */
   readonly dataRoot?: { readonly named: string; readonly real: string };
-  /** Version of the installed Docker engine. */
+  readonly engineState: EngineState;
+  /** Version of the installed Docker engine, if it is stopped. */
   readonly engine?: string;
-  /** Version that apt would install if there is no engine; `unlisted` when apt has no package lists yet. */
-  readonly candidate?: string;
+  /** If there is no engine: the package manager, whether it has package lists, and the package that it would install. */
+  readonly enginePackage?: {
+    readonly manager: string;
+    readonly listed: boolean;
+    readonly name?: string | undefined;
+    readonly version?: string | undefined;
+  };
+  /** The group of the running engine's socket. */
+  readonly socketGroup?: string;
+  /** The running engine's proxy for HTTPS, with any password masked by Docker, and its `NO_PROXY`. */
+  readonly proxy?: { readonly url: string; readonly noProxy: string };
   /** Version of the running engine. */
   readonly running?: string;
   /** Listening TCP sockets, or `undefined` when the server has no `ss`. */
@@ -47,7 +64,7 @@ export interface Facts {
   readonly owner?: string;
   /** The options of the server's sshd, in lower case. */
   readonly sshd: Readonly<Record<string, string>>;
-  /** The result of connecting to each other server, by name: `open`, `refused`, `timeout` or an error message. */
+  /** The result of connecting to each port of another server, by `NAME:PORT`: `open`, `refused`, `timeout` or an error message. */
   readonly reachability: Readonly<Record<string, string>>;
 }
 
@@ -97,6 +114,10 @@ export interface ConnectionFacts {
   readonly tcpForwarding?: string;
   /** The reason why the SSH user cannot reach Docker's API; undefined when it is reachable. */
   readonly dockerApi?: string;
+  /** What the login shell prints to standard output before a command. */
+  readonly preamble?: string | undefined;
+  /** The reason why the local `docker.archive` cannot be read. */
+  readonly archiveError?: string | undefined;
 }
 
 /** Parses the facts script's output. @throws Error when the output is truncated. */
@@ -115,11 +136,16 @@ export function parseFacts(printed: string): Facts {
     const [total, free, mountPoint = "", ...path] = line.split(" ");
     return { path: path.join(" "), mountPoint, totalMiB: Number(total) / 1024, freeMiB: Number(free) / 1024 };
   });
+  const [manager, listed, name, version] = one("engine-package").split(" ");
+  const [url, ...noProxy] = one("proxy").split(" ");
   return {
     user: one("user"),
     root: one("root") === "yes",
     groups: one("groups").split(" "),
+    ...optional("sudoError", "sudo-error"),
     os: one("os"),
+    kernel: one("kernel"),
+    missing: all("missing"),
     arch: one("arch"),
     cpus: Number(one("cpus")),
     memoryMiB: Math.floor(Number(one("memory-kib")) / 1024),
@@ -136,7 +162,10 @@ export function parseFacts(printed: string): Facts {
     ...(directories.length === 0 ? {} : { directories }),
     ...(one("data-root") === "" ? {} : { dataRoot: { named: one("data-root"), real: one("data-real") } }),
     ...optional("engine", "engine"),
-    ...optional("candidate", "candidate"),
+    engineState: engineStates.find((state) => state === one("engine-state")) ?? "none",
+    ...(manager ? { enginePackage: { manager, listed: listed === "listed", name, version } } : {}),
+    ...optional("socketGroup", "socket-group"),
+    ...(url ? { proxy: { url, noProxy: noProxy.join(" ") } } : {}),
     ...optional("running", "running"),
     ...(one("listeners") === "known" ? { listeners: all("listen").map(readListener) } : {}),
     containers: all("container").map((line) => {

@@ -1,5 +1,7 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { startAgent, startServer, type TestAgent, type TestServer } from "../../runtime/ssh/test-server.js";
+import { haveSshd, startSshd } from "../../runtime/ssh/test-sshd.js";
+import { useLimits } from "../../runtime/testing.js";
 import { checks } from "./catalogue.js";
 import { runPreflight } from "./run.js";
 import { spec } from "./testing.js";
@@ -53,4 +55,50 @@ test("a host key mismatch yields a single failed row", async () => {
   expect(rows.map(({ check, verdict, found }) => `${verdict} ${check}: ${found}`)).toEqual([
     "fail ssh: host key mismatch",
   ]);
+});
+
+test("each service port of another server is probed", async () => {
+  const ports = [{ port: server.target.port }, { port: 1 }];
+  const dials = [
+    { name: "k2", address: "127.0.0.1", ports },
+    // The kernel refuses to open a TCP connection to a multicast address, without sending anything.
+    { name: "k3", address: "224.0.0.1", ports: [{ port: 9092 }] },
+  ];
+  const { rows } = await runPreflight({ ...specOf(server.target), dials });
+  expect(rows.filter(({ check }) => check === "reach")).toMatchObject([
+    { subject: "k3", verdict: "fail", found: "9092: Network is unreachable" },
+  ]);
+});
+
+describe("a server that is reachable but does not finish in time", () => {
+  useLimits({ dockerSeconds: 0.2, killSeconds: 0.2, graceSeconds: 0.1 });
+
+  test("is reported as slow, with the setting that allows more time", async () => {
+    const stuck = await startServer({ authorized: agent.publicKey, fault: "stuck" });
+    onTestFinished(() => stuck.close());
+    expect((await runPreflight(specOf(stuck.target))).rows).toMatchObject([
+      { found: "reachable, but too slow", remedy: expect.stringContaining("CONSORTIUM_TIMEOUT_FACTOR=3") },
+    ]);
+  });
+});
+
+test.skipIf(!haveSshd).each([
+  {
+    setting: `ForceCommand echo 'Please login as the user "ubuntu" rather than the user "root".'; exit 142`,
+    failed: "ssh",
+    remedy: "set servers.k1.ssh.user to ubuntu.",
+  },
+  {
+    setting: 'ForceCommand echo Welcome; eval "$SSH_ORIGINAL_COMMAND"',
+    failed: "login shell",
+    remedy: "print it only in interactive shells",
+  },
+])("an sshd with $setting fails the check $failed", async ({ setting, failed, remedy }) => {
+  const sshd = await startSshd({ authorized: agent.publicKey, settings: [setting] });
+  onTestFinished(() => sshd.close());
+  const { rows } = await runPreflight(specOf(sshd.target));
+  expect(rows.filter(({ check }) => check === failed)).toMatchObject([
+    { verdict: "fail", remedy: expect.stringContaining(remedy) },
+  ]);
+  expect(rows.filter(({ check, verdict }) => check === "clock" && verdict !== "pass")).toEqual([]);
 });

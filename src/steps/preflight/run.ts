@@ -1,17 +1,17 @@
+import { access, constants } from "node:fs/promises";
 import { dockerSocket } from "../../runtime/docker/container.js";
 import { httpGet, shortReason } from "../../runtime/exchange.js";
-import { messageOf } from "../../runtime/ssh/errors.js";
+import { limits } from "../../runtime/limits.js";
+import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
 import { type Connection, describeTarget, dial, SshError } from "../../runtime/ssh/index.js";
+import { inProject } from "../../runtime/ssh/local.js";
 import type { PreflightSpec } from "../specs.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
 import { checkMachine } from "./check-machine.js";
 import { type ConnectionFacts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
-import { fail, type PreflightReport, pass } from "./report.js";
-
-/** Timeout of the facts script. Its connection tests run concurrently and take at most 4 s. */
-const scriptSeconds = 60;
+import { fail, type PreflightReport, type PreflightRow, pass } from "./report.js";
 
 /** Number of clock samples. The fastest response is used, because the first is often slow. */
 const clockSamples = 3;
@@ -33,9 +33,13 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
     const { port } = spec.server.ssh;
     const script = await connection.exec(factsShell, {
       stdin: factsScript(spec),
-      timeoutSeconds: scriptSeconds,
+      timeoutSeconds: limits.dockerSeconds,
     });
-    const facts = await readConnectionFacts(connection, port);
+    const facts = {
+      ...(await readConnectionFacts(connection, port)),
+      preamble: script.preamble,
+      archiveError: spec.archive && (await unreadable(spec.archive)),
+    };
     const known = parseFacts(script.stdout);
     return {
       server,
@@ -47,16 +51,40 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
       ],
     };
   } catch (error) {
-    const text = messageOf(error);
-    return { server, rows: [fail("ssh", "interrupted during the checks", "a stable connection", text)] };
+    return { server, rows: [interrupted(server, error)] };
   } finally {
     await connection.close();
   }
 }
 
+function interrupted(server: string, error: unknown): PreflightRow {
+  const text = messageOf(error);
+  if (isSlow(error)) return fail("ssh", "reachable, but too slow", "the checks finish in time", text);
+  if (!(error instanceof SshError && error.failure === "shell"))
+    return fail("ssh", "interrupted during the checks", "a stable connection", text);
+  // Cloud images answer a login as root with: Please login as the user "ubuntu" rather than the user "root".
+  const user = /login as the user "([\w.-]+)"/i.exec(text)?.[1] ?? "a user who may run commands";
+  return fail(
+    "ssh",
+    "runs no commands",
+    "a login with a shell",
+    `set servers.${server}.ssh.user to ${user}. ${text}`,
+  );
+}
+
+function unreadable(archive: string): Promise<string | undefined> {
+  return access(inProject(archive), constants.R_OK).then(
+    () => undefined,
+    () => `${archive} cannot be read`,
+  );
+}
+
 function describeSshFailure({ failure }: SshError): string {
   const words: Partial<Record<SshError["failure"], string>> = {
     unreachable: "does not respond",
+    slow: "reachable, but too slow",
+    key: "the key file cannot be used",
+    target: "invalid SSH settings",
     "host-key": "host key mismatch",
     authentication: "rejects the SSH keys",
   };
@@ -95,7 +123,7 @@ async function measureClockSkew(connection: Connection): Promise<ConnectionFacts
     const received = Date.now();
     const uncertainSeconds = (received - sent) / 2000;
     if (uncertainSeconds < best.uncertainSeconds)
-      best = { aheadSeconds: Number(stdout) - (sent + received) / 2000, uncertainSeconds };
+      best = { aheadSeconds: Number.parseFloat(stdout) - (sent + received) / 2000, uncertainSeconds };
   }
   return best;
 }

@@ -24,6 +24,10 @@ test("a server's spec lists only its own services and the servers that they conn
     },
   ]);
   expect(spec.dials.map(({ name }) => name).sort()).toEqual(["k2", "k3", "k4", "zk1", "zk2", "zk3"]);
+  expect(spec.dials.filter(({ name }) => name.endsWith("2")).map(({ ports }) => ports)).toEqual([
+    [{ port: 9092 }],
+    [{ port: 2181 }],
+  ]);
 });
 
 test("a service change alters the spec of its own server only", () => {

@@ -18,6 +18,7 @@ export function preflightSpec(
   const bridges = (plan.bridges ?? [])
     .filter((bridge) => bridge.server === server.name)
     .map(({ name, subnet }) => ({ name, subnet }));
+  const registry = plan.services.find(({ role }) => role === "registry")?.ports[0];
   return {
     step: "preflight",
     stack: plan.stack,
@@ -35,11 +36,24 @@ export function preflightSpec(
     planned: sha256(JSON.stringify(services.map(plannedV1))).slice(0, 16),
     dials: plan.servers
       .filter(({ name }) => server.dials.includes(name))
-      .map(({ name, address, ssh }) => ({ name, address, sshPort: ssh.port })),
+      .map(({ name, address }) => ({ name, address, ports: dialledPorts(plan, server.name, name) }))
+      .filter(({ ports }) => ports.length > 0),
+    ...(registry ? { registry: { address: registry.address, port: registry.port } } : {}),
+    ...(server.docker?.archive === undefined ? {} : { archive: server.docker.archive }),
     engine: enginesOf(plan),
     ...(server.armLevel === undefined ? {} : { armLevel: server.armLevel }),
     ...(bridges.length === 0 ? {} : { bridges }),
   };
+}
+
+/** Returns the ports of server `to` that the firewall must open for server `from`. */
+function dialledPorts({ flows, services }: Plan, from: string, to: string) {
+  const ports = flows.filter((flow) => flow.to === to && flow.from.includes(from)).map(({ port }) => port);
+  const isPublished = (port: number) =>
+    services.some((one) => one.server === to && one.bridge && one.ports.some((own) => own.port === port));
+  return [...new Set(ports)]
+    .sort((a, b) => a - b)
+    .map((port) => (isPublished(port) ? { port, published: true as const } : { port }));
 }
 
 function preflightService({ name, container, ports, volumes }: PlannedService) {

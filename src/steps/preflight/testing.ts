@@ -27,7 +27,7 @@ export const spec: PreflightSpec = {
     },
   ],
   planned: "0123456789abcdef",
-  dials: [{ name: "zk1", address: "10.0.1.11", sshPort: 22 }],
+  dials: [{ name: "zk1", address: "10.0.1.11", ports: [{ port: 2181 }] }],
   engine: { minimum: "20.10", reason: "Fabric 2.5, chaincode as a service" },
 };
 
@@ -41,7 +41,9 @@ export const facts: Facts = {
   memoryMiB: 15_900,
   features: [],
   disk: { totalMiB: 300_000, freeMiB: 250_000, path: "/var/lib/docker" },
-  engine: "20.10.24+dfsg1",
+  kernel: "Linux",
+  missing: [],
+  engineState: "running",
   running: "20.10.24+dfsg1",
   listeners: [{ address: "*", port: 22, process: "sshd" }],
   containers: [],
@@ -50,7 +52,7 @@ export const facts: Facts = {
   published: [],
   routes: [],
   sshd: { allowtcpforwarding: "yes", allowstreamlocalforwarding: "yes" },
-  reachability: { zk1: "open" },
+  reachability: { "zk1:2181": "open" },
 };
 
 export const link: ConnectionFacts = { clock: { aheadSeconds: 0.01, uncertainSeconds: 0.02 } };

@@ -1,13 +1,10 @@
-import { commandLine, quote } from "../../runtime/ssh/quote.js";
-import type { SshTarget } from "../../runtime/ssh/target.js";
+import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey, stateDirectory } from "../../runtime/stored-names.js";
 
 export interface RemoveArgs {
   readonly stack: string;
-  /** Docker's data-root, used if the stack installs Docker Engine. An existing engine keeps its own. */
-  readonly dataRoot?: string;
   /** The stack's registry as written in image references, `host:port`. */
-  readonly registry?: string;
+  readonly registry?: string | undefined;
   /** The mirror whose CA the stack installs, `host[:port]`. */
   readonly mirror?: string | undefined;
 }
@@ -18,18 +15,17 @@ export function mirrorCaPath(stack: string, mirror: string, root: string): strin
 }
 
 /**
- * Returns a command that removes what `prepareScript` created for the stack and prints what remains. The command does
- * not read standard input, which still holds the server preparation script when Pulumi deletes the resource.
- * The command removes nothing while the server has containers or volumes of the stack. This makes it safe when the
+ * Returns a script, for `sh -s` as root, that removes what `prepareScript` created for the stack and prints what remains.
+ * The script removes nothing while the server has containers or volumes of the stack. This makes it safe when the
  * resource is replaced, because Pulumi deletes the old resource after the new one has prepared the server. When a stack
  * or a server is removed, the containers are deleted first.
  * @param root prefix of every path: "" on a server, a temporary directory in tests.
  */
-export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): string {
+export function removeScript(args: RemoveArgs, root = ""): string {
   const consortium = `${root}${stateDirectory}`;
   const certificates = `${root}/etc/docker/certs.d`;
   const label = quote(`label=${labelKey.stack}=${args.stack}`);
-  const script = [
+  return [
     "set -eu",
     // Separate assignments, so that an unresponsive engine aborts the script before anything is removed.
     "left=",
@@ -59,6 +55,4 @@ export function removeScript(args: RemoveArgs, target: SshTarget, root = ""): st
         ]),
     `echo "Docker's engine stays on this server, with its packages as they are."`,
   ].join("\n");
-  const shell = target.user === "root" ? ["sh", "-s"] : ["sudo", "-n", "sh", "-s"];
-  return `printf %s ${quote(script)} | ${commandLine(shell)}`;
 }

@@ -1,5 +1,5 @@
 import type { Host } from "../../runtime/host.js";
-import { dockerOf, outputOf, sudoOf } from "../../runtime/shell.js";
+import { dockerOf, outputOf, rootShell, sudoOf } from "../../runtime/shell.js";
 import { dial } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
@@ -50,7 +50,7 @@ async function removeVolumes(spec: TeardownSpec, server: Host): Promise<string[]
     const { code, stdout, stderr } = await connection.exec(command);
     if (code !== 0)
       throw new Error(`${server.name}: removing volumes failed (exit ${code}): ${stderr.trim()}`);
-    const files = await connection.exec(removeScript(spec, server.ssh));
+    const files = await connection.exec(rootShell(server.ssh.user), { stdin: removeScript(spec) });
     process.stderr.write(
       `${server.name}: ${outputOf(server.name, "removing the stack's files", files).trim()}\n`,
     );

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { nftablesOf } from "./nftables.js";
+import { nftablesOf, nftablesUnitOf } from "./nftables.js";
 import { mixedServer } from "./testing.js";
 
 test("policy accept allows only the listed sources and leaves other ports unchanged", () => {
@@ -56,4 +56,19 @@ test("a port that no other server connects to has no allow rule and is closed", 
   expect(text).toContain(
     "# registry registry: no other server\n    # all other sources\n    tcp dport { 5000 } counter drop",
   );
+});
+
+test("the unit loads only the stack's table, and leaves nftables.service and its configuration alone", () => {
+  const script = nftablesUnitOf(mixedServer, "accept");
+  expect(script).toContain(`<<'END_OF_RULES'\n${nftablesOf(mixedServer, "accept")}END_OF_RULES\n`);
+  expect(
+    script.split("\n").filter((line) => /^(Exec|systemctl)|flush ruleset|nftables\.conf/.test(line)),
+  ).toEqual([
+    "ExecStart=/usr/sbin/nft -f /etc/consortium/test.nft",
+    "ExecReload=/usr/sbin/nft -f /etc/consortium/test.nft",
+    "ExecStop=-/usr/sbin/nft delete table inet consortium_test",
+    "systemctl daemon-reload",
+    "systemctl enable consortium-firewall-test.service",
+    "systemctl reload-or-restart consortium-firewall-test.service",
+  ]);
 });

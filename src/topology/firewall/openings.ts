@@ -27,7 +27,7 @@ export interface ServerFirewall {
   readonly server: string;
   /** Address at which its services are reached. */
   readonly address: string;
-  /** The SSH port, used by the operator and probed by the preflight of other servers. */
+  /** The SSH port, used by the operator and probed from other servers by `forget`. */
   readonly ssh: Opening;
   /** The stack's service ports, in ascending order. */
   readonly services: readonly Opening[];
@@ -111,10 +111,7 @@ function ownBridges({ services, bridges = [] }: Plan, dialled: PlannedService, f
     .map(({ name, subnet }) => ({ name, network: subnet }));
 }
 
-/**
- * Returns the SSH rule. The preflight of each server that connects to this one probes sshd, and fails if the packet is
- * dropped.
- */
+/** Returns the SSH rule. `forget` probes sshd from other servers, to confirm that a server is really lost. */
 function sshOf(
   { name, ssh }: PlannedServer,
   servers: readonly PlannedServer[],

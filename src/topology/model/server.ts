@@ -14,6 +14,14 @@ export interface Flow {
   readonly service: string;
 }
 
+/** How Docker Engine is installed on a server that has none. */
+export interface DockerInstallation {
+  /** Archive of static binaries, relative to the project directory. Default: the server's package manager. */
+  readonly archive?: string | undefined;
+  readonly httpProxy?: string | undefined;
+  readonly noProxy?: readonly string[] | undefined;
+}
+
 export interface PlannedServer {
   readonly name: string;
   /** Address at which its services are reached. */
@@ -27,6 +35,7 @@ export interface PlannedServer {
   readonly memoryMiB: number;
   readonly diskMiB: number;
   readonly dataRoot?: string;
+  readonly docker?: DockerInstallation;
   /** Total requirements of its services. */
   readonly needs: { readonly cpus: number; readonly memoryMiB: number; readonly diskMiB: number };
   /** Servers that its services connect to. Preflight checks that they are reachable. */

@@ -24,7 +24,7 @@ import { nameTwice, networkMissing, serviceTwice } from "./names.js";
 import { overrideRules } from "./overrides.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
 import { type Rule, type RuleGroup, runRules } from "./rule.js";
-import { jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
+import { jumpAndProxy, jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
 
 const stackRules: readonly Rule<LoadedSettings>[] = [
   addressTwice,
@@ -32,6 +32,7 @@ const stackRules: readonly Rule<LoadedSettings>[] = [
   addressFamily,
   loginTwice,
   jumpHost,
+  jumpAndProxy,
   networkMissing,
 ];
 

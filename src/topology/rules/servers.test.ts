@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { planNetwork } from "../plan.js";
 import { runRules } from "./rule.js";
-import { jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
+import { jumpAndProxy, jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
 import { bigServer, pathsOf, settingsWith } from "./testing/stack.js";
 
 describe("jump host", () => {
@@ -17,6 +17,13 @@ describe("jump host", () => {
     },
   ])("a server's jump host must be defined: %j", ({ change, paths }) => {
     expect(pathsOf(jumpHost, settingsWith(change))).toEqual(paths);
+  });
+
+  test.each([
+    { ssh: { proxyCommand: "nc %h %p" }, paths: [] },
+    { ssh: { proxyCommand: "nc %h %p", jump: "bastion" }, paths: ["servers.k1.ssh.proxyCommand"] },
+  ])("a jump host excludes a proxy command: $ssh", ({ ssh, paths }) => {
+    expect(pathsOf(jumpAndProxy, settingsWith({ "servers.k1.ssh": ssh }))).toEqual(paths);
   });
 });
 
@@ -92,7 +99,9 @@ describe("server fits", () => {
   ])("in tier $tier, the remedy includes $remedy", ({ tier, remedy }) => {
     const settings = settingsWith({ tier, "servers.p1.memory": "600MiB" });
     const [finding] = runRules([serverFits], planNetwork(settings, { stack: "test" }));
-    expect(finding?.remedy).toContain(`${remedy}, or set a lower \`memory\` for its services in consortium:overrides`);
+    expect(finding?.remedy).toContain(
+      `${remedy}, or set a lower \`memory\` for its services in consortium:overrides`,
+    );
   });
 });
 

@@ -28,6 +28,25 @@ export const jumpHost: Rule<LoadedSettings> = {
   },
 };
 
+export const jumpAndProxy: Rule<LoadedSettings> = {
+  id: "jump-and-proxy",
+  severity: "error",
+  holds: "a server must not have both `ssh.jump` and `ssh.proxyCommand`",
+  source: "ssh_config(5): ProxyJump and ProxyCommand compete",
+  check({ servers }, at) {
+    return Object.entries(servers).flatMap(([name, { ssh }]) =>
+      ssh.jump === undefined || ssh.proxyCommand === undefined
+        ? []
+        : at(["servers", name, "ssh", "proxyCommand"], {
+            message: "both a jump host and a proxy command are set",
+            found: `jump: ${ssh.jump}`,
+            allowed: "one of them",
+            remedy: `remove one of the two, or move proxyCommand to jumpHosts.${ssh.jump} to reach the jump host with it`,
+          }),
+    );
+  },
+};
+
 export const loginTwice: Rule<LoadedSettings> = {
   id: "login-twice",
   severity: "error",
@@ -37,10 +56,11 @@ export const loginTwice: Rule<LoadedSettings> = {
     const logins = Object.entries(servers).map(([name, { address, ssh }]) => ({
       name,
       written: ssh.host !== undefined,
-      // Behind different jump hosts, the same address may belong to two machines.
+      // Behind different jump hosts or proxy commands, the same address may belong to two machines.
       login: `${ssh.host ?? address}:${ssh.port}${ssh.jump === undefined ? "" : ` through ${ssh.jump}`}`,
+      proxy: ssh.proxyCommand ?? "",
     }));
-    return repeated(logins, ({ login }) => login)
+    return repeated(logins, ({ login, proxy }) => `${login} ${proxy}`)
       .filter((group) => group.some(({ written }) => written))
       .flatMap(([first, ...others]) =>
         others.map(({ name, login }) =>

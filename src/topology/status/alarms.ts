@@ -14,6 +14,11 @@ export const commonAlarms = {
       "the server or cluster API is down or unreachable, or authentication failed; the network may still be working",
     action: "run ./consortium check to find the cause",
   },
+  "server-slow": {
+    cause:
+      "the server accepts connections, but is overloaded or hung, and did not finish the inspection in time",
+    action: "check its load and its Docker engine; to wait longer, set CONSORTIUM_TIMEOUT_FACTOR",
+  },
   "node-down": {
     cause: "the machine or its container engine is down",
     action: "restore the machine; its services then start automatically",

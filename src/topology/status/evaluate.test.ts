@@ -50,6 +50,16 @@ describe("servers", () => {
     expect(report.notShown).toEqual(["data from k1 (no response)"]);
   });
 
+  test("a slow server is not reported as unreachable", () => {
+    const { k1, ...servers } = healthyServers();
+    const given = { servers, away: { k1: "did not finish within 60 s" }, slow: ["k1"] };
+    const report = statusOf(plan, plan.services, healthyObservation(given));
+    expect(report.findings.map(({ alarm }) => alarm)).toEqual(["server-slow"]);
+    expect(report.services.find(({ service }) => service === "kafka1")?.says).toBe(
+      "its server is too slow to inspect",
+    );
+  });
+
   test("a full disk is reported even if Docker does not respond on that server", () => {
     const servers = withServer("k1", {
       containers: [],

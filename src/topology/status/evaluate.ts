@@ -44,7 +44,9 @@ export function statusOf(
   // Suppress `ledger-behind` after a fork, because a forked node cannot catch up.
   const forked = examined.some(({ alarm }) => alarm === "ledger-fork");
   const findings = [
-    ...Object.entries(observed.away).map(([server, reason]) => finding("bad", server, reason, "unreachable")),
+    ...Object.entries(observed.away).map(([server, reason]) =>
+      finding("bad", server, reason, observed.slow?.includes(server) ? "server-slow" : "unreachable"),
+    ),
     ...enginesDown(observed),
     ...unhealthyServiceFindings(statuses, observed),
     ...quorumFindings(quorums, statuses),

@@ -79,6 +79,8 @@ export interface Observation {
   readonly servers: Readonly<Record<string, ObservedServer>>;
   /** Unreachable servers, with the reason. */
   readonly away: Readonly<Record<string, string>>;
+  /** The servers in `away` that were reached, but did not finish the login or the inspection in time. */
+  readonly slow?: readonly string[];
   readonly quorums: readonly ObservedQuorum[];
   /** The greatest height of each channel at the start of the observation. Every member must reach it by the end. */
   readonly heights: Readonly<Record<string, number>>;

@@ -16,8 +16,11 @@ export function serviceStatus(service: PlannedService, observed: Observation): S
   const inspected = observed.servers[server];
   const container = inspected?.containers.find((one) => one.name === service.container);
   const unknown = inspected === undefined || inspected.engineProblem !== undefined;
+  const silent = observed.slow?.includes(server)
+    ? "its server is too slow to inspect"
+    : "its server does not respond";
   const verdict = unknown
-    ? { level: "bad" as const, says: inspected ? "Docker does not respond" : "its server does not respond" }
+    ? { level: "bad" as const, says: inspected ? "Docker does not respond" : silent }
     : evaluateService(service, container, observed);
   const reason = verdict.level === "bad" ? observed.exitReasons?.[name] : undefined;
   return {

@@ -125,6 +125,9 @@ export function unpackCommand(placement: UploadRoot, base = ""): string {
     `sed -n 's/^file [0-9a-f]* //p' "$new" | sort -u >"$incoming/.now"`,
     `sed -n 's/^file [0-9a-f]* //p' ${stamp} | sort -u >"$incoming/.before"`,
     'comm -13 "$incoming/.now" "$incoming/.before" | while read -r gone; do remove "$gone"; done',
+    // Where SELinux confines containers, they may use only files with this type. It has the effect of Docker's `:z`,
+    // which would replace the containers of existing networks. chcon follows no symbolic links with -h.
+    'if selinuxenabled 2>/dev/null; then chcon -R -h -t container_file_t "$real"; fi',
     'keep "$new"',
   ].join("\n");
 }

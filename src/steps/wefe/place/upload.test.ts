@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type ReadPackage, readPackage } from "../../../artifacts/wefe/read-package.js";
 import type { Connection } from "../../../runtime/ssh/index.js";
 import type { UploadFilesSpec } from "./specs.js";
@@ -92,3 +92,19 @@ test("all conflicting files of another installation are listed, and nothing is m
   expect(error).toMatch(/sudo mv \S+ \S+\.before\nThen run pulumi up again\.$/);
   expect(await readFile(join(config, "application.properties"), "utf8")).toBe("a=by hand\n");
 });
+
+test.each([
+  { selinux: "enabled", status: 0, calls: "-R -h -t container_file_t ROOT\n" },
+  { selinux: "disabled", status: 1, calls: "" },
+])(
+  "the files get the label for containers only if SELinux is enabled ($selinux)",
+  async ({ status, calls }) => {
+    await writeFile(join(base, "calls"), "");
+    await writeFile(join(base, "selinuxenabled"), `#!/bin/sh\nexit ${status}\n`, { mode: 0o755 });
+    await writeFile(join(base, "chcon"), `#!/bin/sh\necho "$*" >>${base}/calls\n`, { mode: 0o755 });
+    vi.stubEnv("PATH", `${base}:${process.env.PATH}`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await run();
+    expect(await readFile(join(base, "calls"), "utf8")).toBe(calls.replace("ROOT", spec().root));
+  },
+);

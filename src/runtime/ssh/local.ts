@@ -1,0 +1,98 @@
+/** The parts of an SSH target that refer to the operator's machine: the key file and the proxy command. */
+import { spawn } from "node:child_process";
+import { readFile, stat } from "node:fs/promises";
+import { userInfo } from "node:os";
+import { resolve } from "node:path";
+import { Duplex } from "node:stream";
+import { lastLines } from "../process.js";
+import { messageOf, SshError } from "./errors.js";
+import { quote } from "./quote.js";
+import { describeTarget, type SshTarget } from "./target.js";
+
+/** Pulumi starts the program, the providers and the steps in the project directory. The CLI may run anywhere. */
+let projectDirectory = ".";
+
+/** Sets the directory that key files and proxy commands are relative to. Default: the working directory. */
+export function resolveSshPathsFrom(directory: string): void {
+  projectDirectory = directory;
+}
+
+/** Resolves a path from the stack file. */
+export function inProject(path: string): string {
+  return resolve(projectDirectory, path);
+}
+
+/**
+ * Reads a private key. Expands `~/` and `${VARIABLE}` and checks the permissions as OpenSSH does, so that the Docker
+ * provider's `ssh` accepts the same files.
+ * @throws SshError that names the file and the remedy
+ */
+export async function readKeyFile(target: SshTarget, keyFile: string): Promise<string> {
+  const refuse = (problem: string) =>
+    new SshError("key", `${describeTarget(target)}: keyFile ${keyFile} ${problem}`);
+  const expanded = keyFile
+    .replace(/^~(?=\/)/, () => userInfo().homedir)
+    .replaceAll(/\$\{(\w+)\}/g, (_, name: string) => {
+      const value = process.env[name];
+      if (!value) throw refuse(`refers to the environment variable ${name}, which is not set`);
+      // A variable that holds the key itself must not end up in an error message.
+      if (value.includes("\n") || value.includes("PRIVATE KEY"))
+        throw refuse(`needs a path in ${name}, not the key. Write the key to a file with mode 0600`);
+      return value;
+    });
+  const path = inProject(expanded);
+  const [{ mode, uid }, key] = await Promise.all([stat(path), readFile(path, "utf8")]).catch((error) => {
+    throw refuse(`cannot be read (${messageOf(error)}). Create the file, or correct keyFile`);
+  });
+  if (uid === process.getuid?.() && (mode & 0o077) !== 0)
+    throw refuse(`is accessible by other users, so OpenSSH ignores it. Run: chmod 600 ${quote(path)}`);
+  return key;
+}
+
+/** A running proxy command. */
+export interface ProxyProcess {
+  /** The connection to the server's SSH port. Destroying it ends the command. */
+  readonly stream: Duplex;
+  /** Returns the error if the command has failed by itself. */
+  failure(): SshError | undefined;
+}
+
+/** Starts a proxy command with `sh`. Replaces `%h`, `%p` and `%%` as OpenSSH's `ProxyCommand` does. */
+export function startProxy(target: SshTarget, command: string): ProxyProcess {
+  const tokens: Record<string, string> = { "%h": target.host, "%p": String(target.port), "%%": "%" };
+  const line = command.replaceAll(/%[hp%]/g, (token) => tokens[token] ?? token);
+  const child = spawn("sh", ["-c", `exec ${line}`], { cwd: projectDirectory });
+  let stderr = "";
+  child.stderr.on("data", (chunk: Buffer) => {
+    stderr = (stderr + chunk.toString()).slice(-2000);
+  });
+  const stream = new Duplex({
+    read: () => void child.stdout.resume(),
+    write: (chunk, _encoding, done) => void child.stdin.write(chunk, () => done()),
+    final: (done) => void child.stdin.end(() => done()),
+    destroy(error, done) {
+      child.kill();
+      for (const pipe of [child.stdin, child.stdout, child.stderr]) pipe.destroy();
+      done(error);
+    },
+  });
+  child.stdout.on("data", (chunk: Buffer) => stream.push(chunk) || child.stdout.pause());
+  child.stdin.on("error", () => {});
+  child.on("error", (error) => stream.destroy(error));
+  // End the stream only now, so that the exit status is known when the handshake fails.
+  child.on("close", () => stream.push(null));
+  stream.once("end", () => stream.destroy());
+  return {
+    stream,
+    failure() {
+      const code = child.exitCode;
+      if (!code) return undefined;
+      const said = lastLines(stderr, 3).trim();
+      return new SshError(
+        // 126 and 127: the shell could not run the program, and a retry does not change that.
+        code === 126 || code === 127 ? "target" : "unreachable",
+        `${describeTarget(target)}: proxyCommand exited with status ${code}${said && ` (${said})`}. Run it by hand, it must print the server's SSH banner: ${line}`,
+      );
+    },
+  };
+}

@@ -1,0 +1,58 @@
+import { once } from "node:events";
+import { createReadStream } from "node:fs";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import type { Host } from "../../runtime/host.js";
+import { limits, scaled } from "../../runtime/limits.js";
+import { asRoot, outputOf } from "../../runtime/shell.js";
+import { endSharedLogin } from "../../runtime/ssh/dial.js";
+import { quote } from "../../runtime/ssh/quote.js";
+import type { Step } from "../step.js";
+import { type RemoveArgs, removeScript } from "../teardown/remove-script.js";
+import { detectEngine, installationPaths } from "./engine.js";
+
+/** The input of a server's preparation, and of its removal. */
+export interface PrepareServerSpec extends RemoveArgs {
+  readonly server: Host;
+  /** The idempotent script for `sh -s` as root. `drift` and `repair` read it from the state. */
+  readonly script: string;
+  /** Archive of Docker's static binaries, relative to the project directory. */
+  readonly archive?: string | undefined;
+}
+
+/** The line that the script prints after it has changed the SSH user's groups. */
+export const groupAdded = "added the SSH user to the docker group";
+
+/** Runs the preparation script. First uploads the archive if the server has no Docker Engine. */
+export const prepareServer: Step<PrepareServerSpec> = {
+  run: ({ server, script, archive }) =>
+    ConnectionPool.during(async (connections) => {
+      const query = `${detectEngine()}\necho "$engine"\n`;
+      if (archive && (await connections.runAsRoot(server, "looking for Docker", query)).trim() === "none") {
+        const paths = installationPaths();
+        const receive = `mkdir -p ${quote(paths.directory)} && cat >${quote(paths.archive)}`;
+        const stdin = createReadStream(archive);
+        await once(stdin, "open");
+        const options = { stdin, timeoutSeconds: limits.transferSeconds };
+        const sent = await (await connections.to(server)).exec(asRoot(server.ssh.user, receive), options);
+        outputOf(server.name, `uploading ${archive}`, sent);
+      }
+      const timed = `start_seconds=${scaled(60)}\n${script}`;
+      const printed = await connections.runAsRoot(
+        server,
+        "preparing the server",
+        timed,
+        limits.installSeconds,
+      );
+      process.stderr.write(printed);
+      if (printed.includes(groupAdded)) await endSharedLogin(server.ssh);
+    }),
+};
+
+/** Removes what the preparation created, unless the server still has containers or volumes of the stack. */
+export const releaseServer: Step<PrepareServerSpec> = {
+  run: (spec) =>
+    ConnectionPool.during(async (connections) => {
+      const what = "removing the stack's files";
+      process.stderr.write(await connections.runAsRoot(spec.server, what, removeScript(spec)));
+    }),
+};
