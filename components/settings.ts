@@ -54,7 +54,7 @@ export function plainSettings(settings: ConsortiumSettings): PlainSettings {
     if (isUnresolved(value)) {
       if (path.join(".") === "images.credentials.password") {
         password = value as pulumi.Input<string>;
-        return "known later";
+        return secretPlaceholder;
       }
       if (isEnvValue(path)) {
         secretEnv.set(secretEnvName(path), value as pulumi.Input<string>);

@@ -39,21 +39,25 @@ export interface Golden {
 
 /** Runs a stack file's program under mocks. */
 export async function generateGolden(file: string): Promise<Golden> {
-  const { stack, raw } = readStackFile(join(project, file));
   const archives = mkdtempSync(join(tmpdir(), "archives-"));
   try {
-    for (const note of archived)
-      await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
-    const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
-    const files = withFiles(stack, raw, archives, vendorPackage);
-    const registered = await runProgram(stack, withLock(stack, files, join(archives, "images.lock")));
-    return {
-      resources: renderResourcePage(stack, file, registered),
-      pins: pinsOf(registered, [relative(project, archives), archives]),
-    };
+    const { stack, raw, paths } = await prepareExample(file, archives);
+    const registered = await runProgram(stack, raw);
+    return { resources: renderResourcePage(stack, file, registered), pins: pinsOf(registered, paths) };
   } finally {
     rmSync(archives, { recursive: true });
   }
+}
+
+/** Writes the files that a stack file needs to a directory. `paths` are the names of that directory, for `pinsOf`. */
+export async function prepareExample(file: string, archives: string) {
+  const { stack, raw } = readStackFile(join(project, file));
+  for (const note of archived)
+    await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
+  const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
+  const files = withFiles(stack, raw, archives, vendorPackage);
+  const paths = [relative(project, archives), archives];
+  return { stack, raw: withLock(stack, files, join(archives, "images.lock")), paths };
 }
 
 /** Writes the WeFe package fixture with tiny images. Returns its stack file entry. */

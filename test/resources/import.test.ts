@@ -1,18 +1,20 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { Consortium, type ConsortiumSettings, SettingsError } from "consortium";
-import { beforeAll, expect, test } from "vitest";
-import { readStackFile } from "../../src/config/load.js";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { prepareExample } from "./golden.js";
 import { pinsOf } from "./pins.js";
 import { type Registration, underMocks } from "./program.js";
-import { referencedStack } from "./stack.js";
 
 /* Passes the settings of Pulumi.prod.yaml as an object from an external Pulumi program. */
 
 const project = join(import.meta.dirname, "../..");
-const { raw } = readStackFile(join(project, "Pulumi.prod.yaml"));
-const settings = { ...raw, images: referencedStack().images } as unknown as ConsortiumSettings;
+const archives = mkdtempSync(join(tmpdir(), "archives-"));
+afterAll(() => rmSync(archives, { recursive: true }));
+const { raw, paths } = await prepareExample("Pulumi.prod.yaml", archives);
+const settings = raw as unknown as ConsortiumSettings;
 const credentials = { address: "registry.example.com", username: "reader" };
 
 let all: Registration[] = [];
@@ -87,7 +89,7 @@ test("all resources are descendants of the component, which has the given parent
 
 test("every resource has the same inputs as when it is deployed from the stack file", () => {
   const own = all.filter(({ type }) => !type.startsWith("test:"));
-  expect(pinsOf(own, [])).toBe(readFileSync(join(project, "test/snapshots/prod.yaml"), "utf8"));
+  expect(pinsOf(own, paths)).toBe(readFileSync(join(project, "test/snapshots/prod.yaml"), "utf8"));
 });
 
 test("the component exposes the stack's outputs and the network flows for firewall rules", () => {

@@ -160,6 +160,21 @@ test.each([
   expect(existsSync(lockFile())).toBe(false);
 });
 
+test("pin connects to Docker Hub through HTTPS_PROXY, and reports a refusal", async () => {
+  const tunnels: unknown[] = [];
+  const proxy = createServer().listen(0, "127.0.0.1");
+  onTestFinished(() => void proxy.close());
+  proxy.on("connect", ({ url }, socket) => {
+    tunnels.push(url);
+    socket.end("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
+  });
+  await once(proxy, "listening");
+  vi.stubEnv("HTTPS_PROXY", `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+  vi.stubEnv("NO_PROXY", "bank.internal");
+  await expect(run("pin", {})).rejects.toThrow("docker.io or the proxy returned status 403");
+  expect(tunnels).toEqual(["registry-1.docker.io:443"]);
+});
+
 test("pin does not overwrite a lock file with a merge conflict", async () => {
   writeFileSync(lockFile(), "<<<<<<< HEAD\nimages: {}\n");
   await expect(run("pin", fromPlain())).rejects.toThrow("the lock file is invalid");

@@ -26,7 +26,9 @@ export function registryHost(address: string): string {
 export function loginsOf({ credentials }: ImageSettings, place: StackRef) {
   const known = new Map<string, Promise<Login | undefined>>();
   const lookUp = async (host: string) => {
-    if (!credentials || registryHost(credentials.address) !== host) return dockerLogin(host);
+    // A program passes its password as an Output, which the CLI cannot resolve.
+    const unknown = place.component && credentials?.password === secretPlaceholder;
+    if (!credentials || unknown || registryHost(credentials.address) !== host) return dockerLogin(host);
     const get = [
       "config",
       "get",

@@ -37,6 +37,16 @@ type Send<T> = (
   options: Record<string, unknown>,
 ) => Promise<T>;
 
+/** An error of the registry library, or of the connection. */
+type RequestFailure = Partial<{
+  statusCode: number;
+  code: string;
+  name: string;
+  headers: Record<string, unknown>;
+}>;
+
+const loopback = /^(localhost|127(\.\d+){3})(:|$)/;
+
 const accepted = [
   "application/vnd.oci.image.index.v1+json",
   "application/vnd.docker.distribution.manifest.list.v2+json",
@@ -51,6 +61,7 @@ export class RemoteImage {
   readonly #repository: string;
   readonly #version: string;
   readonly #access: RegistryAccess;
+  readonly #proxy: string | undefined;
   #protocol: "https:" | "http:" = "https:";
 
   constructor(reference: string, access: RegistryAccess) {
@@ -63,6 +74,7 @@ export class RemoteImage {
     this.#repository = this.#host === "docker.io" && !path.includes("/") ? `library/${path}` : path;
     this.#version = name.digest ?? name.tag;
     this.#access = access;
+    this.#proxy = loopback.test(this.#host) ? undefined : process.env.HTTPS_PROXY || process.env.https_proxy;
   }
 
   /**
@@ -131,7 +143,6 @@ export class RemoteImage {
     const login = await this.#access.login(host);
     const { mirrorCa } = this.#access;
     const { env } = process;
-    const loopback = /^(localhost|127(\.\d+){3})(:|$)/.test(host);
     const options = {
       protocol: this.#protocol,
       parse_response: false,
@@ -139,7 +150,7 @@ export class RemoteImage {
       // The library's own proxy support cannot tunnel TLS.
       use_proxy_from_env_var: false,
       agent: new Agent({
-        proxy: loopback ? undefined : env.HTTPS_PROXY || env.https_proxy,
+        proxy: this.#proxy,
         noProxy: env.NO_PROXY || env.no_proxy,
         ...(mirrorCa?.address === host ? { ca: [...rootCertificates, mirrorCa.pem] } : {}),
         keepAlive: false,
@@ -154,7 +165,7 @@ export class RemoteImage {
     } catch (error) {
       const plainHttp = /wrong version number|packet length too long/i.test(messageOf(error));
       // Like Docker, fall back to plain HTTP only on loopback.
-      if (plainHttp && loopback && this.#protocol === "https:") {
+      if (plainHttp && loopback.test(host) && this.#protocol === "https:") {
         this.#protocol = "http:";
         return this.#call(send);
       }
@@ -169,11 +180,15 @@ export class RemoteImage {
   /** Omits the body of an error response, in which a registry could repeat the login. */
   #explain(error: unknown, login: Login | undefined): string {
     const host = this.#host;
-    const { statusCode, code = "", name } = error as { statusCode?: number; code?: string; name?: string };
+    const { statusCode, code = "", name, headers } = error as RequestFailure;
     if (statusCode === 404)
       return this.#version.startsWith("sha256:")
         ? `${host} does not have this digest. Copy the image with all its architectures, or accept the registry's image with ./consortium images pin --update`
         : `${host} has no such image. Check the name and version, or copy the image to this registry (docs/guides/images.md)`;
+    // A proxy's refusal of a tunnel arrives as if it were the registry's response.
+    const refusal = statusCode === 403 || statusCode === 407;
+    if (refusal && this.#proxy && headers?.["docker-distribution-api-version"] === undefined)
+      return `${host} or the proxy returned status ${statusCode}. Check HTTPS_PROXY and NO_PROXY, or set images.mirror`;
     if (statusCode === 401 || statusCode === 403)
       return login
         ? `${host} denied access with the login from ${login.source}. Check the login and the image's name`

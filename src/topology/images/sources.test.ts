@@ -165,3 +165,12 @@ test("a locked image must support the architecture of its servers", () => {
     "images.references.fabric-peer image-platform",
   ]);
 });
+
+test.each([
+  { images: { references: { "fabric-pear": own } }, remedies: [expect.stringContaining("fabric-peer")] },
+  { images: { references: { "fabric-peer": own } }, remedies: [] },
+  { images: { archives: "archives", references: { couchdb: own } }, remedies: [] },
+])("a misspelt reference does not silently select the published image: $images", ({ images, remedies }) => {
+  const found = check({ images }).findings.filter(({ rule }) => rule === "reference-unused");
+  expect(found.map(({ remedy }) => remedy)).toEqual(remedies);
+});

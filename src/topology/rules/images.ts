@@ -1,5 +1,5 @@
 import { parseCpuType } from "../../config/cpu-type.js";
-import type { Finding } from "../../config/findings.js";
+import { type Finding, suggestion } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { imageName } from "../images/reference.js";
 import { pulledSources, pullReference, requiredImages } from "../images/sources.js";
@@ -25,6 +25,30 @@ export const imageSource: Rule<LoadedSettings> = {
           found: `neither images.archives nor images.references.${name}`,
           allowed: "a reference, or a directory of archives",
           remedy: `build the image (docs/guides/images.md) and set images.references.${name} to REGISTRY/${name}:TAG. Without a registry, save it as archives/${name}.tar, and set images.archives to archives${mirror}`,
+        }),
+      );
+  },
+};
+
+/** Without this rule, a misspelt name would silently select the published image. */
+export const referenceUnused: Rule<LoadedSettings> = {
+  id: "reference-unused",
+  severity: "warning",
+  holds: "if a stack pulls published images, each name in `images.references` should be one of its images",
+  source: "project rule",
+  check(stack, at) {
+    const defaults = pulledSources(stack).flatMap(({ name, published }) => (published ? [name] : []));
+    // The names of a vendor's images are known only to its package.
+    if (defaults.length === 0 || hasOwnArchives(stack)) return [];
+    const used = [...new Set(requiredImages(stack).map(({ name }) => name))];
+    return Object.keys(stack.images.references)
+      .filter((name) => !used.includes(name))
+      .map((name) =>
+        at(["images", "references", name], {
+          message: `no service uses this image, and the published image is used for ${defaults.join(", ")}`,
+          found: name,
+          allowed: used.filter((one) => !one.includes("/")).join(", "),
+          remedy: suggestion(name, defaults) ?? "rename or remove the entry",
         }),
       );
   },

@@ -44,6 +44,7 @@ test("exactly these warnings can be accepted", () => {
     "override-memory",
     "preferred-size",
     "public-address",
+    "reference-unused",
     "registry-unused",
     "shared-server",
     "single-zone",

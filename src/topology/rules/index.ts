@@ -18,6 +18,7 @@ import {
   imageSource,
   imageUnpinned,
   mirrorCa,
+  referenceUnused,
   registryUnused,
 } from "./images.js";
 import { nameTwice, networkMissing, serviceTwice } from "./names.js";
@@ -44,6 +45,7 @@ const placementRules: readonly Rule<LoadedSettings>[] = [
   imagePlaceholder,
   imageUnpinned,
   mirrorCa,
+  referenceUnused,
   registryUnused,
   archiveArchitecture,
   ...clusterRules,
