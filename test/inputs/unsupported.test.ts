@@ -7,7 +7,7 @@ import { places } from "./places.js";
 
 /** What users write for the features that a value asks for. */
 const values = [
-  ...["solo", "pro", "sm", "huawei", "./collections_config.json", true],
+  ...["2.2", "3.0", "solo", "pro", "sm", "huawei", "./collections_config.json", true],
   ...[{ name: "ann", attrs: { role: "auditor" } }, { size: "desc" }],
 ];
 

@@ -7,6 +7,7 @@ import { stringify } from "yaml";
 import { loadStack, readStackFile } from "../../config/load.js";
 import { checkStack } from "../../topology/check.js";
 import { fixturePackage } from "../../topology/wefe/testing/stack.js";
+import { UsageError } from "../cli-command.js";
 import { collectAnswers } from "../operations/init-answers.js";
 import { writeStarter } from "./init.js";
 
@@ -51,6 +52,73 @@ const names = fc
   .map((list) => list.join(","));
 const fiscoVersion = fc.constantFrom("2.9.1", "3.2.7", "3.7.3");
 const runs = { numRuns: 60 };
+
+const fabricAnswers = ["raft", "kafka"].flatMap((topology) =>
+  ["trial", "economy", "production"].flatMap((tier) =>
+    ["A:4", "123,On=1.2:2,b"].flatMap((organizations) =>
+      [1, 2, 3, 4, 5, 7].map((count) => ({ topology, tier, organizations, count })),
+    ),
+  ),
+);
+
+test(`a Fabric file is valid in every tier and topology, however many nodes share a server (${fabricAnswers.length} cases)`, {
+  timeout: 300_000,
+}, async () => {
+  for (const { count, ...options } of fabricAnswers) {
+    const servers = count % 2 === 0 ? inventory(Array.from({ length: count })) : String(count);
+    expect((await check({ ...options, servers })).plan?.servers).toHaveLength(count);
+  }
+});
+
+const odd = [
+  "a: b",
+  "#",
+  "007",
+  "null",
+  "CORP\\ann",
+  "a@b.c",
+  "{",
+  "*a",
+  "",
+  "x".repeat(63),
+  "a,a",
+  "Orderer",
+  "localhost",
+];
+const oddServers = [
+  "0",
+  "127.0.0.1",
+  "10.0.0.1,10.0.0.1",
+  "::1",
+  "0.0.0.0",
+  "172.29.255.7",
+  "s1.example.com",
+  "999",
+];
+const oddAnswers = [
+  ...oddServers.map((servers) => ({ servers })),
+  ...odd.flatMap((text) => [
+    ...["user", "domain", "organizations", "mirror", "chaincodeImage"].map((option) => ({ [option]: text })),
+    { network: "fisco", agencies: text },
+    { network: "wefe", members: text },
+  ]),
+  { domain: `${"x".repeat(58)}.com` },
+  { organizations: "OrdererOrg" },
+  { organizations: "a=localhost.localdomain" },
+];
+
+test(`an unusual answer gives a valid file or a refusal (${oddAnswers.length} cases)`, {
+  timeout: 300_000,
+}, async () => {
+  let refused = 0;
+  for (const options of oddAnswers)
+    await check({ servers: "4", ...options }).catch((error: unknown) => {
+      if (!(error instanceof UsageError)) throw new Error(JSON.stringify(options), { cause: error });
+      refused++;
+    });
+  expect(refused).toBeGreaterThan(0);
+  expect(refused).toBeLessThan(oddAnswers.length);
+});
 
 test("a chain's file is valid and uses every listed server", { timeout: 120_000 }, () =>
   fc.assert(

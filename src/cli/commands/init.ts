@@ -40,8 +40,7 @@ using ssh-keyscan and prints their fingerprints. To verify a fingerprint, run th
 
 const exits = `
   0  the stack file was written
-  1  the stack file was written but has errors (the inventory's servers are too few or too small, or --scan could not
-     fetch a host key)
+  1  the stack file was written, but --scan could not fetch a host key
   2  nothing was written`;
 
 export const init: CliCommand<InitOptions> = {

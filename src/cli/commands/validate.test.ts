@@ -46,7 +46,6 @@ const independent = [
   "fabric.organizations.Org1.peers.peer0.port port-unwritten",
   "fabric.organizations.Org6.mspId msp-id-twice",
   "fabric.organizations.Org6.peers.peer0.port port-unwritten",
-  "fabric.version not-built",
 ];
 
 test("schema errors are reported together with the findings that do not depend on them", async () => {

@@ -3,15 +3,17 @@ import { dirname, relative, resolve } from "node:path";
 import { renderFindings } from "../../config/findings.js";
 import { mirror } from "../../config/images-schema.js";
 import { readStackFile } from "../../config/load.js";
+import { user as userSchema } from "../../config/server-schema.js";
 import { readServers } from "../../config/servers.js";
 import {
   AnswerError,
   type CommonAnswers,
+  checked,
   oneOf,
   parseServers,
   type StarterServers,
 } from "../../topology/starter/answers.js";
-import type { Starter } from "../../topology/starter/text.js";
+import { type Starter, starterErrors } from "../../topology/starter/text.js";
 import { UsageError } from "../cli-command.js";
 import { type Ask, type Question, rejectForeignOptions } from "../command-extension.js";
 import { initializers } from "../networks.js";
@@ -52,7 +54,7 @@ export interface InitAnswers {
 
 /**
  * Takes the answers from the options and prompts for the rest if there is a terminal.
- * @throws UsageError for an invalid option, or for a missing one without a terminal
+ * @throws UsageError for an invalid option, for a missing one without a terminal, and for answers that give an invalid stack
  */
 export async function collectAnswers(options: InitOptions, query: Prompt | undefined): Promise<InitAnswers> {
   const ask: Ask = (option, given, question) => resolveAnswer(option, given, question, query);
@@ -89,9 +91,17 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
     text: "Servers (a count, comma-separated addresses or an inventory file)",
     read: (response) => readStarterServers(response, out),
   });
-  const { user = "root" } = options;
+  const user = await ask("--user", options.user ?? "root", {
+    text: "Login user",
+    read: (response) => checked(userSchema, response, "a user name of letters, digits and _ . - + @ \\"),
+  });
   const common = { tier, data, servers, ...(user === "root" ? {} : { user }), ...readMirror(options, out) };
   const starter = await place(common).catch((error: unknown) => rethrow(error, ""));
+  const errors = starterErrors(common, starter, readStackFile(out));
+  if (errors.length > 0)
+    throw new UsageError(
+      `these answers would give an invalid stack file, so nothing was written\n\n${renderFindings(errors.slice(0, 3))}`,
+    );
   return { out, answers: { ...common, starter } };
 }
 

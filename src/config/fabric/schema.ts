@@ -207,7 +207,7 @@ export const fabric = z.strictObject({
   version: z
     .string()
     .regex(
-      /^(1\.4|2\.[245]|3\.[01])(\.(0|[1-9]\d*))?$/,
+      /^(?!2\.4\.0$)(2\.[45]|3\.1)(\.(0|[1-9]\d*))?$/,
       '"2.4", "2.5", "3.1", or a patch version such as "2.5.12"',
     )
     .meta({

@@ -6,6 +6,18 @@ const chaincode = "fabric.channels.*.chaincodes.*";
 /** Features of Fabric and of its deployment tools that a stack cannot have. */
 export const fabricUnsupported: readonly UnsupportedFeature[] = [
   {
+    feature: "Fabric before 2.4.1, which added chaincode as a service",
+    paths: ["fabric.version"],
+    value: /^"?v?(1\.\d+|2\.[0-3]|2\.4\.0)(\.\d+)?"?$/,
+    remedy: 'use "2.5"',
+  },
+  {
+    feature: "Fabric 3.0",
+    paths: ["fabric.version"],
+    value: /^(3|"v?3\.0(\.\d+)?")$/,
+    remedy: 'use "3.1", which replaced it',
+  },
+  {
     feature: "Solo ordering",
     paths: ["fabric.ordering.type"],
     value: /^"solo"$/i,

@@ -7,7 +7,7 @@ export function isFabric3(version: string): boolean {
 }
 
 /** The minor versions that the schema accepts. */
-export type MinorVersion = "1.4" | "2.2" | "2.4" | "2.5" | "3.0" | "3.1";
+export type MinorVersion = "2.4" | "2.5" | "3.1";
 
 /** Returns the minor version of `fabric.version`. Capabilities and settings do not depend on the patch version. */
 export function minorVersion(version: string): MinorVersion {

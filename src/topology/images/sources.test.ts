@@ -144,7 +144,7 @@ test.each([
   { change: { [chaincode]: "example.org/mycc:1" }, error: `${chaincode} image-placeholder` },
   { change: { images: { mirror: "mirror.example.net/hub" } }, error: "images.mirror image-placeholder" },
   { change: { images: { mirrorCaFile: "ca.pem" } }, error: "images.mirrorCaFile mirror-ca" },
-  { change: { "fabric.version": "2.4.0" }, error: "fabric.version not-built" },
+  { change: { "fabric.version": "2.4.0" }, error: "fabric.version unsupported" },
   {
     change: { "fabric.version": "2.5.12", ...peerIs("r.internal/fabric-peer:2.5.9") },
     error: "images.references.fabric-peer image-version",

@@ -1,6 +1,10 @@
 import { parse } from "yaml";
+import type { Finding } from "../../config/findings.js";
 import { loadStack } from "../../config/load.js";
+import { exampleOf } from "../../config/remedies.js";
+import { hostKey as hostKeySchema } from "../../config/server-schema.js";
 import { reserveFor } from "../../config/tiers.js";
+import { checkStack } from "../check.js";
 import { planNetwork } from "../plan.js";
 import type { CommonAnswers } from "./answers.js";
 
@@ -88,7 +92,7 @@ function serverLines(answers: CommonAnswers, starter: Starter): string[] {
         zone === undefined
           ? "      # zone: NAME   servers that can fail together share a zone"
           : `      zone: ${zone}`,
-        ...(answers.user === undefined ? [] : [`      ssh: { user: ${answers.user} }`]),
+        ...(answers.user === undefined ? [] : [`      ssh: { user: ${word(answers.user)} }`]),
         `      cpus: ${Math.ceil(needs.cpus)}`,
         `      memory: ${Math.ceil(needs.memoryMiB / 1024)}GiB`,
         `      disk: ${Math.ceil(needs.diskMiB / 1024 / 10) * 10}GiB`,
@@ -97,17 +101,35 @@ function serverLines(answers: CommonAnswers, starter: Starter): string[] {
   ];
 }
 
+/** Parses lines of `config:` into settings by key. */
+function settingsIn(lines: readonly string[]): Record<string, unknown> {
+  const entries = Object.entries(parse(lines.join("\n")));
+  return Object.fromEntries(entries.map(([key, value]) => [key.replace("consortium:", ""), value]));
+}
+
+/**
+ * Returns the errors that a starter stack file would still have with its host keys and image digests.
+ * @param where the stack name, and the project directory against which an inventory is resolved
+ */
+export function starterErrors(
+  answers: CommonAnswers,
+  starter: Starter,
+  where: { readonly stack: string; readonly directory: string },
+): Finding[] {
+  const lines = starterText(answers, starter, { file: "", schema: "" })
+    .replaceAll(/# hostKey: .*/g, `hostKey: ${exampleOf(hostKeySchema)}`)
+    .split("\n");
+  const { findings } = checkStack(loadStack(settingsIn(lines.filter((line) => line !== "config:")), where));
+  return findings.filter(({ severity, rule }) => severity === "error" && rule !== "image-unpinned");
+}
+
 /** Plans the starter with placeholder sizes and host keys, which do not affect a server's requirements. */
 function plannedHardware({ tier, data }: CommonAnswers, starter: Starter): Record<string, Hardware> {
   const servers = starter.servers.map((name, index) => {
     const address = `198.18.${Math.floor(index / 250)}.${(index % 250) + 1}`;
     return [name, { address, cpus: 1, memory: "1GiB", disk: "1GiB" }];
   });
-  const own = Object.entries(parse(starter.lines.join("\n"))).map(([key, value]) => [
-    key.replace("consortium:", ""),
-    value,
-  ]);
-  const raw = { tier, data, servers: Object.fromEntries(servers), ...Object.fromEntries(own) };
+  const raw = { tier, data, servers: Object.fromEntries(servers), ...settingsIn(starter.lines) };
   const { settings } = loadStack(raw, { stack: "starter", directory: "." });
   if (!settings) throw new Error("a starter stack must load");
   const plan = planNetwork(settings, { stack: "starter" });
@@ -139,7 +161,7 @@ export function imageLines({ mirror }: CommonAnswers, settings: readonly string[
   ];
 }
 
-/** Formats a name as YAML, quoted if it would parse as a number or keyword. */
+/** Formats a name as YAML, quoted if it would parse as a number or keyword, or has a special character. */
 export function word(text: string): string {
-  return /^([\d.+-]|(true|false|null|yes|no|on|off)$)/i.test(text) ? JSON.stringify(text) : text;
+  return /^([\d.+-]|(true|false|null|yes|no|on|off)$)|[^\w.-]/i.test(text) ? JSON.stringify(text) : text;
 }

@@ -30,7 +30,7 @@ config:
     references: { fabric-peer: "registry.example.com/fabric-peer" } # no tag or digest
     archives: images
   consortium:fabric:
-    version: "3.0" # unsupported, and has no Kafka ordering
+    version: "3.1" # has no Kafka ordering
     ordering:
       type: kafka
       organization: { domain: example.com }

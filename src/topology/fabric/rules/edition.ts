@@ -1,8 +1,6 @@
 import type { Edition } from "../../../config/enums.js";
-import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Rule } from "../../rules/rule.js";
 import { everyOrderer } from "../organizations.js";
-import { minorVersion } from "../versions.js";
 import type { FabricStack } from "./stack.js";
 
 /** The limits of each edition. Peers are counted per organisation. */
@@ -40,31 +38,5 @@ export const editionLimit: Rule<FabricStack> = {
       ...limit("orderers", ["ordering", "orderers"], everyOrderer(fabric)),
       ...limit("channels", ["channels"], fabric.channels),
     ];
-  },
-};
-
-const supportedVersions = ["2.4", "2.5", "3.1"];
-
-/** Refuses settings that are valid but not supported yet, to avoid a partial deployment. */
-export const unsupportedSettings: Rule<FabricSettings> = {
-  id: "not-built",
-  severity: "error",
-  holds: "the stack must use only supported features",
-  source: "project rule",
-  check({ version }, at) {
-    const findings = [];
-    if (!supportedVersions.includes(minorVersion(version)) || version === "2.4.0")
-      findings.push(
-        at(["version"], {
-          message: `Fabric ${version} is not supported`,
-          found: version,
-          allowed: "2.4 (from 2.4.1, which has chaincode as a service), 2.5 and 3.1",
-          remedy:
-            minorVersion(version) === "3.0"
-              ? 'use "3.1", which replaced 3.0'
-              : 'use "2.5", or wait for a release that supports this version',
-        }),
-      );
-    return findings;
   },
 };

@@ -18,7 +18,7 @@ import { chaincodeIndex } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
-import { editionLimit, unsupportedSettings } from "./edition.js";
+import { editionLimit } from "./edition.js";
 import { imageVersion } from "./image-version.js";
 import {
   certificateName,
@@ -50,7 +50,6 @@ const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPrefe
 
 const networkRules: readonly Rule<FabricSettings>[] = [
   consensusVersion,
-  unsupportedSettings,
   organizationPeers,
   anchorUnknown,
   anchorMissing,

@@ -84,17 +84,11 @@ describe("consenters", () => {
 
 describe("consensus version", () => {
   test.each([
-    { version: "1.4", type: "kafka", ok: true },
-    { version: "2.2", type: "kafka", ok: true },
     { version: "2.4", type: "kafka", ok: true },
     { version: "2.5", type: "kafka", ok: true },
-    { version: "3.0", type: "kafka", ok: false },
     { version: "3.1", type: "kafka", ok: false },
-    { version: "1.4", type: "etcdraft", ok: true },
     { version: "3.1", type: "etcdraft", ok: true },
-    { version: "1.4", type: "BFT", ok: false },
     { version: "2.5", type: "BFT", ok: false },
-    { version: "3.0", type: "BFT", ok: true },
     { version: "3.1", type: "BFT", ok: true },
   ])(
     "the version rule evaluates $type ordering on Fabric $version (supported: $ok)",

@@ -107,11 +107,8 @@ type Consensus = FabricSettings["ordering"]["type"];
 
 /** Supported consensus types by Fabric version (release notes and docs; Kafka is deprecated since 2.0). */
 const runs: Readonly<Record<MinorVersion, readonly Consensus[]>> = {
-  "1.4": ["kafka", "etcdraft"],
-  "2.2": ["kafka", "etcdraft"],
   "2.4": ["kafka", "etcdraft"],
   "2.5": ["kafka", "etcdraft"],
-  "3.0": ["etcdraft", "BFT"],
   "3.1": ["etcdraft", "BFT"],
 };
 
@@ -130,7 +127,7 @@ export const consensusVersion: Rule<FabricSettings> = {
       allowed: `${ordering.type} with ${versions.map(([name]) => name).join(", ")}; ${version} with ${runs[minorVersion(version)].join(", ")}`,
       remedy: usesBrokers(ordering)
         ? 'use version "2.5"; a Kafka network must migrate to Raft before upgrading to 3.x'
-        : `use a Fabric version that supports ${ordering.type} ordering`,
+        : 'use version "3.1", or the type etcdraft',
     });
   },
 };

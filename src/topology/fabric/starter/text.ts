@@ -1,7 +1,7 @@
 import { imageLines, type Starter, word } from "../../starter/text.js";
 import type { Answers } from "./answers.js";
 import { placeStarter, type StarterPlacement } from "./placement.js";
-import { starterFabric } from "./stack.js";
+import { type StarterNode, starterFabric } from "./stack.js";
 
 /** Returns the starter stack of a Fabric network. @throws AnswerError if there are more servers than services */
 export function fabricStarter(answers: Answers): Starter {
@@ -50,14 +50,14 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
     `      organization: { name: ${name}, mspId: ${mspId}, domain: ${word(domain)} }`,
     ...consensusLines(ordering),
     `      # Clients connect to orderer0 as orderer0.${domain} and must resolve that name to its server's address.`,
-    `      orderers: ${flow(ordering.orderers)}`,
+    `      orderers: ${nodes(ordering.orderers)}`,
     "      # A block is cut at either size, or after 2s.",
     `      batch: ${flow(ordering.batch)}`,
     "    organizations:",
     ...Object.entries(organizations).flatMap(([organization, one]) => [
       `      ${word(organization)}:`,
       `        domain: ${word(one.domain)}`,
-      `        peers: ${flow(one.peers)}`,
+      `        peers: ${nodes(one.peers)}`,
       "        # Anchor peers, which other organisations' peers contact first.",
       `        anchors: [${one.anchors.join(", ")}]`,
       "        # stateDatabase: couchdb   # rich queries",
@@ -78,10 +78,8 @@ function consensusLines(ordering: ReturnType<typeof starterFabric>["ordering"]):
       `      # Each orderer is a consenter and votes on every block. Of ${count}, ${count === 5 ? "two" : "one"} may be down.`,
     ];
   }
-  const members = (entries: Readonly<Record<string, { readonly server: string; readonly id: number }>>) =>
-    Object.entries(entries).map(
-      ([key, { server, id }]) => `        ${key}: { server: ${server}, id: ${id} }`,
-    );
+  const members = (entries: Readonly<Record<string, StarterNode>>) =>
+    Object.entries(entries).map(([key, member]) => `        ${key}: ${node(member)}`);
   return [
     "      # Names and ids are stored with the data and cannot be changed later.",
     "      zookeeper:",
@@ -89,6 +87,14 @@ function consensusLines(ordering: ReturnType<typeof starterFabric>["ordering"]):
     "      kafka:",
     ...members(ordering.kafka),
   ];
+}
+
+function node({ server, ...rest }: StarterNode): string {
+  return Object.keys(rest).length === 0 ? word(server) : flow({ server: word(server), ...rest });
+}
+
+function nodes(entries: Readonly<Record<string, StarterNode>>): string {
+  return flow(Object.fromEntries(Object.entries(entries).map(([name, one]) => [name, node(one)])));
 }
 
 function flow(entries: Readonly<Record<string, string | number>>): string {
