@@ -112,8 +112,8 @@ export async function onlyAfterAll(steps: readonly command.local.Command[]): Pro
 }
 
 /** Returns the value of an output, or undefined if it is unknown. */
-async function withoutDependency(output: pulumi.Output<string>): Promise<string | undefined> {
-  let value: string | undefined;
+export async function withoutDependency<T>(output: pulumi.Output<T>): Promise<T | undefined> {
+  let value: T | undefined;
   // Unlike `apply`, `isSecret` also settles for an unknown output.
   await pulumi.isSecret(
     output.apply((known) => {

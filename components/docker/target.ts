@@ -35,6 +35,7 @@ import {
   describeContainer,
 } from "../service/service.js";
 import { step } from "../step.js";
+import { announceChanges } from "./changes.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
@@ -100,7 +101,7 @@ export class DockerTarget implements DeploymentTarget {
     const recorded = revision(network.id, checked.stdout);
     this.end = teardown(
       stateParent.name,
-      { plan, network, registry: ownRegistry?.address, mirror: mirrorCa?.address },
+      { plan, network, registry: ownRegistry?.address, mirror: mirrorCa?.address, previous: stack.previous },
       {
         ...stackResourceOptions(stateParent, `${defaultNamePrefix}-teardown`),
         dependsOn: [recorded],
@@ -177,6 +178,7 @@ export class DockerTarget implements DeploymentTarget {
         material: new Map([...material, ...this.#secretEnv]),
         sidecars: own.map((one) => one.described.spec),
       });
+      void announceChanges(service, described, this.#previous);
       const volumes = dataVolumes(service, network, server, {
         parent,
         protect: this.#keep,
@@ -235,6 +237,7 @@ export class DockerTarget implements DeploymentTarget {
     { parent, after, hooks }: Omit<ServiceOptions, "material">,
   ): docker.Container {
     const server = this.server(service.server);
+    void announceChanges(service, described, this.#previous);
     const volumes = dataVolumes(service, this.network, server, {
       parent,
       protect: this.#keep,

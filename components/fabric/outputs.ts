@@ -18,7 +18,10 @@ import { bundleSpec } from "./pki/public-bundle.js";
 
 declare module "../network-type.js" {
   interface NetworkTypeOutputs {
-    /** Connection profile of each organisation, without keys. */
+    /**
+     * Connection profile of each organisation, without keys. Marked as secret only because Pulumi would otherwise print
+     * its certificates after every update.
+     */
     readonly connectionProfiles: pulumi.Output<Readonly<Record<string, unknown>>>;
     /** The same profiles, with the certificates and keys of each organisation's users. Secret. */
     readonly privateProfiles: pulumi.Output<unknown>;
@@ -61,7 +64,7 @@ export function fabricOutputs(
     version: plan.networks.fabric.version,
     endpoints: endpointsOf(plan),
     own: {
-      connectionProfiles: pulumi.output(
+      connectionProfiles: pulumi.secret(
         Object.fromEntries(profiles.map(({ organization, profile }) => [organization, profile])),
       ),
       privateProfiles: pulumi.secret(

@@ -1,7 +1,10 @@
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import type { Host, SshHost } from "../../src/runtime/host.js";
 import { stepServer } from "../../src/steps/gates/member.js";
+import type { TeardownSpec } from "../../src/steps/teardown/teardown.js";
 import type { Plan } from "../../src/topology/model/plan.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { stepCommand } from "../step.js";
 
@@ -12,19 +15,22 @@ export interface TeardownArgs {
   readonly registry: string | undefined;
   /** The mirror whose CA the stack installs, `host[:port]`. */
   readonly mirror?: string | undefined;
+  /** The resources in the Pulumi state before this run. */
+  readonly previous: readonly StoredResource[];
 }
 
 /**
  * Creates a resource that does nothing until it is deleted. With `data: delete`, deleting it removes the retained
- * volumes and the stack's files from all servers. It must not depend on a server or a key, because running
+ * volumes and the stack's files from all servers that the stack has ever used. It must not depend on a server or a key, because running
  * `destroy --target-dependents` on that server or key would then delete all data. The resource is also created with
  * `data: keep`, so that changing `data` only updates an input.
  */
 export function teardown(
   name: string,
-  { plan, network, registry, mirror }: TeardownArgs,
+  { plan, network, registry, mirror, previous }: TeardownArgs,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
+  const former = formerServers(plan.servers, previous);
   return new command.local.Command(
     `${name}-teardown`,
     {
@@ -38,6 +44,7 @@ export function teardown(
           servers: plan.servers.map(stepServer),
           registry,
           mirror,
+          formerServers: former.length > 0 ? former : undefined,
         }),
       },
       addPreviousOutputInEnv: false,
@@ -45,4 +52,13 @@ export function teardown(
     },
     opts,
   );
+}
+
+/** Returns the servers in the previous teardown that the stack no longer uses. Only the teardown remembers them. */
+export function formerServers(current: readonly SshHost[], previous: readonly StoredResource[]): Host[] {
+  const [text = "{}"] = previous
+    .filter(({ outputs }) => String(outputs.delete).endsWith(" teardown"))
+    .flatMap(({ outputs }) => Object(outputs.environment).CONSORTIUM_STEP ?? []);
+  const { servers = [], formerServers: earlier = [] }: Partial<TeardownSpec> = JSON.parse(text);
+  return [...earlier, ...servers].filter(({ name }) => current.every((one) => one.name !== name));
 }

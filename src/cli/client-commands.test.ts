@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,13 +24,12 @@ const plan = fabricPlanOf(referenceStack(), "dev");
 const profiles = plan.networks.fabric.organizations
   .filter(({ name }) => name === "Org1")
   .map((organization) => ["Org1", connectionProfile(plan, organization, "CA", "CA")]);
+const user = { certificate: "CRT", key: "SECRET" };
 const credentials = { peers: ["10.0.1.21:20200"], ca: "CA", certificate: "CRT", key: "SECRET" };
 pulumi.outputs = {
   operations: {
     stack: "dev",
-    organizations: [
-      { name: "Org1", identities: { Shop: { certificate: "CRT", key: "SECRET" } }, caCertificate: "CA" },
-    ],
+    organizations: [{ name: "Org1", identities: { Admin: user, Shop: user }, caCertificate: "CA" }],
     channels: [{ name: "mychannel", chaincodes: [{ name: "mycc" }] }],
   },
   connectionProfiles: Object.fromEntries(profiles),
@@ -91,7 +91,7 @@ test.each([
   { stack: "both", line: "sdk Org1", keys: ["msp/keystore/key.pem"], audit: { user: "Shop" } },
   { stack: "both", line: "sdk Org1 --network fisco", keys: ["conf/sdk.key"], audit: {} },
 ] as const)(
-  "$line on the stack $stack writes keys only to $keys, with mode 0600, and is audited",
+  "$line on the stack $stack writes keys only to $keys, with mode 0600 and ignored by Git, and is audited",
   async ({ stack, line, keys, audit }) => {
     expect(await run(stack, line)).not.toContain("SECRET");
     const inOut = (path: string) => join(folder, "out", path);
@@ -101,6 +101,9 @@ test.each([
       )
       .map((path) => [path, statSync(inOut(path)).mode & 0o777]);
     expect(written.sort()).toEqual(keys.map((path) => [path, 0o600]));
+    execFileSync("git", ["init", "--quiet", folder]);
+    const ignored = execFileSync("git", ["ls-files", "-io", "--exclude-standard"], { cwd: inOut("") });
+    expect(String(ignored).trim().split("\n")).toEqual(keys);
     const event = JSON.parse(readFileSync(join(folder, ".consortium/events.jsonl"), "utf8"));
     expect(event.arguments).toEqual({ organization: line.split(" ")[1], ...audit });
     await expect(run(stack, line)).rejects.toThrow("is not empty");
@@ -117,6 +120,15 @@ test.each([
   { stack: "air", line: "sdk idle", says: "idle has no sealer or observer" },
 ] as const)("$line on the stack $stack fails with: $says", async ({ stack, line, says }) => {
   await expect(run(stack, line)).rejects.toThrow(says);
+});
+
+test.each([
+  { stack: "fabric", line: "sdk Org1", warns: false },
+  { stack: "fabric", line: "sdk Org1 --user Admin", warns: true },
+  { stack: "air", line: "sdk bank", warns: false },
+  { stack: "air", line: "sdk bank --admin", warns: true },
+] as const)("$line warns about an administrator's key: $warns", async ({ stack, line, warns }) => {
+  expect((await run(stack, line)).includes("warning: this is an administrator's key")).toBe(warns);
 });
 
 test("verify on a chain reads no Pulumi secret", async () => {

@@ -85,6 +85,8 @@ export interface ClientBundle {
   readonly files: Readonly<Record<string, string>>;
   /** The paths of the files that hold a private key. */
   readonly secrets: readonly string[];
+  /** Set if the bundle holds an administrator's key: what that key can do, e.g. `govern the chain`. */
+  readonly adminPowers?: string;
 }
 
 /** A network type's part of `sdk`. */

@@ -23,6 +23,7 @@ import { status } from "./commands/status.js";
 import { stop } from "./commands/stop.js";
 import { validate } from "./commands/validate.js";
 import { verify } from "./commands/verify.js";
+import { volumes } from "./commands/volumes.js";
 import { wake } from "./commands/wake.js";
 import { authoringCommands, networkChangeCommands } from "./networks.js";
 
@@ -33,6 +34,6 @@ export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Connect: [verify, sdk, exec],
   Operate: [restart, stop, start, hibernate, wake],
   "Migrate and recover": [...networkChangeCommands, repair, replace],
-  Remove: [forget, purge],
+  Remove: [volumes, forget, purge],
   Automate: [github],
 };

@@ -74,6 +74,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   stop: () => ["--dry-run", "kafka1"],
   validate: (folder) => [join(folder, hostile)],
   verify: () => [],
+  volumes: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
   wake: () => [],
   "wefe-package": (folder) => [join(folder, hostile)],
 };

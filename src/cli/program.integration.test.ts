@@ -22,7 +22,7 @@ test("the launcher works through a symlink and resolves paths against the workin
     cwd: directory,
     encoding: "utf8",
   });
-  expect(output).toMatch(/Pulumi\.prod\.yaml: valid$/m);
+  expect(output).toMatch(/Pulumi\.prod\.yaml: valid, 0 errors, 1 warning$/m);
   expect(run("validate", "Pulumi.none.yaml")).toMatchObject({
     status: 2,
     stdout: expect.stringContaining("error Pulumi.none.yaml: file not found"),
@@ -67,10 +67,42 @@ test.each([
   { args: ["validat"], says: "Did you mean validate?" },
   { args: ["validate"], says: "missing required argument 'file'" },
   { args: ["validate", "--xml", "a"], says: "unknown option '--xml'" },
+  { args: ["certs", "list", "--xml"], says: "(consortium certs list --help shows the usage)" },
 ])("invalid usage exits with status 2 and an explanation: %j", ({ args, says }) => {
   const { status, stderr } = run(...args);
   expect(status).toBe(2);
   expect(stderr).toContain(says);
+});
+
+const production = join(project, "Pulumi.prod.yaml");
+
+test.each([
+  { line: `./consortium plan ${production} --out consortium`, says: "a part of the path is a file" },
+  {
+    line: `./consortium firewall --file ${production} --format ufw --out consortium`,
+    says: "consortium: a file with this name exists",
+  },
+  { line: "./consortium firewall --file .", says: "is a directory; specify the stack file" },
+  {
+    line: "mkdir gone && cd gone && rmdir ../gone && ../consortium validate Pulumi.prod.yaml",
+    says: "the working directory no longer exists",
+  },
+])("a system error exits with status 2 and no stack trace: $says", ({ line, says }) => {
+  const { status, stderr } = spawnSync("sh", ["-c", line], { cwd: directory, encoding: "utf8" });
+  expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(says) });
+  expect(stderr).not.toMatch(/^\s+at /m);
+});
+
+test("a missing Pulumi CLI is named", () => {
+  const args = [join(project, "src/cli/run.mjs"), "check", "--file", production];
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    env: { PATH: "/nowhere" },
+    encoding: "utf8",
+  });
+  expect({ status, stderr }).toEqual({
+    status: 2,
+    stderr: expect.stringContaining("pulumi is not on the PATH"),
+  });
 });
 
 test("the launcher reports a missing Node.js", () => {

@@ -21,6 +21,7 @@ const { writes, stubs } = vi.hoisted(() => ({
   stubs: {
     /** The JSON that read-only Pulumi commands print, by one of their arguments. */
     pulumi: {} as Record<string, unknown>,
+    volumes: [] as string[],
     open: undefined as OpenVolume | undefined,
   },
 }));
@@ -63,7 +64,7 @@ vi.mock("../runtime/ssh/index.js", async (original) => {
 });
 vi.mock("./operations/labelled.js", () => ({
   listLabelled: async (kind: string) =>
-    kind === "volume" ? [{ server: "k1", name: "dev-kafka1-data", network: "3f9a" }] : [],
+    kind === "volume" ? stubs.volumes.map((name) => ({ server: "k1", name, network: "3f9a" })) : [],
   removeLabelled: async (kind: string) => writes.push(`remove ${kind}`),
 }));
 
@@ -85,6 +86,7 @@ beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "runner-"));
   writeStack(referenceStack());
   stubs.pulumi = { operations, export: {}, preview: {}, whoami: { url: "https://api.example.com" } };
+  stubs.volumes = ["dev-kafka1-data"];
   servers = new FakeServers();
   servers.containers.set("kafka1", { status: "exited" });
   servers.record = JSON.stringify({
@@ -105,7 +107,7 @@ afterEach(async () => {
 
 async function run(line: string) {
   const words = line.replace("$FOLDER", folder).split(" ");
-  const name = words.splice(0, ["certs", "images"].includes(words[0] ?? "") ? 2 : 1);
+  const name = words.splice(0, ["certs", "images", "volumes"].includes(words[0] ?? "") ? 2 : 1);
   const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
   const result = { status: -1, stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((stream) =>
@@ -159,7 +161,7 @@ const commands = new Map(
 
 /** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
-  "wefe-package,certs list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
+  "wefe-package,certs list,volumes list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
     ",",
   );
 
@@ -212,6 +214,18 @@ function loseVolume(lost: string): void {
   );
   servers.read = (script) =>
     script.includes('echo "stamp ') ? `stamp ${JSON.stringify(marker)}\n${states.join("")}` : undefined;
+}
+
+/** Adds the volume of a removed service, and reports all planned containers as running. */
+function leaveVolume(): void {
+  stubs.volumes.push("dev-old");
+  const inspected = servers.context.plan.services.map(({ container }) => ({
+    Name: container,
+    State: { Status: "running" },
+    Config: {},
+  }));
+  const lines = inspected.map((one) => `container ${JSON.stringify(one)}\n`).join("");
+  servers.read = (script) => (script.includes("container inspect") ? lines : undefined);
 }
 
 /** Switches to Raft, with a ledger only on the first orderer. */
@@ -281,6 +295,7 @@ const mutating: Record<string, Example> = {
       loseVolume("zookeeper3");
     },
   },
+  "volumes delete": { args: "dev-old", shows: "k1/dev-old", prompts: true, given: leaveVolume },
   forget: { args: "lost", shows: "remove these resources from the state", prompts: true },
   purge: { args: "", shows: "remove volume dev-kafka1-data on k1", prompts: true },
 };
@@ -317,6 +332,16 @@ test.each([
   const result = await run(`migrate raft --dry-run ${args}`);
   expect(result).toMatchObject({ status: 0, stdout: expect.stringContaining(shows) });
   expect(snapshot()).toEqual(before);
+});
+
+test("volumes delete removes nothing if one of the named volumes is in use", async () => {
+  leaveVolume();
+  expect(JSON.parse((await run("volumes list --json")).stdout).volumes).toMatchObject([
+    { name: "dev-kafka1-data", status: "in use" },
+    { name: "dev-old", status: "unused" },
+  ]);
+  expect([(await run("volumes delete dev-old dev-kafka1-data --yes")).status, writes]).toEqual([1, []]);
+  expect([(await run("volumes delete dev-old --yes")).status, writes]).toEqual([0, ["remove volume"]]);
 });
 
 test("sdk --dry-run rejects a directory that is not empty, as the export would", async () => {

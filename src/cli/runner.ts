@@ -1,7 +1,9 @@
+import { accessSync, constants, statSync } from "node:fs";
 import { type Command, Option } from "commander";
 import { ConnectionPool } from "../runtime/connection-pool.js";
 import { createRuntime } from "../runtime/create-runtime.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import { UsageError } from "./cli-command.js";
 import type { AnyCommand, Change, CliCommand, Outcome, WithLease } from "./command.js";
 import { readQuorumClients } from "./networks.js";
 import { type CommandContext, withQuorumLock } from "./operations/command-context.js";
@@ -9,6 +11,7 @@ import { recordEvent } from "./operations/record-event.js";
 import { loadPlan, resolveStack, type StackRef } from "./operations/stack-ref.js";
 import { createPrompt } from "./output/prompt.js";
 import { paintFor } from "./output/table.js";
+import { explainSystemError } from "./system-error.js";
 import { operationsOf } from "./target.js";
 
 /** The options that the runner adds to commands. */
@@ -29,6 +32,9 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
     .command(name, { isDefault: "isDefault" in declared })
     .summary(summary)
     .description(description)
+    .showHelpAfterError(
+      `(consortium ${parent.parent ? `${parent.name()} ` : ""}${name} --help shows the usage)`,
+    )
     .addHelpText("after", typeof details === "string" ? details : details(registration.audited));
   if ("subcommands" in declared) {
     command.helpCommand(false);
@@ -47,7 +53,13 @@ export function register(parent: Command, declared: AnyCommand, registration: Re
     command.option("--dry-run", declared.dryRun).option("--yes", "never prompt for confirmation");
   if (declared.json) command.option("--json", declared.json);
   const auditName = auditNameOf(declared, parent.parent ? parent.name() : undefined);
-  command.action(async () => registration.finish(await execute(declared, auditName, command)));
+  command.action(async () => {
+    try {
+      registration.finish(await execute(declared, auditName, command));
+    } catch (error) {
+      throw explainSystemError(error);
+    }
+  });
 }
 
 /** Returns the names of the commands that write to the audit log, which is stored next to a stack file. */
@@ -87,11 +99,19 @@ async function execute(declared: CliCommand<never>, auditName: string, command: 
   if (declared.needs === "nothing") return complete(await declared.run(invocation, ...args), {});
   const stack = options.stack ?? (options.file && declared.stackOfFile?.(options.file));
   const place = await resolveStack(stack ? { ...options, stack } : options);
+  if (!place.component) requireReadable(place.file);
   if (declared.needs === "stack")
     return complete(await declared.run({ ...invocation, place }, ...args), { place });
   return withCommandContext(place, async (context) =>
     complete(await declared.run({ ...invocation, place, context }, ...args), { place, context }),
   );
+}
+
+/** Fails early, because an unreadable file would otherwise get the exit status of an invalid one. */
+function requireReadable(file: string): void {
+  if (statSync(file).isDirectory())
+    throw new UsageError(`${file} is a directory; specify the stack file with --file`);
+  accessSync(file, constants.R_OK);
 }
 
 interface Target {

@@ -12,6 +12,7 @@ import type { InspectionSubject } from "./operations/server-inspection.js";
 import type { StackRef } from "./operations/stack-ref.js";
 import type { StateExport } from "./operations/state.js";
 import type { ServerStats, ServiceStats } from "./operations/stats-read.js";
+import type { StackVolume } from "./operations/volume-use.js";
 
 /** The operations of the CLI that differ between servers and a cluster. An instance applies to one plan. */
 export interface TargetOperations {
@@ -43,6 +44,8 @@ export interface TargetOperations {
   detectDrift(source: DecryptedState): Promise<TargetDrift>;
   /** Finds the data that remains after a stack was destroyed. */
   findRetained(place: StackRef, state: StateExport): Promise<RetainedData>;
+  /** Lists the stack's volumes, including those of removed services. */
+  findVolumes(place: StackRef, state: StateExport): Promise<VolumeInventory>;
   /** Returns the sidecars in `chosen` that must be stopped and started separately from this service. */
   separateSidecars(service: PlannedService, chosen: Services): Services;
   /** Deletes a stopped service's state database. @throws Error with the last output lines */
@@ -71,7 +74,7 @@ export interface ImageInventory {
   readonly away: Readonly<Record<string, string>>;
 }
 
-/** A stack's Pulumi state with decrypted secrets, or the reason why the state is unavailable. */
+/** A stack's Pulumi state with decrypted secrets. `missing` is set if it is unreadable or has no network. */
 export interface DecryptedState {
   readonly state: StateExport | undefined;
   readonly missing: string | undefined;
@@ -81,6 +84,14 @@ export interface DecryptedState {
 export interface RetainedData {
   readonly decision: PurgeDecision;
   remove(decided: Extract<PurgeDecision, { kind: "purge" }>): Promise<unknown>;
+}
+
+/** The volumes of a stack, and the function that deletes some of them. */
+export interface VolumeInventory {
+  readonly volumes: readonly StackVolume[];
+  /** Unused servers that could not be queried. */
+  readonly skipped: readonly string[];
+  remove(volumes: readonly StackVolume[]): Promise<unknown>;
 }
 
 /** A member that is rebuilt after a data loss. */

@@ -29,6 +29,14 @@ export interface GenesisRules<Values extends Wanted, Wanted = Values> {
   of(plan: Plan): Wanted | undefined;
   /** Returns a finding for each difference between the desired and recorded settings that cannot be applied. */
   compare(recorded: GenesisHistory<Values>, desired: Wanted): Finding[];
+  /**
+   * Returns the transitions that lead to the desired settings, with a warning about each. Used without the state, where
+   * it is unknown whether they were performed.
+   */
+  assumeTransitions?(
+    recorded: Values,
+    desired: Wanted,
+  ): { readonly transitions: readonly Transition<Values>[]; readonly findings: readonly Finding[] };
 }
 
 /**

@@ -100,6 +100,8 @@ export interface NetworkType {
   readonly genesis?: GenesisRules<unknown>;
   /** Returns the identities that cannot be renamed or moved after deployment. */
   identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
+  /** Returns the ledgers and smart contracts, which cannot be renamed once they exist. `unsafeChanges` enforces this. */
+  ledgerIdentities?(plan: Plan): readonly PlannedIdentity[];
   /** Returns the identities whose keys are stored in a state. */
   storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
   /** Returns the short image IDs of the active builds, by image name. */

@@ -180,6 +180,22 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(await podIds()).toBe(pods);
   });
 
+  test("volumes delete removes a claim that no service uses, and refuses one that is in use", async () => {
+    const claims = () => k("get pvc --output=name");
+    const inUse = await claims();
+    const [{ metadata, spec }] = JSON.parse(await k("get pvc --output=json")).items;
+    const claim = {
+      apiVersion: "v1",
+      kind: "PersistentVolumeClaim",
+      metadata: { name: "removed", namespace: metadata.namespace, labels: metadata.labels },
+      spec: { accessModes: spec.accessModes, resources: spec.resources },
+    };
+    await kubectl(["apply", "--filename=-"], { stdin: JSON.stringify(claim) });
+    const remove = (name: string) => stack.tryConsortium("volumes", "delete", name, "--yes");
+    expect([(await remove(metadata.name)).code, (await remove("removed")).code]).toEqual([1, 0]);
+    expect(await claims()).toBe(inUse);
+  });
+
   test("status and drift report lost records, and the procedure in docs/networks/kubernetes.md restores them", async () => {
     const network = await k("get configmap/consortium-records --output=jsonpath={.data.network}");
     await k("delete configmap/consortium-records");

@@ -157,9 +157,17 @@ describe("a stack output", () => {
     }
   });
 
+  test("with connection profiles has no key, but is hidden so that an update prints no certificate", async () => {
+    const { secret, value } = await settled(outputs.connectionProfiles);
+    expect([secret, found(value)]).toEqual([true, []]);
+    expect(JSON.stringify(value)).toContain("CERTIFICATE of");
+  });
+
   test("that is not secret contains no secret", async () => {
-    const open = Object.keys(outputs).filter((name) => !secretOutputs.includes(name));
-    expect(open.sort()).toEqual(["certificates", "connectionProfiles", "endpoints", "flows", "versions"]);
+    const open = Object.keys(outputs).filter(
+      (name) => ![...secretOutputs, "connectionProfiles"].includes(name),
+    );
+    expect(open.sort()).toEqual(["certificates", "endpoints", "flows", "versions"]);
     for (const name of open) {
       const { secret, value } = await settled(outputs[name]);
       expect([name, secret]).toEqual([name, false]);

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from "vitest";
-import { isSecret, maskSecrets, type Registration, runProgram } from "./program.js";
+import { isSecret, maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
 let registered: Registration[];
@@ -34,6 +34,17 @@ test("no input contains a plaintext secret or a path on the operator's machine",
   expect(JSON.stringify(registered.map(({ inputs }) => maskSecrets(inputs)))).not.toMatch(
     /KEY of|hunter22|home\/ann/,
   );
+});
+
+test("the namespace holds no CA, admin or user key, and each node key is in only one Secret", () => {
+  const keys = ofKind("Secret").flatMap(({ inputs }) => {
+    const files = Object.values(Object(revealed(inputs.data))).map((one) =>
+      Buffer.from(String(one), "base64"),
+    );
+    return [...new Set(files.join("\n").match(/KEY of \S+/g))];
+  });
+  expect(keys).toContain("KEY of orderer0.example.com-tls-key");
+  expect(keys.filter((key, at) => /ca-key|@/.test(key) || keys.indexOf(key) !== at)).toEqual([]);
 });
 
 test("no resource of a member changes before the previous member is in sync", () => {

@@ -11,7 +11,7 @@ import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
 import { callBackend } from "../operations/pulumi.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, outputsOf, resourcesOf, type StateExport } from "../operations/state.js";
+import { networkOf, outputsOf, type StateExport } from "../operations/state.js";
 import { joinLines } from "../output/output.js";
 import { type Paint, plain, table } from "../output/table.js";
 import { operationsOf } from "../target.js";
@@ -71,7 +71,8 @@ async function detectDrift(place: StackRef): Promise<DriftReport> {
   const target = await operationsOf(plan).detectDrift({ state, missing });
   const outputs = state ? outputsOf(state) : {};
   const networks = commandHooks.flatMap(
-    (hooks) => (state && hooks.drift?.(plan, state, outputs, target.running)) ?? [],
+    (hooks) =>
+      (state && missing === undefined ? hooks.drift?.(plan, state, outputs, target.running) : []) ?? [],
   );
   const all = [target, ...(await Promise.all(networks))];
   const notShown = all.flatMap((one) => one.notShown);
@@ -87,12 +88,12 @@ async function detectDrift(place: StackRef): Promise<DriftReport> {
   };
 }
 
-/** Exports the state with secrets in plain text, in memory only. Returns the reason if it cannot be read. */
+/** Exports the state with secrets in plain text, in memory only. `missing` says why it cannot be compared. */
 async function exportDecryptedState(place: StackRef): Promise<{ state?: StateExport; missing?: string }> {
   const { code, stdout, stderr } = await callBackend(["stack", "export", "--show-secrets"], place);
   if (code !== 0) return { missing: `the state cannot be read (${lastLines(stderr, 1).trim()})` };
   const state = JSON.parse(stdout) as StateExport;
-  if (resourcesOf(state).length === 0) return { missing: "the Pulumi state is empty. Run pulumi up first" };
+  if (networkOf(state) === undefined) return { state, missing: "the Pulumi state has no network" };
   return { state };
 }
 

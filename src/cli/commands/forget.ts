@@ -7,7 +7,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
-import { forgetServer, serversIn } from "../operations/forget-state.js";
+import { forgetServer, serversIn, teardownSpecIn } from "../operations/forget-state.js";
 import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
 import { nameIn, type StateExport } from "../operations/state.js";
 import { joinLines, listText, logProgress } from "../output/output.js";
@@ -95,7 +95,8 @@ export async function planForget(
   { place, server, named }: ForgetTarget,
   options: { readonly withVolumes?: true },
 ): Promise<Outcome> {
-  const known = serversIn(state).find(({ name }) => name === server)?.ssh;
+  const { servers = [], formerServers = [] } = teardownSpecIn(state);
+  const known = [...servers, ...formerServers].find(({ name }) => name === server)?.ssh;
   const forgotten = forgetServer(state, server);
   const reasons = forgetRefusals({
     server,
@@ -227,7 +228,7 @@ export function forgetRefusals(question: ForgetRequest): string[] {
   const reasons: string[] = [];
   if (answering.kind === "the server")
     reasons.push(
-      `${server} is reachable: remove its services from the stack file and run pulumi up to delete them`,
+      `${server} is reachable: remove its services from the stack file and run pulumi up to delete them. To delete their data, see ./consortium volumes`,
     );
   if (answering.kind === "unknown")
     reasons.push(`cannot determine whether ${server} is lost: ${answering.reason}`);

@@ -63,7 +63,7 @@ test("the committed plans are up to date, and none belongs to a removed stack", 
 test("--check prints the diff of outdated plans, writes nothing and exits with 1", async () => {
   expect(await run(production, "--out", directory)).toBe(0);
   expect(await run(production, "--out", directory, "--check")).toBe(0);
-  expect(printed).toBe(`${directory}/prod: 14 files, up to date\n`);
+  expect(printed).toBe(`${directory}/prod: 15 files, up to date\n`);
 
   const file = join(directory, "prod", "k2.yaml");
   const edited = readFileSync(file, "utf8").replace('broker.id: "2"', 'broker.id: "7"');
@@ -75,7 +75,7 @@ test("--check prints the diff of outdated plans, writes nothing and exits with 1
     '-      broker.id: "7"',
     '+      broker.id: "2"',
   ]);
-  expect(printed).toContain("1 of 14 files differ; if this is intended, run ./consortium plan and commit");
+  expect(printed).toContain("1 of 15 files differ; if this is intended, run ./consortium plan and commit");
   expect(readFileSync(file, "utf8")).toBe(edited);
 });
 
@@ -84,7 +84,7 @@ test("every file is reported as different if the plan was never written", async 
   const [report] = JSON.parse(printed) as { stack: string; files: { name: string; state: string }[] }[];
   expect(report?.stack).toBe("prod");
   expect(report?.files.map(({ name, state }) => `${name} ${state}`)).toEqual(
-    "k1.yaml k2.yaml k3.yaml k4.yaml network.md o1.yaml o2.yaml o3.yaml p1.yaml p2.yaml p3.yaml zk1.yaml zk2.yaml zk3.yaml"
+    "genesis.lock.yaml k1.yaml k2.yaml k3.yaml k4.yaml network.md o1.yaml o2.yaml o3.yaml p1.yaml p2.yaml p3.yaml zk1.yaml zk2.yaml zk3.yaml"
       .split(" ")
       .map((name) => `${name} new`),
   );
@@ -97,7 +97,7 @@ test("plan deletes the file of a removed server, but no file that it did not gen
   cpSync(join(folder, "k4.yaml"), join(folder, "k5.yaml"));
   writeFileSync(join(folder, "notes.md"), "ours\n");
   await run(production, "--out", directory);
-  expect(printed).toBe(`${folder}: 15 files: k5.yaml (gone)\n`);
+  expect(printed).toBe(`${folder}: 16 files: k5.yaml (gone)\n`);
   expect([existsSync(join(folder, "k5.yaml")), existsSync(join(folder, "notes.md"))]).toEqual([false, true]);
 });
 
@@ -123,7 +123,7 @@ test("if a stack's inventory is missing, plan uses the committed substitute or -
     join(directory, "plans/dev.inventory.yaml"),
     readFileSync(inventory, "utf8").replace("10.231.0.11", "10.231.0.99"),
   );
-  expect(await run(stack)).toBe(0);
+  expect(await run(stack, "--reset-genesis")).toBe(0);
   expect(readFileSync(join(directory, "plans/dev/s1.yaml"), "utf8")).toContain("address: 10.231.0.99\n");
 });
 

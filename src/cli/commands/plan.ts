@@ -3,10 +3,18 @@ import { basename, join, relative, resolve } from "node:path";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readers } from "../../artifacts/networks.js";
 import { loadStack, throwOnErrors } from "../../config/load.js";
+import type { CheckedStack } from "../../topology/check.js";
 import { byName } from "../../topology/names.js";
 import { isPlanFile, type PlanSource, planFiles } from "../../topology/plan-text/plan-text.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
+import {
+  compareWithPlan,
+  lockName,
+  lockText,
+  substituteInventory,
+  substitutePath,
+} from "../operations/committed-plan.js";
 import { unifiedDiff } from "../output/unified-diff.js";
 import { currentProject, readSettings } from "../project.js";
 
@@ -19,6 +27,10 @@ values.
 Without arguments, the command renders every Pulumi.<stack>.yaml in the project. If a stack's vendor package is missing,
 the stack is skipped and listed on stderr. If plans/<stack>.inventory.yaml exists, it is used instead of the stack's
 own inventory (list of servers). Use that file for stacks whose inventory is not committed.
+
+The plan includes genesis.lock.yaml, with the genesis settings and names that a running network does not allow to
+change. This command and validate fail if the stack file conflicts with that file. Pass --reset-genesis if no network
+is running with the previous plan, for example before the first pulumi up or after pulumi destroy.
 
 If a stack file has errors, nothing is written. With --json, the errors use the format of validate --json.
 
@@ -37,6 +49,7 @@ export interface PlanOptions {
   readonly out?: string;
   readonly inventory?: string;
   readonly check?: true;
+  readonly resetGenesis?: true;
 }
 
 /** A stack's plan, compared with its directory. */
@@ -60,6 +73,7 @@ export const plan: CliCommand<PlanOptions> = {
       .argument("[files...]", "stack files (default: every Pulumi.<stack>.yaml of the project)")
       .option("--out <directory>", "output directory (default: plans/ in the project)")
       .option("--inventory <file>", "override consortium:inventory (requires exactly one stack file)")
+      .option("--reset-genesis", "accept changes that a running network would refuse (requires a stack file)")
       .option("--check", "compare with the existing plans and show a diff, without writing files"),
   json: "print the comparison as JSON [{stack, folder, files: [{name, state, diff}]}]",
   async run({ options }, files: readonly string[]) {
@@ -77,8 +91,10 @@ export const plan: CliCommand<PlanOptions> = {
  */
 export async function planReports(
   files: readonly string[],
-  { out, inventory }: Pick<PlanOptions, "out" | "inventory">,
+  { out, inventory, resetGenesis }: Omit<PlanOptions, "check">,
 ): Promise<PlanReport[]> {
+  if (resetGenesis && files.length === 0)
+    throw new UsageError("--reset-genesis requires a stack file, so that the other stacks are still checked");
   const chosen = files.length > 0 ? files : plannable(stackFiles());
   if (inventory !== undefined && chosen.length !== 1)
     throw new UsageError("--inventory requires exactly one stack file");
@@ -87,7 +103,12 @@ export async function planReports(
     const folder = join(out === undefined ? join(source.directory, "plans") : resolve(out), source.stack);
     const within = relative(source.directory, folder);
     const shown = within.startsWith("..") ? folder : within;
-    return { stack: source.stack, folder, shown, files: compareFolder(folder, planFiles(source), shown) };
+    if (!resetGenesis) {
+      const names = { folder: shown, file: relative(".", file) };
+      throwOnErrors(source.stack, compareWithPlan(folder, source.good, names));
+    }
+    const rendered = { ...planFiles(source), [lockName]: lockText(source.good) };
+    return { stack: source.stack, folder, shown, files: compareFolder(folder, rendered, shown) };
   });
   return Promise.all(planned);
 }
@@ -189,6 +210,7 @@ interface ReviewedStack extends PlanSource {
   readonly stack: string;
   /** The project directory. */
   readonly directory: string;
+  readonly good: NonNullable<CheckedStack["good"]>;
 }
 
 /**
@@ -212,14 +234,14 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
   const unreadable = checked.findings.find(({ rule }) => rule === "file");
   if (unreadable)
     throw new UsageError(
-      `${unreadable.path}: ${unreadable.message}${unreadable.path === file ? "" : `; commit an inventory as ${join("plans", committedName(stack))}, or pass --inventory`}`,
+      `${unreadable.path}: ${unreadable.message}${unreadable.path === file ? "" : `; commit an inventory as ${substitutePath(stack)}, or pass --inventory`}`,
     );
   throwOnErrors(stack, checked.findings);
   if (!checked.good) throw new UsageError(`${file}: cannot be planned`);
   const { plan, settings } = checked.good;
   const inventories = settings.inventory === undefined ? [] : [settings.inventory];
   const files = [relative(directory, resolve(file)), ...inventories];
-  return { stack, directory, plan, images: settings.images, files };
+  return { stack, directory, plan, images: settings.images, files, good: checked.good };
 }
 
 /**
@@ -235,25 +257,15 @@ function missingPackage(file: string): string | undefined {
   return paths.find((path) => !existsSync(join(directory, path)));
 }
 
-/** Returns the file name of the substitute inventory for a stack whose own inventory is not committed. */
-function committedName(stack: string): string {
-  return `${stack}.inventory.yaml`;
-}
-
 function inventoryOf(
-  { stack, directory, raw }: ReturnType<typeof readSettings>,
+  stackFile: ReturnType<typeof readSettings>,
   file: string,
   given?: string,
 ): { readonly inventory?: string } {
-  if (given !== undefined) {
-    if (raw.servers !== undefined)
-      throw new UsageError(
-        `${file} defines its servers inline; --inventory requires a stack with consortium:inventory`,
-      );
-    return { inventory: relative(directory, resolve(given)) };
-  }
-  const committed = join("plans", committedName(stack));
-  return raw.inventory !== undefined && existsSync(join(directory, committed))
-    ? { inventory: committed }
-    : {};
+  if (given === undefined) return substituteInventory(stackFile);
+  if (stackFile.raw.servers !== undefined)
+    throw new UsageError(
+      `${file} defines its servers inline; --inventory requires a stack with consortium:inventory`,
+    );
+  return { inventory: relative(stackFile.directory, resolve(given)) };
 }

@@ -18,8 +18,8 @@ such a stack completely, run:
 The command lists the volumes and asks you to confirm by typing the stack name. It then deletes the volumes, and
 unprotects and destroys the remaining resources. Deleted ledgers and keys cannot be recovered.
 
-The command fails if any container of the stack still exists. Volumes are also deleted from servers that are in the
-stack file but no longer run any service. Volumes that belong to another stack of the same name are skipped.
+The command fails if any container of the stack still exists. Volumes are also deleted from servers that the stack
+no longer uses. Volumes that belong to another stack of the same name are skipped.
 
 Examples:
   ./consortium purge --stack prod --dry-run

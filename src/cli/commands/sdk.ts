@@ -1,7 +1,6 @@
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { Option } from "commander";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import {
@@ -14,10 +13,12 @@ import {
 } from "../command-extension.js";
 import { bundleExporters } from "../networks.js";
 import type { StackRef } from "../operations/stack-ref.js";
+import { joinLines } from "../output/output.js";
 
 const introduction = `
 Writes the configuration and credentials of one organisation's application, and a README with a sample program. Key
-files are readable only by you. The command reads the stack outputs and does not contact any server.`;
+files are readable only by you, and a .gitignore keeps them out of Git. The command reads the stack outputs and does not
+contact any server.`;
 
 const exits = `
   0  the files were written
@@ -51,12 +52,15 @@ export const sdk: CliCommand<SdkOptions> = {
     await requireEmpty(options.out);
     const report = { folder: options.out, ...bundle.identity, files: Object.keys(bundle.files) };
     const subject = `${bundle.subject} to ${options.out}`;
+    const notice = bundle.adminPowers
+      ? `warning: this is an administrator's key, which can ${bundle.adminPowers}. Do not give it to an application\n`
+      : "";
     const apply = async () => {
       await writeBundle(options.out, bundle);
-      return { report, text: `Exported ${subject}; see README.md in that directory\n` };
+      return { report, text: `Exported ${subject}; see README.md in that directory\n`, notice };
     };
     const text = `stack ${place.stack}: export ${subject}: ${report.files.join(", ")}\n`;
-    return { report, text, change: { confirm: false, audit: bundle.identity, apply } };
+    return { report, text, notice, change: { confirm: false, audit: bundle.identity, apply } };
   },
 };
 
@@ -72,22 +76,23 @@ async function exporterOf(place: StackRef, name: string, type: string | undefine
 
 /** @throws UsageError when the directory exists and is not empty */
 async function requireEmpty(folder: string): Promise<void> {
-  if ((await readdir(folder).catch(() => [])).length > 0)
-    throw new UsageError(`${folder} is not empty; choose another directory with --out`);
+  const entries = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === "ENOENT") return [];
+    throw error;
+  });
+  if (entries.length > 0) throw new UsageError(`${folder} is not empty; choose another directory with --out`);
 }
 
-/** Writes a bundle into a directory. @throws UsageError when it is not empty or not writable */
+/** Writes a bundle into a directory. @throws UsageError when it is not empty */
 async function writeBundle(folder: string, { files, secrets }: ClientBundle): Promise<void> {
   await requireEmpty(folder);
-  try {
-    for (const [path, content] of Object.entries(files)) {
-      await mkdir(dirname(join(folder, path)), { recursive: true });
-      await writeFile(join(folder, path), content, {
-        flag: "wx",
-        mode: secrets.includes(path) ? 0o600 : 0o644,
-      });
-    }
-  } catch (error) {
-    throw new UsageError(`${folder} cannot be written: ${messageOf(error)}`);
+  const ignored = joinLines(secrets.filter((path) => path in files).map((path) => `/${path}`));
+  // The .gitignore comes first, so that an interrupted export leaves no key that Git would add.
+  for (const [path, content] of Object.entries({ ".gitignore": ignored, ...files })) {
+    await mkdir(dirname(join(folder, path)), { recursive: true });
+    await writeFile(join(folder, path), content, {
+      flag: "wx",
+      mode: secrets.includes(path) ? 0o600 : 0o644,
+    });
   }
 }

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { checkWithPackages } from "../../artifacts/check.js";
 import {
   countFindings,
@@ -11,6 +12,7 @@ import { sanitize } from "../../runtime/sanitize.js";
 import type { CheckedStack } from "../../topology/check.js";
 import type { ExitStatus } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
+import { compareWithPlan, substituteInventory } from "../operations/committed-plan.js";
 import { joinLines } from "../output/output.js";
 import { readSettings } from "../project.js";
 import { operationsOf } from "../target.js";
@@ -18,6 +20,9 @@ import { operationsOf } from "../target.js";
 const details = `
 The command does not contact any server, read secrets or run Pulumi. If the stack file references a vendor package,
 the package must be on this machine. Its image archives are not read until you run pulumi preview or pulumi up.
+
+If plans/<stack>/ exists (see ./consortium plan), the command also reports the changes to genesis settings, names and
+endpoints that a network deployed from that plan would refuse.
 
 All errors and warnings are reported together, each with its path, actual value, allowed values and remedy. A rule
 that depends on an invalid value is skipped until you correct the value. Warnings do not fail validation.
@@ -51,16 +56,26 @@ export async function validateFile(file: string, format: "text" | "json"): Promi
 }
 
 async function check(file: string): Promise<{ readonly checked: CheckedStack; readonly readable: boolean }> {
-  const { stack, directory, raw, findings } = readSettings(file);
+  const stackFile = readSettings(file);
+  const { stack, directory, raw, findings } = stackFile;
   const unreadable = findings.some(({ rule }) => rule === "file");
   if (Object.keys(raw).length === 0) return { checked: { findings, good: undefined }, readable: !unreadable };
-  const loaded = loadStack(raw, { stack, directory });
-  const checked = await checkWithPackages(
-    { ...loaded, findings: [...findings, ...loaded.findings] },
-    directory,
-    "package",
-  );
-  return { checked, readable: true };
+  const checkWith = (overrides: object) => {
+    const loaded = loadStack({ ...raw, ...overrides }, { stack, directory });
+    return checkWithPackages(
+      { ...loaded, findings: [...findings, ...loaded.findings] },
+      directory,
+      "package",
+    );
+  };
+  const checked = await checkWith({});
+  // The committed plan was rendered with the substitute inventory, if there is one.
+  const substitute = substituteInventory(stackFile);
+  const { good } = substitute.inventory === undefined ? checked : await checkWith(substitute);
+  const folder = join("plans", stack);
+  const conflicts = good ? compareWithPlan(join(directory, folder), good, { folder, file }) : [];
+  const all = [...checked.findings, ...conflicts.filter(({ rule }) => !good?.settings.accept.includes(rule))];
+  return { checked: { findings: all, good: hasErrors(all) ? undefined : checked.good }, readable: true };
 }
 
 function validationText(file: string, { findings, good }: CheckedStack): string {

@@ -87,7 +87,7 @@ async function findHistoryDirectories({ folder, label }: StackRef, project: stri
   const { url } = JSON.parse(await runPulumi(["whoami", "--json"], { folder, timeoutSeconds: 120 })) as {
     readonly url: string;
   };
-  const backend = /^file:\/\/([^?]*)/.exec(url)?.[1]?.replace(/^~/, homedir());
+  const backend = /^file:\/\/([^?]*)/.exec(url)?.[1]?.replace(/^~/, () => homedir());
   if (backend === undefined) return [];
   return [join(project, label), label]
     .map((stack) => resolve(folder, backend, ".pulumi", "history", stack))

@@ -30,6 +30,9 @@ export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = 
       identity: { organization, user },
       files: sdkBundle(application),
       secrets: [keyFile],
+      ...(user === "Admin"
+        ? { adminPowers: `sign channel updates and approve chaincode for ${organization}` }
+        : {}),
     };
   },
 };

@@ -38,10 +38,10 @@ export const fiscoCommandHooks: CommandHooks = {
     );
   },
   driftSubject: ({ networks: { fisco } }) => fisco && "chain membership",
-  async drift(_plan, state) {
+  async drift({ networks }, state) {
     const applied = stepsOf(state).find(({ step }) => step === "fisco-membership");
-    if (!applied)
-      return { drift: [], notAsked: [], notShown: ["chain membership, because it was never applied"] };
+    const notShown = networks.fisco ? ["chain membership, because it was never applied"] : [];
+    if (!applied) return { drift: [], notAsked: [], notShown };
     const { quorum, nodes } = applied.spec as unknown as MembershipSpec;
     const health = await ConnectionPool.during(
       (connections) => observe(quorum, createRuntime(connections)),

@@ -45,6 +45,7 @@ export const fiscoBundleExporter: BundleExporter<{ readonly admin?: true }> = {
       identity: { organization: agency, ...(admin ? { admin: admin.address } : {}) },
       files: sdkBundle(chain, agency, credentials, admin),
       secrets: Object.values(keyFiles),
+      ...(admin ? { adminPowers: "add and remove the chain's nodes" } : {}),
     };
   },
 };

@@ -6,26 +6,36 @@ import { type ObjectHead, pathOfObject } from "../../runtime/kubernetes/paths.js
 import { stateIn } from "../../runtime/kubernetes/pod-state.js";
 import { findPod } from "../../runtime/kubernetes/pods.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
+import { notFromThisState } from "../../topology/drift/host.js";
 import type { Drift } from "../../topology/drift/types.js";
 import { changedPaths } from "../../topology/kubernetes/as-applied.js";
 import { podsOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
+import { UsageError } from "../cli-command.js";
 import type { TargetDrift } from "../command-hooks.js";
-import { revealSecrets, type StateExport } from "../operations/state.js";
+import { networkOf, resourcesOf, revealSecrets, type StateExport } from "../operations/state.js";
 import { listStackObjects } from "./labelled.js";
 
 /** Compares a cluster with the objects in a state whose secrets are in plain text. @throws ClusterError */
-export async function clusterDrift(plan: ClusterPlan, { deployment }: StateExport): Promise<TargetDrift> {
+export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promise<TargetDrift> {
   const { target } = plan.cluster;
   const api = await connectApi(target);
   const drift: Drift[] = [];
   const running: string[] = [];
   const differs = (name: string, expected: string, found: string, remedy: string) =>
     drift.push({ server: target.context, kind: "object", name, expected, found, remedy });
-  const applied = (deployment?.resources ?? [])
+  const applied = resourcesOf(state)
     .filter(({ type }) => type.startsWith("kubernetes:"))
     .map(({ inputs }) => revealSecrets(inputs) as ObjectHead);
   const records = await readRecords(target);
+  const network = networkOf(state);
+  if (records && records.network !== network) {
+    const expected = network === undefined ? "none" : `network ${network}`;
+    differs(`ConfigMap ${recordsName}`, expected, `network ${records.network}`, notFromThisState);
+    // The objects belong to another state, so any other remedy would damage that network.
+    return { drift, running, notAsked: [], notShown: [] };
+  }
+  if (network === undefined) throw new UsageError("the Pulumi state has no network. Run pulumi up first");
   if (!records)
     differs(
       `ConfigMap ${recordsName}`,

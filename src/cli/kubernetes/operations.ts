@@ -35,7 +35,7 @@ import { table } from "../output/table.js";
 import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";
 import { clusterDrift } from "./drift.js";
 import { inspectPods } from "./inspect.js";
-import { listStackObjects } from "./labelled.js";
+import { findClaims, listStackObjects } from "./labelled.js";
 import { measurePods } from "./stats.js";
 
 /** Returns the operations for a stack on a cluster. */
@@ -67,6 +67,7 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
       return clusterDrift(plan, state);
     },
     findRetained: (_place, state) => findRetainedInCluster(plan, state),
+    findVolumes: (_place, state) => findClaims(plan, state),
     // The containers of a pod stop and start together.
     separateSidecars: () => [],
     dropState: (service, { command }) => runOneOffPod(podOf(plan, service.server), command),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { forgetServer, serversIn } from "./forget-state.js";
+import { forgetServer, serversIn, teardownSpecIn } from "./forget-state.js";
 
 const urn = (type: string, name: string) => `urn:pulumi:prod::consortium::${type}::${name}`;
 const target = (host: string) => ({ host, port: 22, user: "root", hostKey: "ssh-ed25519 AAAA" });
@@ -41,6 +41,7 @@ const state = {
             CONSORTIUM_STEP: JSON.stringify({
               step: "teardown",
               servers: [server("k1", "10.0.0.1"), server("k2", "10.0.0.2")],
+              formerServers: [server("k0", "10.0.0.9")],
             }),
           },
         },
@@ -144,7 +145,11 @@ describe("forgetting a server", () => {
     const teardown = left.find((one) => one.urn.endsWith("fabric-teardown"));
     expect(teardown?.outputs).toEqual({
       environment: {
-        CONSORTIUM_STEP: JSON.stringify({ step: "teardown", servers: [server("k1", "10.0.0.1")] }),
+        CONSORTIUM_STEP: JSON.stringify({
+          step: "teardown",
+          servers: [server("k1", "10.0.0.1")],
+          formerServers: [server("k0", "10.0.0.9")],
+        }),
       },
     });
   });
@@ -166,4 +171,9 @@ test("forgetting an unknown server removes nothing", () => {
 
 test("forgetting a prefix of a server name removes nothing", () => {
   expect(forgetServer(state, "k").removed).toEqual([]);
+});
+
+test("a former server stays in the teardown until it is forgotten itself", () => {
+  const former = (name: string) => teardownSpecIn(forgetServer(state, name).state).formerServers;
+  expect([former("k2"), former("k0")]).toEqual([[server("k0", "10.0.0.9")], []]);
 });

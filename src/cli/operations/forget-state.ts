@@ -1,4 +1,5 @@
 import type { Host } from "../../runtime/host.js";
+import type { TeardownSpec } from "../../steps/teardown/teardown.js";
 import { nameIn, resourcesOf, type StateExport, type StateResource, serverOf } from "./state.js";
 
 /** The state without a server, and the removed resources. */
@@ -11,8 +12,13 @@ const step = "command:local:Command";
 
 /** Returns the servers in the state, with their last known addresses. */
 export function serversIn(state: StateExport): readonly Host[] {
+  return teardownSpecIn(state).servers ?? [];
+}
+
+/** Returns the input of the teardown in the state. Empty if there is none. */
+export function teardownSpecIn(state: StateExport): Partial<TeardownSpec> {
   const teardown = resourcesOf(state).find(isTeardown);
-  return teardown ? ((specOf(teardown).servers ?? []) as readonly Host[]) : [];
+  return teardown ? specOf(teardown) : {};
 }
 
 /**
@@ -74,16 +80,20 @@ function isTeardown({ type, inputs }: StateResource): boolean {
   return type === step && typeof inputs?.delete === "string" && inputs.delete.endsWith(" teardown");
 }
 
-function specOf({ inputs }: StateResource): Readonly<Record<string, unknown>> {
+function specOf({ inputs }: StateResource): Partial<TeardownSpec> {
   const environment = inputs?.environment as { readonly CONSORTIUM_STEP?: unknown } | undefined;
   const text = environment?.CONSORTIUM_STEP;
-  return typeof text === "string" ? (JSON.parse(text) as Readonly<Record<string, unknown>>) : {};
+  return typeof text === "string" ? (JSON.parse(text) as TeardownSpec) : {};
 }
 
 function withoutTeardownServer(server: string, resource: StateResource): StateResource {
-  const { servers = [], ...spec } = specOf(resource);
-  const left = (servers as readonly Host[]).filter(({ name }) => name !== server);
-  const text = JSON.stringify({ ...spec, servers: left });
+  const { servers = [], formerServers, ...spec } = specOf(resource);
+  const other = ({ name }: Host) => name !== server;
+  const text = JSON.stringify({
+    ...spec,
+    servers: servers.filter(other),
+    formerServers: formerServers?.filter(other),
+  });
   const edited = (properties: StateResource["inputs"]) =>
     properties && {
       ...properties,

@@ -27,14 +27,20 @@ const commands = {
   volume: { list: "volume ls", name: "Name" },
 } as const satisfies Record<LabelledKind, object>;
 
-/** Lists the objects with the stack's label, including stopped containers. @throws UsageError when a query fails */
+/**
+ * Lists the objects with the stack's label, including stopped containers.
+ * @param filters further values for Docker's `--filter`
+ * @throws UsageError when a query fails
+ */
 export async function listLabelled(
   kind: LabelledKind,
   stack: string,
   servers: readonly SshHost[],
+  ...filters: readonly string[]
 ): Promise<Labelled[]> {
   const format = `{{.${commands[kind].name}}}|{{.Label "${labelKey.network}"}}|{{.Label "${labelKey.role}"}}`;
-  const words = `${commands[kind].list} --filter ${quote(`label=${labelKey.stack}=${stack}`)} --format '${format}'`;
+  const options = [`label=${labelKey.stack}=${stack}`, ...filters].map((one) => `--filter ${quote(one)}`);
+  const words = `${commands[kind].list} ${options.join(" ")} --format '${format}'`;
   const responses = await runOnEveryServer(servers, ({ ssh }) => `${dockerOf(ssh.user)} ${words}`);
   refuseErrors("not every server could be queried, so nothing was changed", responses);
   return responses.lines.map(({ server, line }) => {

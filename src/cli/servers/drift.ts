@@ -10,12 +10,15 @@ import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import type { FailedQuery, TargetDrift } from "../command-hooks.js";
 import { desiredFromState } from "../operations/drift-desired.js";
-import type { StateExport } from "../operations/state.js";
+import { networkOf, type StateExport } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 
-/** Compares the servers with the state, or with the plan if the state cannot be read. */
+/** Compares the servers with the state, or with the plan if the state cannot be read or has no network. */
 export async function detectServerDrift(plan: Plan, state: StateExport | undefined): Promise<TargetDrift> {
-  const desired = state ? desiredFromState(plan.stack, state) : desiredByPlan(plan);
+  const desired: Desired =
+    state && networkOf(state) !== undefined
+      ? desiredFromState(plan.stack, state)
+      : { ...desiredByPlan(plan), ...(state ? { unclaimed: true } : {}) };
   const known = new Map(plan.servers.map((server) => [server.name, server]));
   const expected = serversOf(desired);
   const seen: Record<string, ActualServer> = {};

@@ -1,5 +1,4 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
-import type { SshHost } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
@@ -10,20 +9,15 @@ import { serverOf } from "../../steps/gates/member.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { sshTarget } from "../../topology/plan.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
 import { imagesScript, parseImages } from "../operations/images-read.js";
-import { listLabelled, removeLabelled } from "../operations/labelled.js";
-import { orphans } from "../operations/orphans.js";
-import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
 import { inspectionScript, parseInspection } from "../operations/server-inspection.js";
-import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, type StateExport } from "../operations/state.js";
 import { parseStats, statsScript } from "../operations/stats-read.js";
 import { onOneLine } from "../output/output.js";
 import { serverSummary } from "../output/summary.js";
-import { dropSeconds, type RetainedData, type TargetOperations } from "../target-operations.js";
+import { dropSeconds, type TargetOperations } from "../target-operations.js";
 import { detectServerDrift } from "./drift.js";
+import { findRetainedOnServers, findVolumesOnServers } from "./volumes.js";
 
 /** Returns the operations for a stack on servers. */
 export function serverOperations(plan: Plan): TargetOperations {
@@ -90,6 +84,7 @@ export function serverOperations(plan: Plan): TargetOperations {
     },
     detectDrift: ({ state }) => detectServerDrift(plan, state),
     findRetained: findRetainedOnServers,
+    findVolumes: findVolumesOnServers,
     separateSidecars: sidecarsOf,
     async dropState(service, { script }, connections) {
       const what = `dropping the state database of ${service.name}`;
@@ -129,40 +124,4 @@ async function queryEach<T>(servers: readonly PlannedServer[], query: (server: P
     }
   });
   return { found: new Map((await Promise.all(results)).flat()), away, slow };
-}
-
-/** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */
-async function findRetainedOnServers(place: StackRef, state: StateExport): Promise<RetainedData> {
-  const { plan, settings } = await loadPlanAndSettings(place);
-  const spare = Object.keys(settings.servers ?? {})
-    .filter((name) => !plan.servers.some((one) => one.name === name))
-    .map((name) => ({ name, ssh: sshTarget(settings, name) }));
-  const servers = [...plan.servers, ...(await serversWithVolumes(place.label, spare))];
-  const [containers, volumes, bridges] = await Promise.all([
-    listLabelled("container", place.label, servers),
-    listLabelled("volume", place.label, servers),
-    listLabelled("network", place.label, servers),
-  ]);
-  // Skip the Docker networks that are still in the state, because `pulumi destroy` removes them.
-  const orphaned = orphans(state, "network", bridges).remove;
-  return {
-    decision: decidePurge(networkOf(state), containers, volumes, orphaned, workloadsIn(state)),
-    async remove(decided) {
-      await removeLabelled("volume", decided.volumes, servers);
-      await removeLabelled("network", decided.bridges, servers);
-    },
-  };
-}
-
-/** Returns the unused servers that still have volumes of the stack. Skips unreachable servers with a warning. */
-async function serversWithVolumes(stack: string, spare: readonly SshHost[]): Promise<SshHost[]> {
-  const found = spare.map(async (server) => {
-    const volumes = await listLabelled("volume", stack, [server]).catch(() => undefined);
-    if (!volumes)
-      process.stderr.write(
-        `warning: unused server ${server.name} could not be queried; its volumes are not removed\n`,
-      );
-    return volumes?.length ? [server] : [];
-  });
-  return (await Promise.all(found)).flat();
 }

@@ -2,7 +2,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { removeVolumesCommand, teardown } from "./teardown.js";
 
 let root: string;
@@ -77,4 +78,33 @@ test("no server is contacted when the data is retained", async () => {
   };
   const spec = { stack: "prod", network: "3f9a", data: "keep", servers: [server] } as const;
   expect(await teardown.run(spec, {})).toEqual({ kept: true });
+});
+
+test("teardown removes the volumes on former servers, and only warns about one that is gone", async () => {
+  const agent = await startAgent();
+  const server = await startServer({ authorized: agent.publicKey });
+  // Reporting a container keeps the script that removes the stack's files away from this machine's /var/lib.
+  run('case "$1 $2" in "volume ls") echo old ;; "volume rm") echo "$4" ;; "ps --all") echo c1 ;; esac');
+  vi.stubEnv("PATH", `${root}:${process.env.PATH}`);
+  vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
+  const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  onTestFinished(async () => {
+    vi.restoreAllMocks();
+    vi.unstubAllEnvs();
+    await Promise.all([server.close(), agent.close()]);
+  });
+  const formerServers = [server.target.port, 1].map((port) => ({
+    name: `port${port}`,
+    address: "127.0.0.1",
+    ssh: { ...server.target, port, user: "root" },
+  }));
+  const spec = {
+    stack: "teardown-test",
+    network: "3f9a",
+    data: "delete",
+    servers: [],
+    formerServers,
+  } as const;
+  expect(await teardown.run(spec, {})).toEqual({ removed: ["old"] });
+  expect(stderr.mock.calls.join()).toContain("warning: former server port1 was not cleaned up");
 });

@@ -1,6 +1,8 @@
+import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { dockerOf, outputOf, rootShell, sudoOf } from "../../runtime/shell.js";
-import { dial } from "../../runtime/ssh/index.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { type DialPolicy, dial } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
@@ -13,6 +15,8 @@ export interface TeardownSpec {
   readonly network: string;
   readonly data: "keep" | "delete";
   readonly servers: readonly Host[];
+  /** Servers that the stack used earlier, with their last known addresses. They may still hold volumes. */
+  readonly formerServers?: readonly Host[];
   /** The stack's own registry, `host:port`. */
   readonly registry?: string;
   /** The mirror whose CA the stack installed, `host[:port]`. */
@@ -43,8 +47,8 @@ export function removeVolumesCommand(stack: string, network: string, user: strin
   ].join("; ");
 }
 
-async function removeVolumes(spec: TeardownSpec, server: Host): Promise<string[]> {
-  const connection = await dial(server.ssh);
+async function removeVolumes(spec: TeardownSpec, server: Host, policy?: DialPolicy): Promise<string[]> {
+  const connection = await dial(server.ssh, policy);
   try {
     const command = removeVolumesCommand(spec.stack, spec.network, server.ssh.user);
     const { code, stdout, stderr } = await connection.exec(command);
@@ -67,6 +71,17 @@ export const teardown: Step<TeardownSpec> = {
     const results = await Promise.allSettled(spec.servers.map((server) => removeVolumes(spec, server)));
     const failures = results.flatMap((r) => (r.status === "rejected" ? [String(r.reason)] : []));
     if (failures.length > 0) throw new Error(failures.join("\n"));
-    return { removed: results.flatMap((r) => (r.status === "fulfilled" ? r.value : [])).sort() };
+    // A former server may have been decommissioned, which must not prevent the teardown.
+    const former = (spec.formerServers ?? []).map((server) =>
+      removeVolumes(spec, server, interactiveDialPolicy).catch((error: unknown) => {
+        process.stderr.write(
+          `warning: former server ${server.name} was not cleaned up: ${messageOf(error)}\n` +
+            `If it still exists, list its volumes there: docker volume ls --filter label=${labelKey.network}=${spec.network}\n`,
+        );
+        return [];
+      }),
+    );
+    const removed = results.flatMap((r) => (r.status === "fulfilled" ? r.value : []));
+    return { removed: [...removed, ...(await Promise.all(former)).flat()].sort() };
   },
 };

@@ -173,6 +173,20 @@ describe("a container", () => {
     expect(found({ containers: {}, power: "hibernated" })).toHaveLength(1);
   });
 
+  test("that is stopped has the remedy that status gives", () => {
+    const [drift] = serverDrift(desired, { k1: { ...valid, ...container({ status: "exited" }) } });
+    expect(drift?.remedy).toBe("run ./consortium start kafka1 --stack prod");
+  });
+
+  test("with the stack's label but no role is reported, as by status", () => {
+    const { role: _, ...foreign } = kafka;
+    expect(
+      serverDrift(desired, { k1: { ...valid, containers: { "prod-kafka1": kafka, foreign } } }),
+    ).toMatchObject([
+      { name: "foreign", expected: "none", remedy: expect.stringContaining("docker rm -f foreign") },
+    ]);
+  });
+
   test("that runs a temporary admin operation is not drift", () => {
     const admin = { ...kafka, role: "admin" };
     expect(found({ containers: { "prod-kafka1": kafka, "prod-admin-Org1": admin } })).toEqual([]);
@@ -315,6 +329,12 @@ describe("on the host itself", () => {
       drift: ["host", "claim", "network 3f9a", "network beef"],
     },
   ])("drift is reported when $title", ({ changed, drift }) => expect(found(changed)).toEqual([drift]));
+});
+
+test("a claimed server is drift for a state without a network ID, but not if the state is unreadable", () => {
+  const { network: _, ...byPlan } = desired;
+  expect(found({}, { ...byPlan, unclaimed: true })).toEqual([["host", "claim", "none", "network 3f9a"]]);
+  expect(found({}, byPlan)).toEqual([]);
 });
 
 test("the remedy for a changed limit updates the running container", () => {

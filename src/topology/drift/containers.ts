@@ -21,7 +21,7 @@ export function containerDrift({ stack, containers }: Desired, observed: ActualS
         "run pulumi up --refresh to recreate the container with its existing volume",
       );
     return [
-      ...(server.power === "awake" ? stateOf(desired, found) : []),
+      ...(server.power === "awake" ? stateOf(stack, desired, found) : []),
       ...changes(desired, found),
       ...files(desired, server.files[desired.name] ?? {}),
     ];
@@ -34,15 +34,24 @@ function notRunning({ server, name }: DesiredContainer, found: string, remedy: s
   return { server, kind: "container", name, expected: "running", found, remedy };
 }
 
-function stateOf(desired: DesiredContainer, { status, exitCode }: ActualContainer): Drift[] {
+function stateOf(
+  stack: string,
+  desired: DesiredContainer,
+  { status, exitCode, service }: ActualContainer,
+): Drift[] {
   const { server, name } = desired;
   if (status === "running") return [];
   const remedies: Readonly<Record<string, string>> = {
     paused: `run on ${server}: docker unpause ${name}`,
     restarting: `the container is in a crash loop; run on ${server}: docker logs --tail 50 ${name}`,
   };
+  // `start` waits until the service is ready, and is what `status` recommends. Docker cannot start a dead container.
+  const start =
+    status === "dead"
+      ? "run pulumi up --refresh"
+      : `run ./consortium start ${service ?? name.slice(stack.length + 1)} --stack ${stack}`;
   const found = status === "exited" ? `exited, status ${exitCode}` : status;
-  return [notRunning(desired, found, remedies[status] ?? "run pulumi up --refresh to start the container")];
+  return [notRunning(desired, found, remedies[status] ?? start)];
 }
 
 function changes(
@@ -142,8 +151,16 @@ function unknown(stack: string, containers: readonly DesiredContainer[], observe
   const known = new Set(containers.map(({ server, name }) => `${server} ${name}`));
   return Object.entries(observed).flatMap(([server, found]) =>
     Object.entries(found.containers)
-      .filter(([name, { role }]) => role !== undefined && role !== "admin" && !known.has(`${server} ${name}`))
-      .map(([name, { status }]) => leftover(stack, { server, kind: "container", name, found: status })),
+      .filter(([name, { role }]) => role !== "admin" && !known.has(`${server} ${name}`))
+      .map(([name, { status, role }]) => ({
+        ...leftover(stack, { server, kind: "container", name, found: status }),
+        // `repair` removes only what an update created, and all of that has a role.
+        ...(role === undefined
+          ? {
+              remedy: `the container has the stack's label, but the stack did not create it; run on ${server}: docker rm -f ${name}`,
+            }
+          : {}),
+      })),
   );
 }
 

@@ -2,6 +2,10 @@ import { shortId } from "../images/catalogue.js";
 import { fileDrift } from "./containers.js";
 import type { ActualServer, ActualServers, Desired, DesiredHost, Drift } from "./types.js";
 
+/** The remedy for a deployed network whose ID is not in the state. */
+export const notFromThisState =
+  "the network was not created from this Pulumi state: check the backend with pulumi whoami -v, or restore the state (docs/guides/state.md)";
+
 /** Reports drift of images, volumes and files written by host scripts. */
 export function hostDrift(desired: Desired, observed: ActualServers): Drift[] {
   const on = <T extends { readonly server: string }>(
@@ -56,13 +60,19 @@ function volumeDrift(
   );
 }
 
-function scriptDrift(host: DesiredHost, found: ActualServer, { stack, network }: Desired): Drift[] {
+function scriptDrift(
+  host: DesiredHost,
+  found: ActualServer,
+  { stack, network, unclaimed }: Desired,
+): Drift[] {
   const { server } = host;
   const again = `run ./consortium repair --stack ${stack} to rerun the server preparation script`;
   const drifts: Drift[] = [];
   const report = (name: string, expected: string, observed: string, remedy: string) =>
     drifts.push({ server, kind: "host", name, expected, found: observed, remedy });
 
+  if (unclaimed && found.owner !== undefined)
+    report("claim", "none", `network ${found.owner}`, notFromThisState);
   if (network !== undefined && found.owner !== network) {
     const otherState =
       "another Pulumi state owns this server: manage the server from only one of the two states";

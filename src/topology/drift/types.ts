@@ -83,6 +83,8 @@ export interface Desired {
   readonly stack: string;
   /** Random network ID. Available only from the state. If set, volumes and markers are compared with it. */
   readonly network?: string;
+  /** Set if the state is readable but has no network ID, so that no server should be claimed. */
+  readonly unclaimed?: true;
   readonly containers: readonly DesiredContainer[];
   /** Images by reference. The id is known only from a state. */
   readonly images: readonly { readonly server: string; readonly reference: string; readonly id?: string }[];

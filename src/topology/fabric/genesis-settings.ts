@@ -1,6 +1,7 @@
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import { currentGenesisSettings, type GenesisRules } from "../genesis-settings.js";
 import { type FabricGenesisSettings, genesisSettingsOf } from "./genesis-record.js";
+import { kafkaToRaft, raftToBft } from "./migration/transition.js";
 import { hasSystemChannel } from "./ordering/traits.js";
 import { hasFabric } from "./types.js";
 
@@ -10,6 +11,15 @@ export const genesisSettingsRule = {
   severity: "error",
   holds: "the genesis settings of a running network must not change",
   source: "project rule: the genesis block, ids and ledgers are created once",
+} as const satisfies RuleDescription;
+
+/** Without the state, a migrated network cannot be told from one whose stack file was only edited. */
+export const migrationRequiredRule = {
+  id: "migration-required",
+  severity: "warning",
+  holds:
+    "a network should be migrated before its stack file gets another consensus type than its committed plan",
+  source: "project rule: `pulumi up` verifies the migration, but `validate` cannot",
 } as const satisfies RuleDescription;
 
 /** A type of network member, and the changes allowed while the network runs. */
@@ -166,4 +176,20 @@ export function compareGenesisSettings(
 export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
   of: (plan) => (hasFabric(plan) ? genesisSettingsOf(plan) : undefined),
   compare: (recorded, desired) => compareGenesisSettings(currentGenesisSettings(recorded), desired),
+  assumeTransitions(firstDay, desired) {
+    const toRaft = kafkaToRaft(firstDay, desired, "");
+    const toBft = raftToBft({ ...firstDay, ...toRaft?.to }, desired, "");
+    const transitions = [toRaft, toBft].filter((one) => one !== undefined);
+    const commands = [toRaft && "./consortium migrate raft", toBft && "./consortium migrate bft"];
+    const warning: Finding = {
+      path: "fabric.ordering.type",
+      rule: migrationRequiredRule.id,
+      severity: migrationRequiredRule.severity,
+      message:
+        "the consensus type differs from the committed plan; pulumi up accepts this only after a migration",
+      found: desired.consensus ?? "kafka",
+      remedy: `make sure that ${commands.filter(Boolean).join(" and then ")} has finished (docs/guides/migrate-raft.md), then run ./consortium plan`,
+    };
+    return { transitions, findings: transitions.length > 0 ? [warning] : [] };
+  },
 };

@@ -96,25 +96,27 @@ export function channelRenames(
   const committed = storedSteps<Spec>(state, "commit-chaincode").map(({ spec }) =>
     chaincodeIdentity(spec.channel, spec.chaincode.name),
   );
-  return identityChanges(
-    [...[...joined].map(channelIdentity), ...committed],
-    channels.flatMap(({ name: channel, chaincodes }) => [
-      {
-        ...channelIdentity(channel),
-        path: formatPath(["fabric", "channels", channel]),
-        within: [],
-        reason:
-          "renaming it creates a permanent, empty channel and deletes the old channel's chaincode containers",
-        instead: inTwoUpdates("channel"),
-      },
-      ...chaincodes.map(({ name }) => ({
-        ...chaincodeIdentity(channel, name),
-        path: formatPath(["fabric", "channels", channel, "chaincodes", name]),
-        within: [],
-        reason:
-          "renaming it commits a permanent definition with an empty state and deletes the old chaincode's containers",
-        instead: inTwoUpdates("chaincode"),
-      })),
-    ]),
-  );
+  return identityChanges([...[...joined].map(channelIdentity), ...committed], channelIdentities(channels));
+}
+
+/** Returns the identities of channels and their chaincodes. */
+export function channelIdentities(channels: readonly PlannedChannel[]): PlannedIdentity[] {
+  return channels.flatMap(({ name: channel, chaincodes }) => [
+    {
+      ...channelIdentity(channel),
+      path: formatPath(["fabric", "channels", channel]),
+      within: [],
+      reason:
+        "renaming it creates a permanent, empty channel and deletes the old channel's chaincode containers",
+      instead: inTwoUpdates("channel"),
+    },
+    ...chaincodes.map(({ name }) => ({
+      ...chaincodeIdentity(channel, name),
+      path: formatPath(["fabric", "channels", channel, "chaincodes", name]),
+      within: [],
+      reason:
+        "renaming it commits a permanent definition with an empty state and deletes the old chaincode's containers",
+      instead: inTwoUpdates("chaincode"),
+    })),
+  ]);
 }

@@ -5,7 +5,7 @@ import { placedOn } from "../placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
 import { fabricGenesisSettings } from "./genesis-settings.js";
-import { channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
+import { channelIdentities, channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { brokerRules } from "./ordering/kafka/broker-rules.js";
@@ -58,6 +58,7 @@ export const fabricNetworkType: NetworkType = {
   quorums: [zookeeperRules, brokerRules, ordererRules, raftRules, bftRules, peerRules],
   genesis: fabricGenesisSettings,
   identities: ({ fabric }, plan) => (fabric ? fabricIdentities(fabric, plan) : []),
+  ledgerIdentities: ({ networks: { fabric } }) => channelIdentities(fabric?.channels ?? []),
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
   unsafeChanges({ networks: { fabric } }, state) {

@@ -5,7 +5,7 @@ import type { LoadedSettings } from "../../../config/load.js";
 import type { Plan } from "../../model/plan.js";
 import type { NetworkRules } from "../../network-type.js";
 import { type Rule, runRules } from "../../rules/rule.js";
-import { genesisSettingsRule } from "../genesis-settings.js";
+import { genesisSettingsRule, migrationRequiredRule } from "../genesis-settings.js";
 import { organizationInChannel } from "../known-channels.js";
 import { bftFindings, bftRuleGroup } from "../ordering/bft/rules.js";
 import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
@@ -74,6 +74,7 @@ const planRules: readonly Rule<Plan>[] = [certificateName, ordererNames];
 
 const stateRules: readonly RuleDescription[] = [
   genesisSettingsRule,
+  migrationRequiredRule,
   ...revocationRules,
   organizationInChannel,
 ];

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { formerServers } from "./teardown.js";
+
+const hosts = (names: string) =>
+  [...names].map((name) => ({ name, ssh: { host: name, port: 22, user: "root", hostKey: "" } }));
+
+test.each([
+  { title: "no server was removed", before: "ab", former: "", now: "ab", gives: "" },
+  { title: "a server is removed", before: "ab", former: "", now: "a", gives: "b" },
+  { title: "the update is repeated", before: "a", former: "b", now: "a", gives: "b" },
+  { title: "a second server is removed", before: "ac", former: "b", now: "a", gives: "bc" },
+  { title: "a server is added back", before: "a", former: "bc", now: "ab", gives: "c" },
+])("the teardown remembers the servers '$gives' when $title", ({ before, former, now, gives }) => {
+  const spec = { servers: hosts(before), formerServers: former ? hosts(former) : undefined };
+  const outputs = { delete: "node step teardown", environment: { CONSORTIUM_STEP: JSON.stringify(spec) } };
+  expect(formerServers(hosts(now), [{ urn: "", type: "", name: "", outputs }])).toEqual(hosts(gives));
+});

@@ -1,0 +1,144 @@
+import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { byName } from "../../topology/names.js";
+import type { Change, CliCommand, Outcome, ParentCommand } from "../command.js";
+import { readCurrentState } from "../operations/current-state.js";
+import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { networkOf } from "../operations/state.js";
+import { qualifiedName, reasonsToKeepVolumes, selectUnused, volumeUse } from "../operations/volume-use.js";
+import { joinLines, listText, logProgress } from "../output/output.js";
+import { table } from "../output/table.js";
+import { operationsOf } from "../target.js";
+
+const listDetails = `
+Lists the stack's Docker volumes or PersistentVolumeClaims, also on servers that the stack no longer uses. Each has one
+of these statuses:
+
+  in use          the Pulumi state or the stack file assigns it to a service
+  unused          left by a service that was removed or moved, or a backup made by a migration
+  mounted         assigned to no service, but a container or pod mounts it
+  other network   created from another Pulumi state with the same stack name
+
+Examples:
+  ./consortium volumes list --stack prod
+  ./consortium volumes list --stack prod --json | jq -r '.volumes[] | select(.status == "unused") | .name'
+
+Exit status:
+  0  success
+  1  the Pulumi state is out of date
+  2  the Pulumi state, the cluster or a server in use could not be queried`;
+
+const deleteDetails = `
+Deletes the named volumes, which must be listed as unused by ./consortium volumes list. Their data cannot be recovered.
+If the same name exists on several servers, write SERVER/NAME.
+
+The command fails while a service with data is not running or a migration is in progress, because an unused volume may
+then hold the last copy of that data. After the last volume on a server that the stack no longer uses is deleted, the
+stack's ownership record and other files on that server are deleted too.
+
+Examples:
+  ./consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod --dry-run
+  ./consortium volumes delete s4/prod-node3-data --stack prod
+
+Exit status:
+  0  the volumes were deleted
+  1  a precondition failed, and nothing was deleted
+  2  the Pulumi state, the cluster or a server in use could not be queried`;
+
+async function readVolumes(place: StackRef, plan: Plan) {
+  const state = await readCurrentState(place, plan);
+  return { network: networkOf(state), ...(await operationsOf(plan).findVolumes(place, state)) };
+}
+
+const list: CliCommand = {
+  name: "list",
+  summary: "List volumes and whether they are in use",
+  details: listDetails,
+  needs: "stack",
+  json: "print the result as JSON {stack, volumes: [{server, name, role, status}], skipped}",
+  async run({ place }) {
+    const { volumes: found, network, skipped } = await readVolumes(place, await loadPlan(place));
+    const rows = found
+      .toSorted((a, b) => byName(qualifiedName(a), qualifiedName(b)))
+      .map((one) => ({
+        server: one.server,
+        name: one.name,
+        role: one.role ?? "-",
+        status: volumeUse(one, network),
+      }));
+    const unused = rows.filter(({ status }) => status === "unused").length;
+    const text = joinLines(
+      rows.length > 0 && table([["LOCATION", "VOLUME", "ROLE", "STATUS"], ...rows.map(Object.values)]),
+      `stack ${place.stack}: ${unused} of ${rows.length} volumes unused${skipped.length > 0 ? " (incomplete)" : ""}`,
+    );
+    return { report: { stack: place.stack, volumes: rows, skipped }, text };
+  },
+};
+
+const remove: CliCommand = {
+  name: "delete",
+  summary: "Delete unused volumes",
+  description: "Delete the volumes of removed or moved services. This cannot be undone.",
+  details: deleteDetails,
+  needs: "stack",
+  requiresStackName: true,
+  configure: (command) => command.argument("<volumes...>", "NAME or SERVER/NAME"),
+  dryRun: "check the preconditions without deleting anything",
+  json: "print the result as JSON {stack, removed, refused, done}; progress goes to stderr",
+  async run({ place }, names: readonly string[]) {
+    const plan = await loadPlan(place);
+    const report = { stack: place.stack, removed: [], refused: [], done: false };
+    const refusal = (refused: readonly string[]): Outcome => {
+      logProgress(listText(`cannot delete volumes of stack ${place.stack}; nothing was deleted:`, refused));
+      return { report: { ...report, refused }, status: 1 };
+    };
+    const first = await planDeletion(place, plan, names);
+    if (first.refused.length > 0) return refusal(first.refused);
+    const removed = first.selected.map(qualifiedName);
+    logProgress(listText(`stack ${place.stack}: permanently delete these volumes:`, removed));
+    const change: Change = {
+      confirm: { question: "Type the stack's name to confirm the deletion:", answer: place.label },
+      audit: { removed },
+      async apply() {
+        // An update may have added the service back while the prompt was open.
+        const { refused, run } = await planDeletion(place, plan, removed);
+        if (refused.length > 0) return refusal(refused);
+        await run();
+        return { report: { ...report, removed, done: true }, text: `Deleted ${removed.join(", ")}\n` };
+      },
+    };
+    return { report: { ...report, removed }, change };
+  },
+};
+
+async function planDeletion(place: StackRef, plan: Plan, names: readonly string[]) {
+  const found = await readVolumes(place, plan);
+  const { selected, refused } = selectUnused(names, found.volumes, found.network);
+  const stateful = plan.services.filter((service) => service.volumes.length > 0);
+  const observed = await ConnectionPool.during(
+    (connections) => operationsOf(plan).inspect(connections, stateful, []),
+    failFast,
+  );
+  return {
+    selected,
+    refused: [...refused, ...reasonsToKeepVolumes(stateful, observed)],
+    run: () => found.remove(selected),
+  };
+}
+
+export const volumes: ParentCommand = {
+  name: "volumes",
+  summary: "List volumes, and delete those of removed services",
+  details: `
+pulumi up never deletes a volume. When you remove or move a service, its data stays until you delete it here.
+
+Examples:
+  ./consortium volumes list --stack prod
+  ./consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod
+
+Exit status:
+  0  success
+  1  a precondition failed
+  2  the command could not run`,
+  subcommands: [list, remove],
+};

@@ -1,0 +1,40 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { SshError } from "../runtime/ssh/errors.js";
+import { UsageError } from "./cli-command.js";
+import { explainSystemError } from "./system-error.js";
+
+const [file, folder] = [import.meta.filename, import.meta.dirname];
+
+function explained(fail: () => unknown): unknown {
+  try {
+    return fail();
+  } catch (error) {
+    return explainSystemError(error);
+  }
+}
+
+test.each([
+  { fail: () => mkdirSync(file, { recursive: true }), says: `${file}: a file with this name exists. Move` },
+  { fail: () => mkdirSync(join(file, "a")), says: `${file}/a: a part of the path is a file` },
+  { fail: () => writeFileSync(folder, ""), says: `${folder}: this is a directory` },
+  {
+    fail: () => readFileSync(join(folder, "none")),
+    says: `${folder}/none: no such file or directory. Check`,
+  },
+  { fail: () => readFileSync("a".repeat(300)), says: "name too long" },
+  {
+    fail: () => explainSystemError(new SshError("lost", "k1: connection lost")),
+    says: "k1: connection lost",
+  },
+])("a system error is reported without a stack trace: $says", ({ fail, says }) => {
+  const error = explained(fail);
+  expect(error).toBeInstanceOf(UsageError);
+  expect(String(error)).toContain(says);
+});
+
+test("a defect is returned unchanged, so that it keeps its stack trace", () => {
+  const defect = Object.assign(new TypeError("invalid argument"), { code: "ERR_INVALID_ARG_TYPE" });
+  expect(explainSystemError(defect)).toBe(defect);
+});
