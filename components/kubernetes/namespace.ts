@@ -3,20 +3,19 @@ import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
 import type { NamespaceSpec } from "../../src/steps/kubernetes/namespace.js";
-import { labelValue } from "../../src/topology/kubernetes/pods.js";
+import { fieldManager } from "../../src/topology/kubernetes/as-applied.js";
+import { metadataOf, namespaceLabels } from "../../src/topology/kubernetes/objects.js";
+import { merged } from "../../src/topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { onlyAfter } from "../revision.js";
 import { stepCommand } from "../step.js";
 
-/**
- * Server-side apply annotations that let the stack file override manual changes. The field manager has a fixed name,
- * because only the manager that set a field can remove it.
- */
-const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": "consortium" };
+/** Server-side apply annotations that let the stack file override manual changes. */
+const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": fieldManager };
 
 /** Disables the provider's readiness wait. The gates' checks are more precise, and report the cause of a failure. */
-const notAwaited = { "pulumi.com/skipAwait": "true" };
+export const notAwaited = { "pulumi.com/skipAwait": "true" };
 
 /** A namespace that a network owns, with the metadata and options that its objects share. */
 export class Namespace extends pulumi.ComponentResource {
@@ -24,8 +23,8 @@ export class Namespace extends pulumi.ComponentResource {
   readonly claim: command.local.Command;
   readonly #provider: k8s.Provider;
   readonly #before: pulumi.Resource[];
-  readonly #name: string;
-  readonly #labels: Readonly<Record<string, pulumi.Input<string>>>;
+  readonly #plan: ClusterPlan;
+  readonly #network: NetworkIdentity;
 
   /** Creates nothing until the preflight has passed (`checked`) and the revision is stored (`recorded`). */
   constructor(
@@ -44,8 +43,8 @@ export class Namespace extends pulumi.ComponentResource {
   ) {
     super("consortium:kubernetes:Namespace", "namespace", {}, opts);
     const { target, createNamespace } = plan.cluster;
-    this.#name = target.namespace;
-    this.#labels = { [labelKey.stack]: labelValue(plan.stack), [labelKey.network]: network.id };
+    this.#plan = plan;
+    this.#network = network;
     this.#provider = new k8s.Provider(
       "cluster",
       {
@@ -60,13 +59,17 @@ export class Namespace extends pulumi.ComponentResource {
       },
       { parent: this, dependsOn: [checked, recorded] },
     );
-    const labels = { ...this.#labels, "pod-security.kubernetes.io/enforce": "restricted" };
+    const { name, labels } = this.metadata(target.namespace, namespaceLabels);
+    const annotations = merged(plan.cluster.annotations);
+    const isAnnotated = Object.keys(annotations).length > 0;
+    const ofUser = { labels: merged(plan.cluster.labels), annotations };
+    const isLabelled = isAnnotated || Object.keys(ofUser.labels).length > 0;
     // Retained, so that no change to the stack file can delete the namespace and its ledgers.
     const created = createNamespace
       ? [
           new k8s.core.v1.Namespace(
             "namespace",
-            { metadata: { name: this.#name, labels } },
+            { metadata: { name, labels, ...(isAnnotated ? { annotations } : {}) } },
             { parent: this, provider: this.#provider, retainOnDelete: true },
           ),
         ]
@@ -78,14 +81,15 @@ export class Namespace extends pulumi.ComponentResource {
         network: id,
         data: plan.data,
         createNamespace,
+        ...(isLabelled ? { metadata: ofUser } : {}),
       }),
     );
     this.claim = new command.local.Command(
       "namespace-claim",
       {
         create: stepCommand("claim-namespace"),
-        // Updates do nothing, so that an update never recreates lost ownership records as a side effect.
-        update: "true",
+        // An update must never recreate lost ownership records as a side effect.
+        update: isLabelled ? stepCommand("label-records") : "true",
         delete: stepCommand("leave-namespace"),
         environment: { CONSORTIUM_STEP: pulumi.jsonStringify(spec) },
         addPreviousOutputInEnv: false,
@@ -111,11 +115,11 @@ export class Namespace extends pulumi.ComponentResource {
     labels: Readonly<Record<string, string>> = {},
     annotations: Readonly<Record<string, string>> = notAwaited,
   ) {
+    const own = metadataOf(this.#plan, name, labels, annotations);
     return {
-      name,
-      namespace: this.#name,
-      labels: { ...labels, ...this.#labels },
-      annotations: { ...annotations, ...serverSideApply },
+      ...own,
+      labels: { ...own.labels, [labelKey.network]: this.#network.id },
+      annotations: { ...own.annotations, ...serverSideApply },
     };
   }
 

@@ -1,8 +1,8 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
-import { labelKey } from "../../src/runtime/stored-names.js";
 import { envKey, fileKey } from "../../src/topology/kubernetes/containers.js";
+import { claimLabels } from "../../src/topology/kubernetes/objects.js";
 import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
@@ -53,10 +53,7 @@ export function describePod(
         new k8s.core.v1.PersistentVolumeClaim(
           objectName(name),
           {
-            metadata: namespace.metadata(objectName(name), {
-              [labelKey.pod]: pod.name,
-              [labelKey.role]: service.role,
-            }),
+            metadata: namespace.metadata(objectName(name), claimLabels(pod, service)),
             spec: claimSpec(plan, service),
           },
           namespace.options({ ...options, ...kept }),
@@ -79,12 +76,15 @@ export function describePod(
     ]),
   );
   const hidden = services.flatMap((service) => secretEnvDigest(service, secretEnv));
+  const annotations = Object.entries(pod.settings.podAnnotations);
   // The hash covers the PVCs' UIDs, so that the quorum's gate reruns and can reject a recreated PVC.
   // The hash is not secret, because it reveals nothing about high-entropy keys.
   const hash = pulumi.unsecret(
     pulumi
       .all([...Object.values(data), ...claims.map(({ metadata }) => metadata.uid), ...hidden])
-      .apply((parts) => sha256(JSON.stringify([pod.labels, podSpec(plan, pod, images), parts])).slice(0, 16)),
+      .apply((parts) =>
+        sha256(JSON.stringify([pod.labels, podSpec(plan, pod, images), parts, ...annotations])).slice(0, 16),
+      ),
   );
   const metadata = namespace.metadata(pod.name, pod.labels);
   return {
@@ -95,7 +95,11 @@ export function describePod(
       return [
         ...login,
         ...claims,
-        new k8s.networking.v1.NetworkPolicy(pod.name, { metadata, spec: policySpec(pod) }, opts),
+        new k8s.networking.v1.NetworkPolicy(
+          pod.name,
+          { metadata, spec: policySpec(plan.cluster, pod) },
+          opts,
+        ),
         new k8s.core.v1.Service(pod.name, { metadata, spec: serviceSpec(pod) }, opts),
         ...(files.length + variables.length > 0
           ? [

@@ -9,7 +9,7 @@ import { serverOf } from "../../src/steps/gates/member.js";
 import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
 import { resolvedImages } from "../../src/topology/kubernetes/images.js";
 import { type PlannedPod, podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
-import { clientPort, routeSpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
+import { exposureOf } from "../../src/topology/kubernetes/traffic.js";
 import {
   budgetSpec,
   deploymentSpec,
@@ -35,7 +35,7 @@ import type { DescribeMember, Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { step } from "../step.js";
-import { Namespace } from "./namespace.js";
+import { Namespace, notAwaited } from "./namespace.js";
 import { describePod, type PodContext } from "./pod.js";
 
 /** The deployment target for a Kubernetes namespace. It needs no Kubernetes operator and defines no CRDs. */
@@ -61,11 +61,14 @@ export class KubernetesTarget implements DeploymentTarget {
       { ...options, protect: plan.data === "keep" },
     ).hex;
     const images = resolvedImages(stack.images, stack.login);
+    const input = founded(id).apply((network) => clusterCheckSpec(plan, images, network));
     const checked = step(
       "preflight",
       {
         step: "cluster-preflight",
-        spec: founded(id).apply((network) => clusterCheckSpec(plan, images, network)),
+        spec: input.apply(({ objects: _, ...spec }) => spec),
+        // Not secret, but too large for an environment variable.
+        secrets: { objects: input.objects },
         previousResult: "in PULUMI_COMMAND_STDOUT",
       },
       options,
@@ -213,48 +216,35 @@ function podMembers(context: PodContext, { material, sidecars = [] }: QuorumOpti
 }
 
 /**
- * Exposes a pod outside the cluster, if it has a client port and the stack configures external access. When the access
- * type changes, the old object remains until the end of the update.
+ * Exposes a pod outside the cluster, if the stack configures that. When the access type changes,
+ * the old object remains until the end of the update.
  * @returns the external `host:port`
  */
 function exposePod({ plan, namespace }: PodContext, pod: PlannedPod): pulumi.Output<string> | undefined {
-  const { outside } = plan.cluster;
-  const port = clientPort(pod);
-  if (!outside || !port) return undefined;
-  const name = `${pod.name}-${{ LoadBalancer: "balancer", NodePort: "node-port", TLSRoute: "route" }[outside.type]}`;
-  const metadata = namespace.metadata(name, pod.labels);
+  const exposure = exposureOf(plan.cluster, pod);
+  if (!exposure) return undefined;
+  const { name, annotations, host, port } = exposure;
+  const metadata = namespace.metadata(name, pod.labels, { ...annotations, ...notAwaited });
   const options = namespace.options({ parent: namespace });
-  const spec = { ...serviceSpec(pod, [port]), type: outside.type };
-  switch (outside.type) {
-    case "TLSRoute": {
-      const route = {
-        apiVersion: resources.TLSRoute[0],
-        kind: "TLSRoute",
-        metadata,
-        spec: routeSpec(pod, port, outside),
-      };
-      new k8s.apiextensions.CustomResource(name, route, options);
-      return pulumi.output(endpoint(outside.host, outside.port));
-    }
-    case "NodePort":
-      return new k8s.core.v1.Service(name, { metadata, spec }, options).spec.apply(({ ports }) =>
-        endpoint(outside.host, ports[0]?.nodePort ?? 0),
-      );
-    case "LoadBalancer": {
-      const annotations = {
-        ...outside.annotations,
-        "pulumi.com/waitFor": "jsonpath={.status.loadBalancer.ingress}",
-      };
-      const { status } = new k8s.core.v1.Service(
-        name,
-        { metadata: namespace.metadata(name, pod.labels, annotations), spec },
-        options,
-      );
-      // The address is unknown during preview.
-      return status.apply((known) => {
-        const [ingress] = known?.loadBalancer?.ingress ?? [];
-        return endpoint(ingress?.hostname ?? ingress?.ip ?? "pending", port.port);
-      });
-    }
+  if (exposure.kind === "TLSRoute") {
+    const route = { apiVersion: resources.TLSRoute[0], kind: "TLSRoute", metadata, spec: exposure.spec };
+    new k8s.apiextensions.CustomResource(name, route, options);
+    return pulumi.output(endpoint(host ?? "", port));
   }
+  const { spec } = exposure;
+  if (spec.type === "NodePort")
+    return new k8s.core.v1.Service(name, { metadata, spec }, options).spec.apply(({ ports }) =>
+      endpoint(host ?? "", ports[0]?.nodePort ?? 0),
+    );
+  const awaited = { ...annotations, "pulumi.com/waitFor": "jsonpath={.status.loadBalancer.ingress}" };
+  const { status } = new k8s.core.v1.Service(
+    name,
+    { metadata: namespace.metadata(name, pod.labels, awaited), spec },
+    options,
+  );
+  // The address is unknown during preview.
+  return status.apply((known) => {
+    const [ingress] = known?.loadBalancer?.ingress ?? [];
+    return endpoint(host ?? ingress?.hostname ?? ingress?.ip ?? "pending", port);
+  });
 }

@@ -7,6 +7,7 @@ Service:
     - name: chaincode
       port: 24942
       targetPort: chaincode
+      appProtocol: tcp
 NetworkPolicy:
   podSelector:
     matchLabels:

@@ -26,6 +26,74 @@ const labelValue = z
   .string()
   .regex(/^([A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?)?$/, "letters, digits and _ . -, at most 63 characters");
 
+/** The user's labels or annotations. The stack's own keys start with `consortium.`. */
+const ownKey = key.regex(/^(?!consortium\.[^/]*$)/, "a key that does not start with consortium.");
+const labels = z.record(ownKey, labelValue).default({});
+const annotations = z.record(ownKey, z.string()).default({});
+
+const cidr = z
+  .union([z.cidrv4(), z.cidrv6()], { error: "an address range, e.g. 10.0.0.0/8" })
+  .meta({ examples: ["10.0.0.0/8"] });
+
+const toleration = z
+  .strictObject({
+    key: key
+      .optional()
+      .meta({ description: "Key of the taint. Default: any key, which needs `operator: Exists`." }),
+    operator: z
+      .enum(["Equal", "Exists"])
+      .optional()
+      .meta({ description: "`Exists` matches any value. Default: `Equal`." }),
+    value: labelValue.optional().meta({ description: "Value of the taint." }),
+    effect: z
+      .enum(["NoSchedule", "PreferNoSchedule", "NoExecute"])
+      .optional()
+      .meta({ description: "Effect of the taint. Default: any effect." }),
+    tolerationSeconds: z
+      .int()
+      .min(0)
+      .optional()
+      .meta({ description: "Time until a `NoExecute` taint evicts the pod. Default: never." }),
+  })
+  .meta({ examples: [{ key: "dedicated", value: "ledger", effect: "NoSchedule" }] });
+
+const destination = z
+  .strictObject({
+    to: z.union([label, cidr], { error: "a namespace, or an address range such as 10.0.0.0/8" }).meta({
+      description: "A namespace, or an address range outside the cluster.",
+      examples: ["istio-system"],
+    }),
+    ports: z
+      .array(port)
+      .min(1)
+      .optional()
+      .meta({ description: "TCP ports. Default: all ports and protocols." }),
+  })
+  .meta({ examples: [{ to: "istio-system", ports: [15012] }] });
+
+/** The settings that apply to all pods, and that a role can extend. Changing any but `egress` replaces the pods. */
+const podSettings = {
+  labels: labels.meta({
+    description: "Labels of the pods and of all other objects. Changing them replaces the pods.",
+    examples: [{ "app.kubernetes.io/name": "fabric" }],
+  }),
+  podAnnotations: annotations.meta({
+    description: "Annotations of the pods. Changing them replaces the pods.",
+    examples: [{ "cluster-autoscaler.kubernetes.io/safe-to-evict": "false" }],
+  }),
+  priorityClass: objectName
+    .optional()
+    .meta({ description: "Name of an existing PriorityClass for the pods." }),
+  serviceAccount: objectName.optional().meta({
+    description:
+      "Name of an existing ServiceAccount for the pods. Its token is not mounted. Default: `default`.",
+  }),
+  egress: z.array(destination).default([]).meta({
+    description:
+      "Additional destinations for pods whose egress is restricted: chaincodes always, and the other pods with `restrictEgress`. A pod with any destination can also use DNS.",
+  }),
+};
+
 const host = z
   .string()
   .regex(
@@ -38,19 +106,60 @@ const host = z
     examples: ["ledger.example.com"],
   });
 
+const exposure = {
+  roles: z
+    .array(z.string())
+    .min(1)
+    .optional()
+    .meta({
+      description: "The roles to expose. Default: all roles that clients can connect to.",
+      examples: [["peer"]],
+    }),
+  annotations: annotations.meta({
+    description: "Annotations of the exposing Services or routes, e.g. to request an internal load balancer.",
+  }),
+  services: z
+    .record(
+      z.string(),
+      z.strictObject({
+        host: host.optional().meta({
+          description:
+            "Host name or address at which applications reach this service. You maintain its DNS record. The value is included in the service's TLS certificate, so changing it replaces the pod.",
+        }),
+        annotations: annotations.meta({ description: "Additional annotations, e.g. for a static address." }),
+      }),
+    )
+    .default({})
+    .meta({
+      description: "Settings for single services, by the service's full name.",
+      examples: [{ "peer0.org1.example.com": { host: "peer0.bank.example" } }],
+    }),
+};
+
 const outside = z.discriminatedUnion("type", [
   z.strictObject({
     type: z.literal("LoadBalancer").meta({ description: "One load balancer per client-facing service." }),
-    annotations: z
-      .record(key, z.string())
-      .default({})
-      .meta({ description: "Service annotations, e.g. to request an internal load balancer." }),
+    ...exposure,
+    sourceRanges: z
+      .array(cidr)
+      .min(1)
+      .optional()
+      .meta({
+        description: "The client addresses that the load balancers accept. Default: any address.",
+        examples: [["10.0.0.0/8"]],
+      }),
+    class: key.optional().meta({
+      description:
+        "`loadBalancerClass` of the Services. It cannot change while they exist. Default: the cluster's default.",
+      examples: ["service.k8s.aws/nlb"],
+    }),
   }),
   z.strictObject({
     type: z
       .literal("NodePort")
       .meta({ description: "One node port per client-facing service, allocated by the cluster." }),
     host,
+    ...exposure,
   }),
   z.strictObject({
     type: z
@@ -67,6 +176,7 @@ const outside = z.discriminatedUnion("type", [
         description:
           "Gateway to use. It must have a TLS listener in Passthrough mode and must allow routes from the stack's namespace.",
       }),
+    ...exposure,
   }),
 ]);
 
@@ -105,6 +215,30 @@ export const cluster = z.strictObject({
       description:
         "Node selector for all pods. Default: any node. The pods also tolerate taints that have the same keys and values as the selector.",
       examples: [{ pool: "ledger" }],
+    }),
+  tolerations: z.array(toleration).default([]).meta({
+    description: "Tolerations of all pods, in the format of Kubernetes. Changing them replaces the pods.",
+  }),
+  ...podSettings,
+  annotations: annotations.meta({ description: "Annotations of all objects except the pods." }),
+  pullSecrets: z
+    .array(objectName)
+    .default([])
+    .meta({
+      description: "Names of existing image pull Secrets in the namespace. Changing them replaces the pods.",
+      examples: [["registry-login"]],
+    }),
+  restrictEgress: z.boolean().default(false).meta({
+    description:
+      "Allow egress to DNS, to the stack's pods and to `egress`, and no other. Required in a namespace that denies egress by default.",
+  }),
+  roles: z
+    .record(z.string(), z.strictObject(podSettings))
+    .default({})
+    .meta({
+      description:
+        "Settings for the pods of one role and their objects. Maps and lists extend the settings for all pods, and names replace them.",
+      examples: [{ chaincode: { labels: { "sidecar.istio.io/inject": "false" } } }],
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:

@@ -56,6 +56,8 @@ export const limits = {
   leaseAnswerSeconds: 15,
   /** Timeout of a Kubernetes API request. The API server waits up to 30 s for an admission webhook. */
   apiSeconds: scaled(35),
+  /** Timeout of a kubeconfig's credential plugin, which may wait for the user to log in with a browser. */
+  loginSeconds: 600,
   /** Timeout for a service's response to a health check. */
   answerSeconds: scaled(5),
   /** Timeout for the first byte of a block. A node reads and encodes the whole block before it responds. */

@@ -31,6 +31,7 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "data-kept": async () => (await import("./gates/data-loss.js")).dataLossCheck,
   "cluster-preflight": async () => (await import("./kubernetes/preflight/run.js")).clusterPreflight,
   "claim-namespace": async () => (await import("./kubernetes/namespace.js")).claimNamespace,
+  "label-records": async () => (await import("./kubernetes/namespace.js")).labelRecords,
   "leave-namespace": async () => (await import("./kubernetes/namespace.js")).leaveNamespace,
   "replace-pod": async () => (await import("./kubernetes/replace-pod.js")).replacePod,
   ...networkSteps,

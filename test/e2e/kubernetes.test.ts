@@ -2,21 +2,25 @@
  * Fabric on the lab's Kubernetes cluster, from stack file validation to teardown. The tests depend on each other and
  * run in order. Scenarios under load are in test/faults/scenarios/kubernetes.
  */
+import { once } from "node:events";
 import { readdir, readFile } from "node:fs/promises";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { down } from "../../dev/lab/kubernetes/down.js";
 import { cluster, kubeconfigFile } from "../../dev/lab/kubernetes/folder.js";
 import { startGateway } from "../../dev/lab/kubernetes/gateway.js";
 import { kubectl, tryKubectl } from "../../dev/lab/kubernetes/kubectl.js";
 import { controlPlane } from "../../dev/lab/kubernetes/machines.js";
-import { switchName } from "../../dev/lab/kubernetes/network.js";
+import { findSwitch, switchName } from "../../dev/lab/kubernetes/network.js";
 import { findMachineProcesses } from "../../dev/lab/kubernetes/power.js";
 import { status } from "../../dev/lab/kubernetes/status.js";
 import { up } from "../../dev/lab/kubernetes/up.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
 import type { DriftReport } from "../../src/cli/commands/drift.js";
 import type { StatsReport } from "../../src/cli/target-operations.js";
-import { tryRun } from "../../src/runtime/process.js";
+import { run, tryRun } from "../../src/runtime/process.js";
 import type { PreflightReport } from "../../src/steps/preflight/report.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
 import { callWithBundle } from "./support/sdk.js";
@@ -34,9 +38,62 @@ const k = (line: string) => kubectl(["--namespace=fabric", ...line.split(" ")]);
 const podIds = () => k("get pods --output=jsonpath={.items[*].metadata.uid}");
 
 type Cluster = Partial<NonNullable<Configuration["consortium:cluster"]>>;
+const settings: Cluster = {
+  labels: { team: "ledger" },
+  podAnnotations: { "example.com/owner": "Ledger team" },
+  tolerations: [{ key: "dedicated", operator: "Exists" }],
+  restrictEgress: true,
+  outside: { type: "LoadBalancer", roles: ["peer"] },
+};
 let stack: LabStack;
 const configure = (changes: Cluster = {}) =>
-  stack.configure((config) => Object.assign(config["consortium:cluster"] ?? {}, changes));
+  stack.configure((config) => {
+    Object.assign(config["consortium:cluster"] ?? {}, settings, changes);
+    const peers = { bar: "cluster", "foo27-with-a-name-too-long-for-a-statefulset": "cluster" };
+    Object.assign(config["consortium:fabric"]?.organizations?.Org5 ?? {}, { peers });
+  });
+
+/** Starts a webhook that rejects pods without the user's label, and puts a sidecar first in all others. */
+async function injectSidecars(): Promise<void> {
+  const address = (await findSwitch())?.subnet.replace(/0\/24$/, "1");
+  const pem = await run([
+    "openssl",
+    ..."req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=webhook -keyout -".split(" "),
+    ...["-addext", `subjectAltName=IP:${address}`],
+  ]);
+  const server = createServer({ key: pem, cert: pem }, async (request, response) => {
+    const { request: review, ...head } = Object(await json(request));
+    const { image, securityContext } = review.object.spec.containers[0];
+    const command = ["sh", "-c", "trap exit TERM; sleep 9999 & wait"];
+    const patch = [
+      {
+        op: "add",
+        path: "/spec/containers/0",
+        value: { name: "proxy", image, imagePullPolicy: "Never", securityContext, command },
+      },
+    ];
+    const allowed = review.object.metadata.labels.team === "ledger";
+    const change = { patchType: "JSONPatch", patch: btoa(JSON.stringify(patch)) };
+    response.end(JSON.stringify({ ...head, response: { uid: review.uid, allowed, ...change } }));
+  }).listen(0, address);
+  await once(server, "listening");
+  const webhook = {
+    ...{ name: "mesh.example.com", admissionReviewVersions: ["v1"], sideEffects: "None" },
+    clientConfig: {
+      url: `https://${address}:${(server.address() as AddressInfo).port}`,
+      caBundle: btoa(pem.slice(pem.indexOf("-----BEGIN CERTIFICATE"))),
+    },
+    rules: [{ apiGroups: [""], apiVersions: ["v1"], operations: ["CREATE"], resources: ["pods"] }],
+  };
+  const head = { apiVersion: "admissionregistration.k8s.io/v1", kind: "MutatingWebhookConfiguration" };
+  await kubectl(["apply", "--filename=-"], {
+    stdin: JSON.stringify({ ...head, metadata: { name: "mesh" }, webhooks: [webhook] }),
+  });
+  onTestFinished(async () => {
+    await k("delete mutatingwebhookconfiguration/mesh");
+    server.close().closeAllConnections();
+  });
+}
 
 async function refusal(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await stack.pulumi(...args, "--non-interactive", "--stack", stack.name);
@@ -139,6 +196,18 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     );
   });
 
+  test("every object has the user's label, and only the peers have load balancers", async () => {
+    const kinds = "all,configmaps,secrets,pvc,networkpolicies,pdb";
+    expect(await k(`get ${kinds} --selector=team!=ledger --output=name`)).toBe(
+      "configmap/kube-root-ca.crt\n",
+    );
+    expect(
+      await k(
+        "get services --field-selector=spec.type=LoadBalancer --output=jsonpath={.items[*].metadata.labels.consortium\\.role}",
+      ),
+    ).toBe("peer peer peer");
+  });
+
   test("a second up changes nothing, even after a refresh", async () => {
     expect(Object.keys((await stack.up("--refresh")).summary)).toEqual(["unchanged"]);
   });
@@ -212,6 +281,14 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
     expect(
       (await k("get configmap/consortium-records --output=jsonpath={.data}")).match(/"(formed|filled)\./g),
     ).toHaveLength(9);
+  });
+
+  test("restart --rebuild-state finishes although a webhook adds a container that keeps running", async () => {
+    await injectSidecars();
+    await stack.consortium("restart", "bar.org5.example.com", "--rebuild-state", "--yes");
+    expect(await k("get pod/bar-org5-example-com-0 --output=jsonpath={.spec.containers[*].name}")).toBe(
+      "proxy peer",
+    );
   });
 
   test("the preview rejects a namespace change and a smaller volume", async () => {

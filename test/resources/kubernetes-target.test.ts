@@ -1,4 +1,6 @@
 import { beforeAll, expect, test, vi } from "vitest";
+import { stringify } from "yaml";
+import type { Manifest } from "../../src/topology/kubernetes/objects.js";
 import { isSecret, maskSecrets, type Registration, revealed, runProgram } from "./program.js";
 import { referencedStack } from "./stack.js";
 
@@ -14,7 +16,17 @@ beforeAll(async () => {
   registered = await runProgram("prod", {
     ...stack,
     data: "keep",
-    cluster: { context: "bank", namespace: "ledger", createNamespace: true },
+    cluster: {
+      context: "bank",
+      namespace: "ledger",
+      createNamespace: true,
+      ...{
+        labels: { team: "ledger" },
+        annotations: { note: "a" },
+        roles: { peer: { labels: { tier: "front" } } },
+      },
+      outside: { type: "LoadBalancer", roles: ["peer"], annotations: { internal: "true" } },
+    },
     images: {
       ...images,
       credentials: { address: "registry.bank.internal", username: "reader", password: "hunter22" },
@@ -54,6 +66,24 @@ test("no resource of a member changes before the previous member is in sync", ()
   ).toEqual([true, true, true, true]);
   expect(before("kafka2-pod")).toEqual([expect.arrayContaining(["kafka2"])]);
   expect(before("kafka2-in-sync")).toEqual([expect.arrayContaining(["kafka2-pod"])]);
+});
+
+test("the preflight dry-runs exactly the objects that the program creates", () => {
+  const { stdin } = registered.find(({ name }) => name === "preflight")?.inputs ?? {};
+  const { objects } = JSON.parse(Object(stdin).value) as { objects: Manifest[] };
+  // The hash and the provider's annotations are added later.
+  const text = (kind: string | undefined, { metadata, spec }: Record<string, unknown>) =>
+    stringify(
+      { kind, metadata, spec },
+      (key, value) => (/^(pulumi\.com\/|consortium\.spec)/.test(key) ? undefined : value),
+      { sortMapEntries: true, aliasDuplicateObjects: false },
+    );
+  const created = registered.filter(({ type }) => type.startsWith("kubernetes:"));
+  expect(
+    objects
+      .flatMap((one) => (["Pod", "ConfigMap"].includes(one.kind) ? [] : text(one.kind, { ...one })))
+      .sort(),
+  ).toEqual(created.map(({ type, inputs }) => text(type.split(":").at(-1), inputs)).sort());
 });
 
 test("images are pulled by digest, with the registry credentials", () => {

@@ -42,7 +42,7 @@ command:local:Command:
   peers-Org1-ready: 7ae67562ab21aa1c
   peers-Org5-formed: f2a8d05dca15a715
   peers-Org5-ready: af3dff044e4b10ae
-  preflight: d433e75a71838892
+  preflight: e7c427addc2c97f1
   revision: 62f440b5c7162112
   revision-publish: 345c16a78b16b871
 kubernetes:apps/v1:Deployment:
@@ -73,21 +73,21 @@ kubernetes:core/v1:Secret:
   orderer2-example-com: c0b8cd37a6ae8c03
   peer0-org1-example-com: c83a368a988237dc
 kubernetes:core/v1:Service:
-  bar-org5-example-com: 0dc1c1be8d7c0c56
-  bar-org5-example-com-23664: 5e8c3c3a706bf408
-  bar-org5-example-com-balancer: f1e1246122b9faa6
-  foo27-org5-example-com: 2f63abaa1f4fcd69
-  foo27-org5-example-com-23664: 0807260ac9e52b53
-  foo27-org5-example-com-balancer: 5d0a2ce7e1450556
-  orderer0-example-com: 94b0b48c617eba07
-  orderer0-example-com-balancer: b55abc61a3b0530e
-  orderer1-example-com: 896a42852a049ec5
-  orderer1-example-com-balancer: 55a1feda8c4f3958
-  orderer2-example-com: 82ac8b496f330b7b
-  orderer2-example-com-balancer: 409e61525028034d
-  peer0-org1-example-com: 36b283aa6a1edffb
-  peer0-org1-example-com-23664: 48caffcc690d1ecc
-  peer0-org1-example-com-balancer: ddc2de05baaec47f
+  bar-org5-example-com: 453bb0b9d3b80822
+  bar-org5-example-com-23664: 47fcaeaba3ccef47
+  bar-org5-example-com-balancer: cca5fc0febb7bb6c
+  foo27-org5-example-com: 1db677e760e1ea00
+  foo27-org5-example-com-23664: 814bea4c05da03ff
+  foo27-org5-example-com-balancer: e3dde3bf6a82817f
+  orderer0-example-com: 77358c035467a3d6
+  orderer0-example-com-balancer: c6638b36eec208fb
+  orderer1-example-com: f62c7d5ee00fb288
+  orderer1-example-com-balancer: dabe0bea723fb5ca
+  orderer2-example-com: 2596993f9edf81ae
+  orderer2-example-com-balancer: d6da7f665d9ddcd6
+  peer0-org1-example-com: a9d7a8c4112a0628
+  peer0-org1-example-com-23664: de44b7cb627a0166
+  peer0-org1-example-com-balancer: 2ec4a663e7c282f6
 kubernetes:networking.k8s.io/v1:NetworkPolicy:
   bar-org5-example-com: 56097aba50490fa8
   bar-org5-example-com-23664: 7b3233575a4e77ce

@@ -1,4 +1,4 @@
-import type { V1StatefulSet } from "@kubernetes/client-node";
+import type { KubernetesObject, V1StatefulSet } from "@kubernetes/client-node";
 import { connectApi } from "../../runtime/kubernetes/api.js";
 import { terminatingClaims } from "../../runtime/kubernetes/claims.js";
 import { recordsName } from "../../runtime/kubernetes/names.js";
@@ -8,7 +8,7 @@ import { findPod } from "../../runtime/kubernetes/pods.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
 import { notFromThisState } from "../../topology/drift/host.js";
 import type { Drift } from "../../topology/drift/types.js";
-import { changedPaths } from "../../topology/kubernetes/as-applied.js";
+import { driftedPaths } from "../../topology/kubernetes/as-applied.js";
 import { podsOf } from "../../topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import { UsageError } from "../cli-command.js";
@@ -26,7 +26,10 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
     drift.push({ server: target.context, kind: "object", name, expected, found, remedy });
   const applied = resourcesOf(state)
     .filter(({ type }) => type.startsWith("kubernetes:"))
-    .map(({ inputs }) => revealSecrets(inputs) as ObjectHead);
+    .map(({ inputs, outputs }) => ({
+      object: revealSecrets(inputs) as ObjectHead,
+      admitted: revealSecrets(outputs),
+    }));
   const records = await readRecords(target);
   const network = networkOf(state);
   if (records && records.network !== network) {
@@ -48,10 +51,10 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
     differs(`PersistentVolumeClaim ${name}`, "bound", "being deleted", remedy);
   const hibernated = records?.hibernation !== undefined;
   await Promise.all([
-    ...applied.map(async (object) => {
+    ...applied.map(async ({ object, admitted }) => {
       const name = `${object.kind} ${object.metadata.name}`;
-      const live = await api.get(pathOfObject(object));
-      const changed = live ? changedPaths(object, live) : [];
+      const live = await api.get<KubernetesObject>(pathOfObject(object));
+      const changed = live ? driftedPaths(object, admitted, live) : [];
       if (!live) differs(name, "present", "missing", "pulumi up --refresh");
       if (changed.length > 0)
         differs(
@@ -77,7 +80,9 @@ export async function clusterDrift(plan: ClusterPlan, state: StateExport): Promi
         );
     }),
   ]);
-  const workloads = applied.filter(({ kind }) => kind === "StatefulSet" || kind === "Deployment");
+  const workloads = applied
+    .map(({ object }) => object)
+    .filter(({ kind }) => kind === "StatefulSet" || kind === "Deployment");
   for (const { name } of await listStackObjects(plan, "StatefulSet", "Deployment"))
     if (!workloads.some(({ metadata }) => metadata.name === name))
       differs(

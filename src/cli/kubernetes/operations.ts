@@ -5,14 +5,15 @@ import {
   refuseTerminatingClaims,
   terminatingClaims,
 } from "../../runtime/kubernetes/claims.js";
+import { ignoring } from "../../runtime/kubernetes/errors.js";
 import { podLogText } from "../../runtime/kubernetes/logs.js";
 import { objectName } from "../../runtime/kubernetes/names.js";
 import { pathOf } from "../../runtime/kubernetes/paths.js";
-import { deleteAndWait, findPod, workloadPath } from "../../runtime/kubernetes/pods.js";
+import { containerIn, statusIn } from "../../runtime/kubernetes/pod-state.js";
+import { deleteAndWait, findPod, helperMetadata, workloadPath } from "../../runtime/kubernetes/pods.js";
 import { noRecords, readRecords } from "../../runtime/kubernetes/records.js";
 import type { Pod } from "../../runtime/pod.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { labelKey } from "../../runtime/stored-names.js";
 import { waitUntil } from "../../steps/gates/wait.js";
 import { leaveNamespace } from "../../steps/kubernetes/namespace.js";
 import { checkCluster } from "../../steps/kubernetes/preflight/run.js";
@@ -70,7 +71,8 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
     findVolumes: (_place, state) => findClaims(plan, state),
     // The containers of a pod stop and start together.
     separateSidecars: () => [],
-    dropState: (service, { command }) => runOneOffPod(podOf(plan, service.server), command),
+    dropState: (service, { command }) =>
+      runOneOffPod(podOf(plan, service.server), service.container, command),
     resetMember: ({ service, way }) => resetPodMember(plan, service.server, way),
   };
 }
@@ -116,12 +118,12 @@ async function claimFindings(
  * Runs a command once, in a copy of a stopped pod with its volumes, files and sidecars.
  * @throws Error with the last log lines when it fails
  */
-async function runOneOffPod(stopped: Pod, command: readonly string[]): Promise<void> {
+async function runOneOffPod(stopped: Pod, container: string, command: readonly string[]): Promise<void> {
   const { cluster } = stopped;
   const api = await connectApi(cluster);
   const { workload } = await findPod(stopped);
-  const spec = workload?.spec?.template.spec;
-  const [main] = spec?.containers ?? [];
+  const { metadata, spec } = workload?.spec?.template ?? {};
+  const main = containerIn(spec, container);
   if (!main) throw new Error(`${stopped.workload} ${stopped.name} is missing. Run pulumi up --refresh`);
   const name = `${stopped.name}-once`;
   const path = pathOf(cluster.namespace, "Pod", name);
@@ -133,24 +135,29 @@ async function runOneOffPod(stopped: Pod, command: readonly string[]): Promise<v
     uid: workload?.metadata?.uid,
   };
   await deleteAndWait(api, path);
-  await api.send("POST", pathOf(cluster.namespace, "Pod"), {
-    metadata: { name, labels: { [labelKey.pod]: name }, ownerReferences: [owner] },
-    spec: {
-      ...spec,
-      restartPolicy: "Never",
-      containers: [{ ...main, args: command.map(escapeDollars), readinessProbe: undefined }],
-    },
-  });
+  await api
+    .send("POST", pathOf(cluster.namespace, "Pod"), {
+      metadata: { ...helperMetadata(name, metadata), ownerReferences: [owner] },
+      spec: {
+        ...spec,
+        restartPolicy: "Never",
+        containers: [{ ...main, args: command.map(escapeDollars), readinessProbe: undefined }],
+      },
+    })
+    .catch(ignoring(409));
   try {
     await waitUntil({
       deadlineSeconds: dropSeconds,
       logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
       async probe() {
-        const phase = (await api.get<V1Pod>(path))?.status?.phase;
-        if (phase === "Failed")
+        const pod = await api.get<V1Pod>(path);
+        const phase = pod?.status?.phase;
+        // An injected sidecar may keep the pod running after the command has ended.
+        const exitCode = statusIn(pod, main.name)?.state?.terminated?.exitCode;
+        if (exitCode === undefined ? phase === "Failed" : exitCode !== 0)
           throw new Error(`${name} failed:\n${await podLogText({ name, cluster }, main.name, { tail: 15 })}`);
         return {
-          unmet: phase === "Succeeded" ? [] : [{ member: name, condition: phase ?? "absent" }],
+          unmet: exitCode === 0 ? [] : [{ member: name, condition: phase ?? "absent" }],
           restarts: {},
         };
       },

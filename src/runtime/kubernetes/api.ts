@@ -1,11 +1,13 @@
-import type { IncomingMessage } from "node:http";
+import { type IncomingMessage, request as plainRequest } from "node:http";
 import { type Agent, type RequestOptions, request } from "node:https";
 import { text } from "node:stream/consumers";
 import type { KubeConfig } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { ClusterTarget } from "../pod.js";
+import { sleep } from "../poll.js";
 import { messageOf } from "../ssh/errors.js";
 import { ClusterError, ignoring } from "./errors.js";
+import type { Connection } from "./kubeconfig.js";
 
 const contentTypes = {
   POST: "application/json",
@@ -19,41 +21,35 @@ const connected = new Map<string, Promise<Api>>();
 
 /** Returns the API client for a kubeconfig context. @throws ClusterError if the context does not exist */
 export function connectApi({ context }: Pick<ClusterTarget, "context">): Promise<Api> {
-  const api = connected.get(context) ?? loadConfig(context).then((config) => new Api(config));
+  const api =
+    connected.get(context) ?? import("./client.js").then((sdk) => new Api(sdk.loadContext(context)));
   connected.set(context, api);
   return api;
 }
 
-async function loadConfig(context: string): Promise<KubeConfig> {
-  const config = new (await import("./client.js")).KubeConfig();
-  const file = process.env.KUBECONFIG || "~/.kube/config";
-  try {
-    config.loadFromDefault();
-  } catch (error) {
-    // Show only the first line. The rest of a YAML error quotes the file, which contains credentials.
-    throw new ClusterError(`${file} cannot be read: ${messageOf(error).split("\n")[0]}`);
-  }
-  // The SDK generates a "loaded-context" when it finds no file.
-  const known = config.contexts.map(({ name }) => name).filter((name) => name !== "loaded-context");
-  if (!known.includes(context))
-    throw new ClusterError(
-      `no context ${context} in ${file} (available contexts: ${known.join(", ") || "none"}). Set KUBECONFIG, or correct cluster.context`,
-    );
-  config.setCurrentContext(context);
-  return config;
+/** A failure that may not recur: throttling, a restarting API server or proxy, or an etcd election. */
+class TransientError extends ClusterError {
+  /** The server's `Retry-After`, or 0. */
+  retrySeconds = 0;
 }
+
+/** Pauses before the retries of a failed request: 8 s in total. A server that sends `Retry-After` gets 10 retries. */
+const retries = { pausesSeconds: [0.25, 0.75, 1, 2, 4], requested: 10, longestSeconds: 30 };
+const transientCodes = ["ECONNRESET", "ECONNREFUSED", "EPIPE", "EAI_AGAIN"];
 
 /**
  * A client for one API server that uses the SDK's credentials. The SDK's typed clients are not used, because they have
- * no timeout and open a connection for each request. All methods throw ClusterError.
+ * no timeout and open a connection for each request. All methods retry transient failures, and throw
+ * ClusterError.
  */
 export class Api {
   readonly config: KubeConfig;
-  #login: Promise<void> = Promise.resolve();
-  #agent: Agent | undefined;
+  readonly #plugin: Connection["plugin"];
+  #pool: { readonly agent: Agent; readonly certificate: string } | undefined;
 
-  constructor(config: KubeConfig) {
+  constructor({ config, plugin }: Connection) {
     this.config = config;
+    this.#plugin = plugin;
   }
 
   /** Returns an object, or undefined if it does not exist. */
@@ -69,7 +65,10 @@ export class Api {
     return (await this.get<{ items: T[] }>(`${path}?${new URLSearchParams({ labelSelector })}`))?.items ?? [];
   }
 
-  /** Sends a write request. `PATCH` is a merge patch; `APPLY` is server-side apply. */
+  /**
+   * Sends a write request. `PATCH` is a merge patch; `APPLY` is server-side apply. If a response is lost, the request
+   * is sent again, so the status 409 of a `POST` or `PUT` may be caused by its own first attempt.
+   */
   send<T>(operation: keyof typeof contentTypes, path: string, body: object): Promise<T> {
     const sent = JSON.stringify(body);
     const headers = { "content-type": contentTypes[operation], "content-length": Buffer.byteLength(sent) };
@@ -82,37 +81,103 @@ export class Api {
   }
 
   /** Returns a response as a stream. The signal in the options aborts it. */
-  async open(path: string, given: RequestOptions, body?: string): Promise<IncomingMessage> {
-    const server = this.config.getCurrentCluster()?.server.replace(/\/$/, "");
-    const options = { ...given };
-    try {
-      // Authenticate one request at a time. Otherwise each request without a token would start the credential plugin.
-      this.#login = this.#login.catch(() => {}).then(() => this.config.applyToHTTPSOptions(options));
-      await this.#login;
-      this.#agent ??= Object.assign(options.agent as Agent, { keepAlive: true });
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        request(`${server}${path}`, { ...options, agent: this.#agent }, resolve)
-          .on("error", reject)
-          .end(body);
+  open(path: string, options: RequestOptions): Promise<IncomingMessage> {
+    return this.#retrying(() => this.#request(path, options));
+  }
+
+  /** Opens a WebSocket with the SDK. A handshake that failed has started nothing, so it can be repeated. */
+  upgrade<Socket>(connect: () => Promise<Socket>): Promise<Socket> {
+    return this.#retrying(() =>
+      // Keep only the message. The SDK rejects with an event that also holds the request and its credentials.
+      connect().catch(({ message }: Error) => {
+        const status = Number(/^Unexpected server response: (\d+)/.exec(message)?.[1]) || undefined;
+        const isTransient =
+          isTransientStatus(status) || transientCodes.some((code) => message.includes(code));
+        throw new (isTransient ? TransientError : ClusterError)(message, status);
+      }),
+    );
+  }
+
+  #json<T>(path: string, options: RequestOptions, body?: string): Promise<T> {
+    return this.#retrying(async () => {
+      const signal = AbortSignal.timeout(limits.apiSeconds * 1000);
+      const response = await this.#request(path, { ...options, signal }, body).catch((error: unknown) => {
+        // etcd and webhook failures have the status 500. For logs and WebSockets, it means that a node is down.
+        throw error instanceof ClusterError && error.status === 500
+          ? new TransientError(error.message, 500)
+          : error;
       });
-      const { statusCode = 0 } = response;
-      if (statusCode < 300) return response;
-      throw new ClusterError(
-        `${this.config.currentContext}: ${errorMessageOf(await text(response))}`,
-        statusCode,
-      );
-    } catch (error) {
-      if (error instanceof ClusterError) throw error;
-      const reason = given.signal?.aborted ? "timed out" : messageOf(error);
-      throw new ClusterError(`${this.config.currentContext}: ${server} is unreachable (${reason})`);
+      try {
+        return JSON.parse(await text(response)) as T;
+      } catch (error) {
+        throw this.#unreachable(error, signal);
+      }
+    });
+  }
+
+  async #retrying<T>(attempt: () => Promise<T>): Promise<T> {
+    let renewed = false;
+    for (let failures = 0; ; failures++) {
+      // A login may wait for the user, so it comes before the attempt and its timeout.
+      const credential = this.#plugin?.credential();
+      await credential;
+      try {
+        return await attempt();
+      } catch (error) {
+        if (this.#plugin && !renewed && error instanceof ClusterError && error.status === 401) {
+          renewed = true;
+          this.#plugin.discard(credential);
+          continue;
+        }
+        if (!(error instanceof TransientError)) throw error;
+        const requested =
+          failures < retries.requested && Math.min(error.retrySeconds, retries.longestSeconds);
+        const seconds = requested || retries.pausesSeconds[failures];
+        if (seconds === undefined) throw error;
+        await sleep(seconds * 1000);
+      }
     }
   }
 
-  async #json<T>(path: string, options: RequestOptions, body?: string): Promise<T> {
-    const signal = AbortSignal.timeout(limits.apiSeconds * 1000);
-    return JSON.parse(await text(await this.open(path, { ...options, signal }, body))) as T;
+  async #request(path: string, given: RequestOptions, body?: string): Promise<IncomingMessage> {
+    const url = `${this.config.getCurrentCluster()?.server}${path}`;
+    const options = { ...given, headers: { ...given.headers } };
+    try {
+      await this.config.applyToHTTPSOptions(options);
+      // An agent keeps the client certificate that it was created with.
+      const certificate = String(options.cert);
+      if (this.#pool?.certificate !== certificate)
+        this.#pool = { agent: Object.assign(options.agent as Agent, { keepAlive: true }), certificate };
+      const { agent } = this.#pool;
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        (url.startsWith("http:") ? plainRequest : request)(url, { ...options, agent }, resolve)
+          .on("error", reject)
+          .end(body);
+      });
+      const { statusCode = 0, headers } = response;
+      if (statusCode < 300) return response;
+      const message = `${this.config.currentContext}: ${errorMessageOf(await text(response)) || statusCode}`;
+      const retrySeconds = Math.max(0, Number(headers["retry-after"]) || 0);
+      if (!isTransientStatus(statusCode)) throw new ClusterError(message, statusCode);
+      throw Object.assign(new TransientError(message, statusCode), { retrySeconds });
+    } catch (error) {
+      throw error instanceof ClusterError ? error : this.#unreachable(error, given.signal);
+    }
+  }
+
+  #unreachable(error: unknown, signal: AbortSignal | undefined): ClusterError {
+    const { code = "", syscall } = error as NodeJS.ErrnoException;
+    const context = this.config.currentContext;
+    if (syscall === "open")
+      return new ClusterError(`${context}: a file in the kubeconfig cannot be read (${messageOf(error)})`);
+    const reason = signal?.aborted ? "timed out" : messageOf(error) || code;
+    return new (!signal?.aborted && transientCodes.includes(code) ? TransientError : ClusterError)(
+      `${context}: ${this.config.getCurrentCluster()?.server} is unreachable (${reason})`,
+    );
   }
 }
+
+const isTransientStatus = (status = 0) => [429, 502, 503, 504].includes(status);
 
 function errorMessageOf(body: string): string {
   try {

@@ -1,4 +1,11 @@
-import type { V1ContainerStatus, V1Deployment, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
+import type {
+  V1Container,
+  V1ContainerStatus,
+  V1Deployment,
+  V1Pod,
+  V1PodSpec,
+  V1StatefulSet,
+} from "@kubernetes/client-node";
 import type { ContainerState, WaitingReason } from "../docker/container-state.js";
 import { emptiedStatus, initContainerName, specAnnotation } from "./names.js";
 
@@ -13,6 +20,11 @@ export function newestOf(pods: readonly V1Pod[]): V1Pod | undefined {
   const rank = ({ metadata }: V1Pod) =>
     metadata?.deletionTimestamp ? 0 : new Date(metadata?.creationTimestamp ?? 0).getTime();
   return [...pods].sort((one, other) => rank(other) - rank(one))[0];
+}
+
+/** Returns the named container, or else the first. A webhook may have put its own container first. */
+export function containerIn(spec: V1PodSpec | undefined, name: string | undefined): V1Container | undefined {
+  return spec?.containers.find((one) => one.name === name) ?? spec?.containers[0];
 }
 
 /** Returns the last reported status of a container, sidecar or init container. */

@@ -1,4 +1,4 @@
-import type { KubernetesObject, V1Pod } from "@kubernetes/client-node";
+import type { KubernetesObject, V1ObjectMeta, V1Pod } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { Pod } from "../pod.js";
 import { poll } from "../poll.js";
@@ -26,6 +26,17 @@ export async function liveName(of: Pick<Pod, "name" | "cluster">): Promise<strin
   const name = (await livePod(of))?.metadata?.name;
   if (name === undefined) throw new ClusterError(`${of.name} has no pod`, 404);
   return name;
+}
+
+/**
+ * Returns the metadata of a temporary pod. It has the user's labels and annotations from a workload's pod template,
+ * which admission policies may require, but none of those by which Services and budgets select the workload's pod.
+ */
+export function helperMetadata(name: string, { labels, annotations }: V1ObjectMeta = {}) {
+  const own: readonly string[] = Object.values(labelKey);
+  const ofUser = (map: Readonly<Record<string, string>> = {}) =>
+    Object.fromEntries(Object.entries(map).filter(([key]) => !own.includes(key)));
+  return { name, labels: { ...ofUser(labels), [labelKey.pod]: name }, annotations: ofUser(annotations) };
 }
 
 /** Fetches a workload and its pod. */

@@ -7,7 +7,7 @@ import { connectApi } from "./api.js";
 import { lastFailureEvent } from "./events.js";
 import { podLogs, podLogText } from "./logs.js";
 import { pathOf } from "./paths.js";
-import { stateIn, statusIn } from "./pod-state.js";
+import { containerIn, stateIn, statusIn } from "./pod-state.js";
 import { deleteAndWait, deletePodAndWait, findPod, livePod, scale, workloadPath } from "./pods.js";
 import { forwardPort, runInPod } from "./streams.js";
 
@@ -41,7 +41,7 @@ export function podServiceHandle(pod: Pod, container: string): ServiceHandle {
       const found = await api.list<V1Deployment>(pathOf(pod.cluster.namespace, "Deployment"), labels);
       return found.map(({ spec, status }) => ({
         ready: Boolean(spec?.replicas && status?.readyReplicas),
-        env: (spec?.template.spec?.containers[0]?.env ?? []).map(({ name, value }) => `${name}=${value}`),
+        env: (containerIn(spec?.template.spec, role)?.env ?? []).map(({ name, value }) => `${name}=${value}`),
       }));
     },
     async lastLines() {

@@ -16,7 +16,7 @@ type WebSocket = EventEmitter & { terminate(): void };
  * stream error.
  */
 export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: number): Promise<Duplex> {
-  const [{ PortForward }, { config }, name] = await Promise.all([
+  const [{ PortForward }, api, name] = await Promise.all([
     import("./client.js"),
     connectApi(to.cluster),
     liveName(to),
@@ -32,14 +32,17 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
   const socket = await openWithTimeout(
     name,
     // The library returns a function instead of a socket only if it is asked to retry.
-    new PortForward(config).portForward(
-      to.cluster.namespace,
-      name,
-      [port],
-      received,
-      failed,
-      sent,
-    ) as Promise<WebSocket>,
+    api.upgrade(
+      () =>
+        new PortForward(api.config).portForward(
+          to.cluster.namespace,
+          name,
+          [port],
+          received,
+          failed,
+          sent,
+        ) as Promise<WebSocket>,
+    ),
   );
   socket.once("close", () => stream.push(null));
   stream.once("end", () => stream.destroy()).once("close", () => socket.terminate());
@@ -59,7 +62,7 @@ export async function runInPod(
     timeoutSeconds = limits.programSeconds,
   }: Omit<ExecOptions, "env"> = {},
 ): Promise<ExecResult> {
-  const [{ Exec }, { config }, name] = await Promise.all([
+  const [{ Exec }, api, name] = await Promise.all([
     import("./client.js"),
     connectApi(pod.cluster),
     liveName(pod),
@@ -78,19 +81,21 @@ export async function runInPod(
   let status: V1Status | undefined;
   const socket = await openWithTimeout(
     name,
-    new Exec(config).exec(
-      pod.cluster.namespace,
-      name,
-      container,
-      [...words],
-      out,
-      err,
-      input,
-      false,
-      (reported) => {
-        status = reported;
-        stop.abort(reported.message);
-      },
+    api.upgrade(() =>
+      new Exec(api.config).exec(
+        pod.cluster.namespace,
+        name,
+        container,
+        [...words],
+        out,
+        err,
+        input,
+        false,
+        (reported) => {
+          status = reported;
+          stop.abort(reported.message);
+        },
+      ),
     ),
   );
   socket.once("close", () => stop.abort("the connection was closed"));
@@ -134,7 +139,6 @@ function openWithTimeout(pod: string, opening: Promise<WebSocket>): Promise<WebS
       opening.then((late) => late.terminate()).catch(() => {});
     }, limits.openSeconds * 1000);
     opening
-      // Keep only the message. The SDK rejects with an event that also holds the request and its credentials.
       .then(resolve, ({ message }: Error) => reject(new ClusterError(`no connection to ${pod}: ${message}`)))
       .finally(() => clearTimeout(timer));
   });

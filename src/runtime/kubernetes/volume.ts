@@ -9,10 +9,10 @@ import { poll } from "../poll.js";
 import type { ExecOptions, ExecResult } from "../ssh/types.js";
 import { labelKey } from "../stored-names.js";
 import { connectApi } from "./api.js";
-import { ClusterError } from "./errors.js";
+import { ClusterError, ignoring } from "./errors.js";
 import { pathOf } from "./paths.js";
-import { statusIn, waitingReasonOf } from "./pod-state.js";
-import { deleteAndWait, findPod } from "./pods.js";
+import { containerIn, statusIn, waitingReasonOf } from "./pod-state.js";
+import { deleteAndWait, findPod, helperMetadata } from "./pods.js";
 import { runInPod } from "./streams.js";
 
 /** The pod template of a workload. */
@@ -31,7 +31,7 @@ const startSeconds = 180;
 const obstacleSeconds = 30;
 /** Maximum lifetime of a helper pod. A pod left behind by a killed command releases its volume after this time. */
 const lifetimeSeconds = { read: 900, write: 86_400 };
-const resources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "1", memory: "128Mi" } };
+const smallResources = { requests: { cpu: "100m", memory: "128Mi" }, limits: { cpu: "1", memory: "128Mi" } };
 
 /**
  * Returns a function that runs scripts on a PVC. The scripts run in the container that mounts the PVC if it is running,
@@ -59,7 +59,8 @@ export async function openClaim(
   if (access === "inspect") throw new ClusterError(`${server.name} is not running`);
 
   const { metadata, spec } = target.template ?? workload?.spec?.template ?? (await siblingTemplate(target));
-  const { image, imagePullPolicy, securityContext } = spec?.containers[0] ?? {};
+  const main = containerIn(spec, container);
+  const { image, imagePullPolicy, securityContext } = main ?? {};
   const name = `${server.name}-data`;
   const path = pathOf(namespace, "Pod", name);
   await deleteAndWait(api, path);
@@ -67,10 +68,11 @@ export async function openClaim(
   // A new volume is provisioned where its first pod runs, so the helper needs the member's scheduling constraints.
   const spreads = access === "write" || !claim.spec?.volumeName;
   const quorum = spreads ? metadata?.labels?.[labelKey.quorum] : undefined;
-  await api.send("POST", pathOf(namespace, "Pod"), {
+  const own = helperMetadata(name, metadata);
+  const manifest = (resources: unknown) => ({
     metadata: {
-      name,
-      labels: { [labelKey.pod]: name, [labelKey.quorum]: quorum },
+      ...own,
+      labels: { ...own.labels, [labelKey.quorum]: quorum },
       ownerReferences: [
         { apiVersion: "v1", kind: "PersistentVolumeClaim", name: volume, uid: claim.metadata?.uid },
       ],
@@ -94,6 +96,12 @@ export async function openClaim(
       volumes: [{ name: "data", persistentVolumeClaim: { claimName: volume } }],
     },
   });
+  const create = (resources: unknown) =>
+    api.send("POST", pathOf(namespace, "Pod"), manifest(resources)).catch(ignoring(409));
+  // A LimitRange or policy that rejects the small size admits the size of the service.
+  await create(smallResources).catch(
+    (error: unknown) => ignoring(400, 403, 422)(error) ?? create(main?.resources),
+  );
   await poll(
     { pauseMs: 500 },
     () => api.get<V1Pod>(path),
@@ -113,8 +121,15 @@ async function siblingTemplate({ server, container }: MountedClaim): Promise<Pod
   const templates = (await api.list<V1StatefulSet>(pathOf(server.cluster.namespace, "StatefulSet"))).flatMap(
     ({ spec }) => (spec?.template.metadata?.labels?.[labelKey.stack] ? spec.template : []),
   );
-  const sibling = templates.find(({ spec }) => spec?.containers[0]?.name === container);
+  const sibling = templates.find(({ spec }) => spec?.containers.some(({ name }) => name === container));
   if (sibling) return sibling;
-  if (templates[0]?.spec) return { spec: { ...templates[0].spec, affinity: {} } };
+  if (templates[0]?.spec) {
+    const { metadata, spec } = templates[0];
+    const main = containerIn(spec, metadata?.labels?.[labelKey.role]);
+    return {
+      metadata: helperMetadata(server.name, metadata),
+      spec: { ...spec, affinity: {}, containers: main ? [main] : [] },
+    };
+  }
   throw new ClusterError(`StatefulSet ${server.name} is missing. Run pulumi up --refresh`);
 }

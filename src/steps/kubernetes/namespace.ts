@@ -18,13 +18,19 @@ export interface NamespaceSpec {
   readonly data: "keep" | "delete";
   /** Whether the namespace is deleted with the data. */
   readonly createNamespace: boolean;
+  /** The user's labels and annotations for the records. */
+  readonly metadata?: Readonly<Record<"labels" | "annotations", Readonly<Record<string, string>>>>;
 }
 
 /** Records the network as the owner of a namespace. @throws Error if another network already owns it */
 export const claimNamespace: Step<NamespaceSpec> = {
-  async run({ cluster, stack, network }) {
+  async run({ cluster, stack, network, metadata }) {
     const records = {
-      metadata: { name: recordsName, labels: { [labelKey.network]: network } },
+      metadata: {
+        ...metadata,
+        name: recordsName,
+        labels: { ...metadata?.labels, [labelKey.network]: network },
+      },
       data: { stack, network },
     };
     await (await connectApi(cluster))
@@ -34,6 +40,15 @@ export const claimNamespace: Step<NamespaceSpec> = {
       throw new Error(
         `namespace ${cluster.namespace} belongs to another network. Set a different cluster.namespace`,
       );
+  },
+};
+
+/** Adds the user's labels and annotations to the records, unless the records are lost. */
+export const labelRecords: Step<NamespaceSpec> = {
+  async run({ cluster, metadata }) {
+    await (await connectApi(cluster))
+      .send("PATCH", pathOf(cluster.namespace, "ConfigMap", recordsName), { metadata })
+      .catch(ignoring(404));
   },
 };
 

@@ -98,10 +98,13 @@ export const clusterChecks = {
   rights: { passes: "the operator has the RBAC permissions that the Pulumi program and the commands need" },
   admission: {
     passes:
-      "a dry-run pod for each role passes admission control (Pod Security, LimitRanges and admission policies)",
+      "a dry run of every object and pod passes admission control (Pod Security, LimitRanges, admission policies and webhooks)",
+    warns:
+      "the rejected object exists and does not change, or the namespace does not exist yet and the dry run failed in the namespace `default`",
   },
   nodes: {
-    passes: "the cluster has one node for each member of the largest quorum",
+    passes:
+      "the cluster has one node for each member of the largest quorum, without taints that the pods do not tolerate",
     warns: "the total node capacity is too small, or listing nodes is forbidden",
   },
   "storage class": {
@@ -113,7 +116,15 @@ export const clusterChecks = {
     passes: "no volume would shrink, and a volume grows only if its storage class allows expansion",
   },
   "volume claim": { passes: "no PersistentVolumeClaim is being deleted" },
-  quota: { passes: "each ResourceQuota has enough capacity for the pods and PersistentVolumeClaims" },
+  quota: { passes: "each ResourceQuota has enough capacity for all objects, including injected containers" },
+  "pull secret": {
+    passes: "each Secret in `cluster.pullSecrets` exists and holds registry credentials",
+    warns: "the namespace does not exist yet",
+  },
+  egress: {
+    passes: "no other NetworkPolicy restricts the pods' egress, or `cluster.restrictEgress` is set",
+    warns: "other policies may allow enough egress, or an injected container has none",
+  },
   gateway: {
     passes:
       "if the stack uses `TLSRoute`, the Gateway has a TLS passthrough listener for the stack's namespace",

@@ -85,9 +85,16 @@ import { connect, signers } from "@hyperledger/fabric-gateway";
 
 const [channel, chaincode, ...call] = process.argv.slice(2);
 const profile = JSON.parse(readFileSync("connection.json"));
-const [peer] = Object.keys(profile.channels[channel].peers);
 const tls = grpc.credentials.createSsl(readFileSync("peers/tlsca.pem"));
-const client = new grpc.Client(new URL(profile.peers[peer].url).host, tls, { "grpc.ssl_target_name_override": peer });
+// Use the first peer that accepts a connection.
+let client;
+for (const peer of Object.keys(profile.channels[channel].peers)) {
+  client = new grpc.Client(new URL(profile.peers[peer].url).host, tls, { "grpc.ssl_target_name_override": peer });
+  if (await new Promise((resolve) => client.waitForReady(Date.now() + 5000, (error) => resolve(!error)))) break;
+  client.close();
+  client = undefined;
+}
+if (!client) throw new Error("no peer of the channel is reachable");
 const { mspid } = profile.organizations[profile.client.organization];
 const gateway = connect({
   client,

@@ -1,3 +1,4 @@
+import type { V1Toleration } from "@kubernetes/client-node";
 import { objectName, specAnnotation } from "../../runtime/kubernetes/names.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { ClusterPlan, PlannedCluster } from "../model/plan.js";
@@ -20,7 +21,8 @@ export const loginSecret = "consortium-registry";
 
 /** Returns a pod spec that meets the restricted Pod Security Standard. */
 export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
-  const { user, nodes } = plan.cluster;
+  const { user, nodes, pullSecrets } = plan.cluster;
+  const { priorityClass, serviceAccount } = pod.settings;
   const all = [...pod.sidecars, pod.main];
   const initContainers = [
     ...all.filter(({ volumes }) => volumes.length > 0).map((one) => initContainerFor(one, images.of(one))),
@@ -28,6 +30,11 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
     ...pod.sidecars.map((one) => ({ ...containerOf(one, images.of(one)), restartPolicy: "Always" })),
   ];
   const chosen = sortedEntries(nodes);
+  const tolerations = [
+    ...chosen.map(([key, value]) => ({ key, value })),
+    ...plan.cluster.tolerations,
+  ] as V1Toleration[];
+  const logins = [...(images.login ? [loginSecret] : []), ...pullSecrets];
   return {
     automountServiceAccountToken: false,
     // Services would read injected variables such as KAFKA_PORT as their own settings.
@@ -41,13 +48,11 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
       fsGroupChangePolicy: "OnRootMismatch",
       seccompProfile: { type: "RuntimeDefault" },
     },
-    ...(images.login ? { imagePullSecrets: [{ name: loginSecret }] } : {}),
-    ...(chosen.length > 0
-      ? {
-          nodeSelector: Object.fromEntries(chosen),
-          tolerations: chosen.map(([key, value]) => ({ key, value })),
-        }
-      : {}),
+    ...(logins.length > 0 ? { imagePullSecrets: logins.map((name) => ({ name })) } : {}),
+    ...(chosen.length > 0 ? { nodeSelector: Object.fromEntries(chosen) } : {}),
+    ...(tolerations.length > 0 ? { tolerations } : {}),
+    ...(priorityClass ? { priorityClassName: priorityClass } : {}),
+    ...(serviceAccount ? { serviceAccountName: serviceAccount } : {}),
     affinity: affinityOf(plan.cluster, pod),
     ...(initContainers.length > 0 ? { initContainers } : {}),
     containers: [containerOf(pod.main, images.of(pod.main))],
@@ -74,7 +79,10 @@ export function deploymentSpec<Hash>(plan: ClusterPlan, pod: PlannedPod, images:
   return {
     selector: { matchLabels: { [labelKey.pod]: pod.name } },
     template: {
-      metadata: { labels: pod.labels, annotations: { [specAnnotation]: hash } },
+      metadata: {
+        labels: pod.labels,
+        annotations: { ...pod.settings.podAnnotations, [specAnnotation]: hash },
+      },
       spec: podSpec(plan, pod, images),
     },
   };

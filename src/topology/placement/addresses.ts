@@ -1,5 +1,5 @@
 import type { Plan } from "../model/plan.js";
-import { onCluster } from "./kubernetes.js";
+import { onCluster, podName } from "./kubernetes.js";
 import type { Placement } from "./placement.js";
 import { onServers } from "./servers.js";
 
@@ -20,6 +20,9 @@ export function addressesOf(
   return [
     ...onCluster({ ...target, domain }).namesOf(server),
     ...(outside && "host" in outside ? [outside.host] : []),
+    ...Object.entries(outside?.services ?? {}).flatMap(([name, { host }]) =>
+      host !== undefined && podName(name) === server ? [host] : [],
+    ),
   ];
 }
 

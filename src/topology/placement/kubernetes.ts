@@ -1,11 +1,27 @@
 import type { ClusterSettings } from "../../config/cluster-schema.js";
+import { objectName } from "../../runtime/kubernetes/names.js";
 import type { PlannedCluster } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { groupedBy } from "../services-on.js";
+import { sha256 } from "../sha256.js";
 import type { Placement } from "./placement.js";
 
 const loopback = "127.0.0.1";
 const everywhere = "0.0.0.0";
+
+/** A StatefulSet labels its pod with its name, a hyphen and a 10-character hash. A label may have 63 characters. */
+const longestName = 52;
+
+/**
+ * Returns the name of a service's pod and Service. A name that is too long, or that starts with a digit, is shortened
+ * and gets a hash. Deployed channels and certificates contain the result, so it must never change.
+ */
+export function podName(service: string): string {
+  const name = objectName(service);
+  if (name.length <= longestName && /^[a-z]/.test(name)) return name;
+  const start = name.replace(/^(?![a-z])/, "n").slice(0, longestName - 9);
+  return `${start.replace(/-+$/, "")}-${sha256(service.toLowerCase()).slice(0, 8)}`;
+}
 
 /** Returns the placement for a cluster. Each pod has a Service of the same name. A pod's containers share loopback. */
 export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespace" | "domain">): Placement {

@@ -2,8 +2,8 @@ import { stringify } from "yaml";
 import { objectName } from "../../runtime/kubernetes/names.js";
 import { fileKey } from "../kubernetes/containers.js";
 import { configuredPodImages } from "../kubernetes/images.js";
-import type { PlannedPod } from "../kubernetes/pods.js";
-import { clientPort, policySpec, serviceSpec } from "../kubernetes/traffic.js";
+import { merged, type PlannedPod } from "../kubernetes/pods.js";
+import { exposureOf, policySpec, serviceSpec } from "../kubernetes/traffic.js";
 import { claimSpec, podSpec } from "../kubernetes/workloads.js";
 import type { ClusterPlan } from "../model/plan.js";
 import { fileText, type PlanSource } from "./server-file.js";
@@ -14,11 +14,15 @@ export const podFileMark = "# Plan of pod ";
 /** Renders a pod and its related objects as YAML for review. */
 export function podFile({ images, files }: PlanSource, plan: ClusterPlan, pod: PlannedPod): string {
   const services = [...pod.sidecars, pod.main];
+  const unlessEmpty = (map: object) => (Object.keys(map).length > 0 ? map : undefined);
   const content = {
     address: pod.address,
-    outside: clientPort(pod) && plan.cluster.outside,
+    labels: unlessEmpty(pod.settings.labels),
+    annotations: unlessEmpty(merged(plan.cluster.annotations)),
+    podAnnotations: unlessEmpty(pod.settings.podAnnotations),
+    outside: exposureOf(plan.cluster, pod),
     Service: serviceSpec(pod),
-    NetworkPolicy: policySpec(pod),
+    NetworkPolicy: policySpec(plan.cluster, pod),
     PersistentVolumeClaims: Object.fromEntries(
       services.flatMap((service) =>
         service.volumes.map(({ name }) => [objectName(name), claimSpec(plan, service)]),

@@ -3,6 +3,9 @@ import { checkedOnCluster } from "../kubernetes/testing.js";
 import { bigServer } from "./testing/stack.js";
 
 const org5 = "fabric.organizations.Org5";
+const routed = (more: object) => ({
+  "cluster.outside": { type: "TLSRoute", host: "a.example", gateway: { name: "a", namespace: "b" }, ...more },
+});
 
 test.each<[Record<string, unknown>, ...string[]]>([
   [{}],
@@ -11,10 +14,27 @@ test.each<[Record<string, unknown>, ...string[]]>([
   [{ inventory: "hosts.yaml" }, "cluster servers-and-cluster"],
   [{ "images.registry": { server: "s1" } }, "images.registry servers-only"],
   [{ "cluster.disks": { peers: "1GiB" } }, "cluster.disks.peers disk-role"],
-  [{ [`${org5}.domain`]: `${"x".repeat(42)}.com` }],
-  [{ [`${org5}.domain`]: `${"x".repeat(43)}.com` }, `${org5}.peers.foo27 pod-name`],
-  [{ [`${org5}.domain`]: `${"x".repeat(50)}.com` }, `${org5}.peers.foo27 pod-name`],
-  [{ [`${org5}.peers.2nd`]: "cluster" }, `${org5}.peers.2nd pod-name`],
+  [{ [`${org5}.domain`]: `${"x".repeat(50)}.com` }],
+  [{ [`${org5}.peers.2nd`]: "cluster" }],
+  [{ "cluster.roles.peers": {} }, "cluster.roles.peers cluster-role"],
+  [{ "cluster.outside": { type: "LoadBalancer" } }, "cluster.outside.type load-balancer-open"],
+  [{ "cluster.outside": { type: "LoadBalancer", sourceRanges: ["10.0.0.0/8"] } }],
+  [routed({ roles: ["kafka"] }), "cluster.outside.roles[0] cluster-role"],
+  [routed({ services: { "orderer0.example.com": {} } })],
+  [
+    routed({ roles: ["peer"], services: { "orderer0.example.com": {} } }),
+    'cluster.outside.services["orderer0.example.com"] exposed-service',
+  ],
+  [routed({ services: { bar: {} } }), "cluster.outside.services.bar exposed-service"],
+  [
+    routed({
+      services: {
+        "bar.org5.example.com": { host: "b.example" },
+        "foo27.org5.example.com": { host: "b.example" },
+      },
+    }),
+    'cluster.outside.services["foo27.org5.example.com"].host exposed-service',
+  ],
   [{ "fabric.ordering.orderers.bar-org5": "cluster" }, `${org5}.peers.bar pod-name`],
   [{ tier: "professional" }],
   [{ tier: "professional", [`${org5}.peers.third`]: "cluster" }, `${org5}.peers edition-limit`],
@@ -32,13 +52,16 @@ test.each<[string, unknown, string?]>([
   ["cluster.namespace", "n".repeat(64)],
   ["cluster.namespace", "Ledger"],
   ["cluster.user", 0],
+  ["cluster.labels", { "consortium.pod": "x" }, '["consortium.pod"]'],
+  ["cluster.tolerations", [{ key: "a", effect: "Never" }], "[0].effect"],
+  ["cluster.egress", [{ to: "10.0.0.1" }], "[0].to"],
   ["cluster.nodes.pool", "x y"],
   ["cluster.outside", { type: "NodePort" }, ".host"],
   ["cluster.outside", { type: "NodePort", host: "a..b" }, ".host"],
   ["cluster.outside", { type: "Ingress" }, ".type"],
   [
     "cluster.outside",
-    { type: "LoadBalancer", annotations: { "pulumi.com/skipAwait": "true" } },
+    { type: "LoadBalancer", class: "a", annotations: { "pulumi.com/skipAwait": "true" } },
     '.annotations["pulumi.com/skipAwait"]',
   ],
 ])("setting %s to %j produces one finding at that path", (...[path, value, below = ""]) => {

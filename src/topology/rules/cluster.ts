@@ -1,12 +1,12 @@
-import { suggestion } from "../../config/findings.js";
+import { isIP } from "node:net";
+import { type Path, suggestion } from "../../config/findings.js";
 import type { LoadedSettings } from "../../config/load.js";
+import { podsOf } from "../kubernetes/pods.js";
+import { clientPort } from "../kubernetes/traffic.js";
+import { hasCluster, type Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
 import { inPods } from "../placement/in-pods.js";
-import { groupedBy } from "../services-on.js";
 import { type Rule, repeated } from "./rule.js";
-
-/** A StatefulSet labels its pod with its name, a hyphen and a 10-character hash. A label may have 63 characters. */
-const longestName = 52;
 
 /** The network types that can run on a cluster. */
 const clusterNetworkTypes = networkTypes.filter(({ reassignServers }) => reassignServers);
@@ -44,35 +44,21 @@ const serversOnly: Rule<LoadedSettings> = {
 const podName: Rule<LoadedSettings> = {
   id: "pod-name",
   severity: "error",
-  holds: `on a cluster, each node's full name must start with a letter, have at most ${longestName} characters, and stay unique when dots are replaced by hyphens`,
-  source:
-    "Kubernetes: Service names are RFC 1035 labels, and the controller-revision-hash label includes the StatefulSet's name",
+  holds: "on a cluster, each node's full name must stay unique when dots are replaced by hyphens",
+  source: "Kubernetes: Service names are RFC 1035 labels",
   check(settings, at) {
     if (!settings.cluster) return [];
     const pods = clusterNetworkTypes.flatMap((kind) => kind.servers(inPods(settings)));
-    const twice = repeated(pods, ({ server }) => server).flatMap(([, ...later]) => later);
-    // Nodes in one list share their domain, so only the longest name is reported.
-    const lists = groupedBy(pods, ({ path }) => path.slice(0, -2).join());
-    const longest = [...lists.values()].map((list) =>
-      list.reduce((one, other) => (other.server.length > one.server.length ? other : one)),
-    );
-    return pods.flatMap((pod) => {
-      const refuse = (message: string, allowed: string, remedy: string) => [
-        at(pod.path.slice(0, -1), { message, found: pod.server, allowed, remedy }),
-      ];
-      const surplus = pod.server.length - longestName;
-      if (surplus > 0 && longest.includes(pod))
-        return refuse(
-          "the pod name is too long",
-          `at most ${longestName} characters`,
-          `shorten the node's name or its domain by ${surplus} character${surplus === 1 ? "" : "s"}`,
-        );
-      if (!/^[a-z]/.test(pod.server))
-        return refuse("invalid Service name", "a name that starts with a letter", "rename the node");
-      return twice.includes(pod)
-        ? refuse("duplicate pod name", "a unique name for each pod", "rename the node")
-        : [];
-    });
+    return repeated(pods, ({ server }) => server)
+      .flatMap(([, ...later]) => later)
+      .map(({ path, server }) =>
+        at(path.slice(0, -1), {
+          message: "duplicate pod name",
+          found: server,
+          allowed: "a unique name for each pod",
+          remedy: "rename the node",
+        }),
+      );
   },
 };
 
@@ -98,5 +84,109 @@ const diskRole: Rule<LoadedSettings> = {
   },
 };
 
+const clusterRole: Rule<LoadedSettings> = {
+  id: "cluster-role",
+  severity: "error",
+  holds:
+    "`cluster.roles` must list known roles, and `cluster.outside.roles` only roles that clients connect to",
+  source: "project rule",
+  check({ cluster }, at) {
+    const roles = clusterNetworkTypes.flatMap((kind) => Object.entries(kind.roles));
+    const exposable = roles.filter(([, { callers = {} }]) =>
+      Object.values(callers).flat().includes("clients"),
+    );
+    const unlessAmong = (among: typeof roles, path: Path, role: string, message: string) => {
+      const known = among.map(([name]) => name);
+      const remedy = suggestion(role, known) ?? "remove the entry";
+      return known.includes(role)
+        ? []
+        : [at(path, { message, found: role, allowed: known.join(", "), remedy })];
+    };
+    return [
+      ...Object.keys(cluster?.roles ?? {}).flatMap((role) =>
+        unlessAmong(roles, ["cluster", "roles", role], role, "unknown role"),
+      ),
+      ...(cluster?.outside?.roles ?? []).flatMap((role, index) =>
+        unlessAmong(
+          exposable,
+          ["cluster", "outside", "roles", index],
+          role,
+          "not a role that clients connect to",
+        ),
+      ),
+    ];
+  },
+};
+
+const balancerOpen: Rule<LoadedSettings> = {
+  id: "load-balancer-open",
+  severity: "warning",
+  holds: "outside the trial tier, load balancers must have source ranges, a class or annotations",
+  source:
+    "Kubernetes docs, Service: a cloud provider's load balancer is external unless it is marked as internal",
+  check({ cluster, tier }, at) {
+    const outside = cluster?.outside;
+    if (tier === "trial" || outside?.type !== "LoadBalancer" || outside.sourceRanges || outside.class)
+      return [];
+    if ([outside, ...Object.values(outside.services)].some((one) => Object.keys(one.annotations).length > 0))
+      return [];
+    return at(["cluster", "outside", "type"], {
+      message: "in a cloud, the load balancers accept connections from the internet",
+      found: "no sourceRanges, class or annotations",
+      allowed: "restricted or internal load balancers",
+      remedy: "set cluster.outside.sourceRanges to the clients' address ranges",
+    });
+  },
+};
+
 /** Rules for stacks on a cluster. Preflight checks the cluster itself. */
-export const clusterRules: readonly Rule<LoadedSettings>[] = [serversOnly, podName, diskRole];
+export const clusterRules: readonly Rule<LoadedSettings>[] = [
+  serversOnly,
+  podName,
+  diskRole,
+  clusterRole,
+  balancerOpen,
+];
+
+/** Settings for a single service name one that is exposed. */
+export const exposedService: Rule<Plan> = {
+  id: "exposed-service",
+  severity: "error",
+  holds:
+    "`cluster.outside.services` must list only exposed services, and with `TLSRoute` each host name only once",
+  source: "project rule",
+  check(plan, at) {
+    const outside = plan.cluster?.outside;
+    if (!hasCluster(plan) || !outside) return [];
+    const candidates = podsOf(plan).flatMap((pod) => (clientPort(pod) ? pod.main : []));
+    const exposed = candidates
+      .filter(({ role }) => outside.roles?.includes(role) ?? true)
+      .map(({ name }) => name);
+    const entries = Object.entries(outside.services);
+    const routed = entries.filter(([, { host }]) => outside.type === "TLSRoute" && host && !isIP(host));
+    const sharing = repeated(routed, ([, { host = "" }]) => host).flatMap(([, ...later]) => later);
+    return [
+      ...entries
+        .filter(([name]) => !exposed.includes(name))
+        .map(([name]) => {
+          const role = candidates.find((one) => one.name === name)?.role;
+          return at(["cluster", "outside", "services", name], {
+            message: "not an exposed service",
+            found: name,
+            allowed: exposed.join(", "),
+            remedy: role
+              ? `add ${role} to cluster.outside.roles`
+              : (suggestion(name, exposed) ?? "remove the entry"),
+          });
+        }),
+      ...sharing.map(([name, { host = "" }]) =>
+        at(["cluster", "outside", "services", name, "host"], {
+          message: "the gateway routes by host name, and another service has the same one",
+          found: host,
+          allowed: "a different host name for each service",
+          remedy: "remove it, so that the service uses cluster.outside.host",
+        }),
+      ),
+    ];
+  },
+};

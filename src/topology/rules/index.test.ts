@@ -37,6 +37,7 @@ test("exactly these warnings can be accepted", () => {
     "image-unpinned",
     "kafka-heap",
     "kafka-plaintext",
+    "load-balancer-open",
     "migration-required",
     "orderer-single",
     "orderer-zones",

@@ -9,7 +9,7 @@ import { networkTypes } from "../networks.js";
 import { placementOf } from "../placement/addresses.js";
 import { acceptRule, acceptUnused } from "./accept.js";
 import { addressFamily, addressTwice, addressUsable, bridgeSubnet, hostEntries } from "./addresses.js";
-import { clusterRules } from "./cluster.js";
+import { clusterRules, exposedService } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
 import {
   archiveArchitecture,
@@ -52,7 +52,14 @@ const placementRules: readonly Rule<LoadedSettings>[] = [
 ];
 
 /** Plan rules for names, ports and sizes, which detect user errors. */
-const planRules: readonly Rule<Plan>[] = [serviceTwice, portTwice, portOwn, serverFits, bridgeSubnet];
+const planRules: readonly Rule<Plan>[] = [
+  serviceTwice,
+  portTwice,
+  portOwn,
+  serverFits,
+  bridgeSubnet,
+  exposedService,
+];
 
 /** Consistency rules for the planner itself. They require unique service names. */
 const plannerRules: readonly Rule<Plan>[] = [portExposure, dataVolume, hostEntries];

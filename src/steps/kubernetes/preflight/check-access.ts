@@ -1,5 +1,6 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
 import { labelKey } from "../../../runtime/stored-names.js";
-import { fail, type PreflightRow, pass, passIf, warn } from "../../preflight/report.js";
+import { fail, type PreflightRow, pass, warn, withSubject } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
@@ -22,7 +23,7 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
   const name = spec.target.namespace;
   const desired = "available to this network";
   const refuse = (found: string, remedy: string) => fail("namespace", found, desired, remedy);
-  const isManaged = ({ metadata }: ClusterFacts["named"][number]) =>
+  const isManaged = ({ metadata }: KubernetesObject) =>
     spec.network !== undefined && metadata?.labels?.[labelKey.network] === spec.network;
   if (records && records.network !== spec.network)
     return refuse(
@@ -40,13 +41,12 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
       `${name} is not managed by this stack`,
       "remove cluster.createNamespace, or set a different cluster.namespace",
     );
-  const plannedNames = [...spec.names, ...Object.keys(spec.claims)];
-  const taken = [
-    ...facts.named,
-    ...facts.claims.map((claim) => ({ ...claim, kind: "PersistentVolumeClaim" })),
-  ]
-    .filter((one) => plannedNames.includes(one.metadata?.name ?? "") && !isManaged(one))
-    .map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
+  // A controller creates the pods, without the network's label. The records were checked above.
+  const taken = facts.dryRuns
+    .flatMap(({ live }) =>
+      live && !["Pod", "ConfigMap"].includes(live.kind) && !isManaged(live) ? live : [],
+    )
+    .map(({ kind, metadata }) => `${kind} ${metadata.name}`);
   if (taken.length === 0) return pass("namespace", name, desired);
   const restored = records
     ? `; if they hold restored data of this network, label them ${labelKey.network}=${spec.network}`
@@ -57,21 +57,36 @@ export function checkNamespace(spec: ClusterCheckSpec, facts: ClusterFacts): Pre
   );
 }
 
-/** Checks that the operator has all required RBAC permissions, and that the cluster admits the pods. */
-export function checkPermissions({ denied, refusals: [refusal] }: ClusterFacts): PreflightRow[] {
+/** Checks that the operator has all required RBAC permissions. */
+export function checkPermissions({ denied }: ClusterFacts): PreflightRow {
   const desired = "the permissions of the edit role";
-  if (denied.length > 0) {
-    const found = `cannot ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
-    const remedy =
-      "request the missing permissions from the cluster administrator; see docs/networks/kubernetes.md";
-    return [fail("rights", found, desired, remedy)];
-  }
+  if (denied.length === 0) return pass("rights", "all required permissions", desired);
+  const found = `cannot ${denied.slice(0, 3).join(", ")}${denied.length > 3 ? ` and ${denied.length - 3} more` : ""}`;
   const remedy =
-    "change cluster.user, the tier or the images to comply with the admission policy, or ask the cluster administrator to change the policy";
-  return [
-    pass("rights", "all required permissions", desired),
-    passIf(refusal === undefined, "admission", refusal ?? "no pod is rejected", "pods are admitted", remedy),
-  ];
+    "request the missing permissions from the cluster administrator; see docs/networks/kubernetes.md";
+  return fail("rights", found, desired, remedy);
+}
+
+/** Returns a row for each of the user's pull Secrets. Kubernetes admits a pod whose pull Secret is missing. */
+export function checkPullSecrets(
+  { pullSecrets, target }: ClusterCheckSpec,
+  { existing, denied, namespace }: ClusterFacts,
+): PreflightRow[] {
+  if (denied.length > 0) return [];
+  return pullSecrets.map((name) => {
+    const secret = existing.find(({ kind, metadata }) => kind === "Secret" && metadata.name === name);
+    const found = secret ? String(Object(secret).type) : "missing";
+    const desired = "kubernetes.io/dockerconfigjson";
+    const remedy = `create it with kubectl -n ${target.namespace} create secret docker-registry ${name}, or correct cluster.pullSecrets`;
+    // A controller may copy the Secret into a new namespace.
+    const otherwise = namespace === undefined ? warn : fail;
+    return withSubject(
+      name,
+      found.startsWith("kubernetes.io/docker")
+        ? pass("pull secret", found, desired)
+        : otherwise("pull secret", found, desired, remedy),
+    );
+  });
 }
 
 /** Checks that the gateway accepts the stack's routes. Returns no row for a stack without routes. */

@@ -3,7 +3,8 @@ import { type Api, connectApi } from "../../../runtime/kubernetes/api.js";
 import { ignoring } from "../../../runtime/kubernetes/errors.js";
 import { namespacePath, type ObjectKind, pathOf, resources } from "../../../runtime/kubernetes/paths.js";
 import { type Records, readRecords } from "../../../runtime/kubernetes/records.js";
-import { messageOf } from "../../../runtime/ssh/errors.js";
+import type { Manifest } from "../../../topology/kubernetes/objects.js";
+import { type DryRun, dryRun, withLive } from "./dry-run.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
 /** The part of a Gateway that preflight reads. */
@@ -30,12 +31,11 @@ export interface ClusterFacts {
   readonly denied: readonly string[];
   readonly records: Records | undefined;
   readonly quotas: readonly k8s.V1ResourceQuota[];
-  readonly pods: readonly k8s.V1Pod[];
   readonly claims: readonly k8s.V1PersistentVolumeClaim[];
-  /** The namespace's Services, Secrets, workloads and NetworkPolicies, whose names could conflict with the stack's. */
-  readonly named: readonly k8s.KubernetesObject[];
-  /** The reasons why sample pods would not be admitted. */
-  readonly refusals: readonly string[];
+  /** The namespace's objects of the kinds that the stack uses. */
+  readonly existing: readonly Manifest[];
+  /** The stack's objects. */
+  readonly dryRuns: readonly DryRun[];
 }
 
 /** Queries a cluster. Read-only. @throws ClusterError when a query fails */
@@ -49,14 +49,23 @@ export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts
     (await api.list<T>(pathOf(target.namespace, kind)).catch(ignoring(403))) ?? [];
   const gateway = outside?.type === "TLSRoute" ? outside.gateway : undefined;
   const served = gateway && (await api.get<k8s.V1APIResourceList>(`/apis/${resources.TLSRoute[0]}`));
-  const named = (["Service", "Secret", "StatefulSet", "Deployment", "NetworkPolicy"] as const).map(
-    async (kind) =>
-      (await inside<k8s.KubernetesObject>(kind)).map(({ metadata = {} }) => ({ kind, metadata })),
+  const kinds = new Set([
+    "Secret" as const,
+    ...spec.objects.flatMap(({ kind }) => (kind === "Namespace" ? [] : kind)),
+  ]);
+  // The items of a list have no kind.
+  const lists = [...kinds].map(async (kind) =>
+    (await inside<Manifest>(kind)).map((one) => ({ ...one, kind, apiVersion: resources[kind][0] })),
+  );
+  const existing = (await Promise.all(lists)).flat();
+  const namespace = await observed(api.get<k8s.V1Namespace>(namespacePath(target.namespace)));
+  const denied = await queryDeniedPermissions(api, spec);
+  const planned = withLive(
+    spec.objects,
+    typeof namespace === "object" ? [...existing, namespace as Manifest] : existing,
   );
   return {
-    version,
-    named: (await Promise.all(named)).flat(),
-    namespace: await observed(api.get<k8s.V1Namespace>(namespacePath(target.namespace))),
+    ...{ version, namespace, denied, existing },
     nodes: await observed(api.list<k8s.V1Node>("/api/v1/nodes", spec.nodes)),
     classes: await observed(api.list<k8s.V1StorageClass>("/apis/storage.k8s.io/v1/storageclasses")),
     volumes: await observed(api.list<k8s.V1PersistentVolume>("/api/v1/persistentvolumes")),
@@ -64,12 +73,12 @@ export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts
     gateway:
       gateway && (await observed(api.get<Gateway>(pathOf(gateway.namespace, "Gateway", gateway.name)))),
     hasRoutes: served?.resources.some(({ kind }) => kind === "TLSRoute") ?? false,
-    denied: await queryDeniedPermissions(api, spec),
     records: await readRecords(target).catch(ignoring(403)),
     quotas: await inside("ResourceQuota"),
-    pods: await inside("Pod"),
-    claims: await inside("PersistentVolumeClaim"),
-    refusals: await dryRunSamplePods(api, spec),
+    claims: existing.filter(({ kind }) => kind === "PersistentVolumeClaim") as k8s.V1PersistentVolumeClaim[],
+    // Policies for the whole cluster also apply in the namespace `default`.
+    dryRuns:
+      denied.length > 0 ? planned : await dryRun(api, planned, namespace ? target.namespace : "default"),
   };
 }
 
@@ -95,23 +104,6 @@ async function queryDeniedPermissions(api: Api, spec: ClusterCheckSpec): Promise
     }),
   );
   return (await Promise.all(requested)).flat();
-}
-
-async function dryRunSamplePods(api: Api, { target, samples }: ClusterCheckSpec): Promise<string[]> {
-  const requested = Object.entries(samples).map(([roles, spec]) =>
-    api
-      .send("POST", `${pathOf(target.namespace, "Pod")}?dryRun=All`, {
-        metadata: { name: `sample-${roles}` },
-        spec,
-      })
-      .catch(ignoring(404))
-      .then(
-        () => [],
-        (error: unknown) => [messageOf(error)],
-      ),
-  );
-  // A sample pod is counted on top of the running pods, so ignore quota errors. Quotas are checked separately.
-  return (await Promise.all(requested)).flat().filter((output) => !output.includes("exceeded quota"));
 }
 
 /** A rule of a Role. */

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import type { Manifest } from "../../../topology/kubernetes/objects.js";
 import { clusterPlan, images } from "../../../topology/kubernetes/testing.js";
+import { withLive } from "./dry-run.js";
 import type { ClusterFacts } from "./facts.js";
 import { evaluateCluster } from "./run.js";
 import { type ClusterCheckSpec, clusterCheckSpec } from "./spec.js";
@@ -15,8 +17,37 @@ const healthyFacts: ClusterFacts = {
     classes: [ssd],
     drivers: [{ metadata: { name: ssd.provisioner }, spec: {} }],
   },
-  ...{ volumes: [], denied: [], quotas: [], pods: [], claims: [], named: [], refusals: [] },
+  ...{ volumes: [], denied: [], quotas: [], claims: [], existing: [], dryRuns: withLive(spec.objects, []) },
 };
+
+const existing = (one: Omit<Manifest, "apiVersion">) => {
+  const all = [{ ...one, apiVersion: "v1" }];
+  return { existing: all, dryRuns: withLive(spec.objects, all) };
+};
+const refused = (refusal: string) => ({
+  dryRuns: healthyFacts.dryRuns.map((one) => (one.object.kind === "Pod" ? { ...one, refusal } : one)),
+});
+const planned = (changes: Record<string, unknown>) => ({
+  dryRuns: withLive(clusterCheckSpec(clusterPlan(changes), images, "3f9a").objects, []),
+});
+const priorityQuota = {
+  quotas: [
+    {
+      spec: {
+        hard: { pods: "1" },
+        scopeSelector: {
+          matchExpressions: [{ scopeName: "PriorityClass", operator: "In", values: ["high"] }],
+        },
+      },
+    },
+  ],
+};
+const egressPolicy = (egress: object[], matchLabels = {}) =>
+  existing({
+    kind: "NetworkPolicy",
+    metadata: { name: "other" },
+    spec: { podSelector: { matchLabels }, policyTypes: ["Egress"], egress },
+  });
 
 const tainted = (key: string) => ({
   nodes: [node, node, node, { ...node, spec: { taints: [{ key, value: "x", effect: "NoSchedule" }] } }],
@@ -31,7 +62,11 @@ const claim = (storage: string, more: object = { volumeName: "pv" }) => ({
 });
 const quotaBeside = (pod: string) => ({
   quotas: [{ spec: { hard: { pods: "16" } }, status: { used: { pods: "1" } } }],
-  pods: [{ metadata: { labels: { "consortium.pod": pod } }, spec: { containers: [] } }],
+  ...existing({
+    kind: "Pod",
+    metadata: { name: "x", labels: { "consortium.pod": pod } },
+    spec: { containers: [] },
+  }),
 });
 const staticVolumes = (count: number) => ({
   classes: [{ ...ssd, provisioner: "kubernetes.io/no-provisioner" }],
@@ -41,7 +76,14 @@ const staticVolumes = (count: number) => ({
   }),
 });
 const routed = {
-  outside: { type: "TLSRoute", host: "a.example", port: 443, gateway: { name: "front", namespace: "edge" } },
+  outside: {
+    type: "TLSRoute",
+    host: "a.example",
+    port: 443,
+    gateway: { name: "front", namespace: "edge" },
+    annotations: {},
+    services: {},
+  },
 } as const;
 const listening = (mode: string, from: string) => ({
   gateway: { spec: { listeners: [{ tls: { mode }, allowedRoutes: { namespaces: { from } } }] } },
@@ -59,21 +101,42 @@ test.each<[string, string, Partial<ClusterFacts>, Partial<ClusterCheckSpec>?]>([
   [
     "a missing permission that also fails the dry run",
     "fail rights",
-    { denied: ["create pods"], refusals: ["forbidden"] },
+    { denied: ["create pods"], ...refused("forbidden") },
   ],
-  [
-    "a Pod Security level that rejects the pods",
-    "fail admission",
-    { refusals: ["violates PodSecurity", "violates PodSecurity"] },
-  ],
+  ["a Pod Security level that rejects the pods", "fail admission", refused("violates PodSecurity")],
   ["another network in the namespace", "fail namespace", { records: { network: "other" } }],
   [
     "an unmanaged Service with a planned name",
     "fail namespace",
-    { named: [{ kind: "Service", metadata: { name: "kafka1" } }] },
+    existing({ kind: "Service", metadata: { name: "kafka1" } }),
   ],
   ["a node tainted for other workloads", "fail nodes", tainted("gpu")],
-  ["a node tainted for this stack", "", tainted("pool"), { nodes: { pool: "x" } }],
+  ["a node tainted for this stack", "", { ...tainted("pool"), ...planned({ "cluster.nodes.pool": "x" }) }],
+  [
+    "a toleration for another effect",
+    "fail nodes",
+    {
+      ...tainted("gpu"),
+      ...planned({ "cluster.tolerations": [{ operator: "Exists", effect: "NoExecute" }] }),
+    },
+  ],
+  ["a quota for another priority class", "", priorityQuota],
+  [
+    "a quota for the pods' priority class",
+    "fail quota",
+    { ...priorityQuota, ...planned({ "cluster.priorityClass": "high" }) },
+  ],
+  ["a quota that only the API server reports", "fail admission", refused("exceeded quota")],
+  [
+    "a refusal before the namespace exists",
+    "warn admission",
+    { ...refused("no"), namespace: undefined },
+    { createNamespace: true },
+  ],
+  ["a policy that allows only DNS", "fail egress", egressPolicy([{ ports: [{ port: 53 }] }])],
+  ["a policy that allows some egress", "warn egress", egressPolicy([{ to: [{ podSelector: {} }] }])],
+  ["a policy that allows all egress", "", egressPolicy([{}])],
+  ["a policy for other pods", "", egressPolicy([], { app: "shop" })],
   ["a cordoned node", "", tainted("node.kubernetes.io/unschedulable")],
   ["members that may share a node", "", tainted("gpu"), { spread: "preferred" }],
   ["too little total capacity", "warn nodes", { nodes: [node] }, { spread: "preferred" }],

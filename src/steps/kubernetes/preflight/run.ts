@@ -1,7 +1,8 @@
+import type { V1PodSpec, V1Taint, V1Toleration } from "@kubernetes/client-node";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
-import { labelKey } from "../../../runtime/stored-names.js";
-import { readQuantity, sizeQuantity } from "../../../topology/kubernetes/quantity.js";
+import { readQuantity } from "../../../topology/kubernetes/quantity.js";
 import { usageOf } from "../../../topology/kubernetes/usage.js";
+import { groupedBy } from "../../../topology/services-on.js";
 import {
   fail,
   openReports,
@@ -10,28 +11,37 @@ import {
   pass,
   renderReports,
   warn,
-  withSubject,
   worst,
 } from "../../preflight/report.js";
 import type { Step } from "../../step.js";
-import { checkGateway, checkNamespace, checkPermissions, checkVersion } from "./check-access.js";
+import {
+  checkGateway,
+  checkNamespace,
+  checkPermissions,
+  checkPullSecrets,
+  checkVersion,
+} from "./check-access.js";
+import { amount, checkAdmission, checkEgress, checkQuotas } from "./check-policies.js";
 import { checkClass, checkSizes, checkTerminating } from "./check-storage.js";
 import { type ClusterFacts, clusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
 
 /** Evaluates all cluster checks. */
 export function evaluateCluster(spec: ClusterCheckSpec, facts: ClusterFacts): PreflightRow[] {
-  return [
+  const rows = [
     checkVersion(facts),
     checkNamespace(spec, facts),
-    ...checkPermissions(facts),
+    checkPermissions(facts),
     checkNodes(spec, facts),
     checkClass(spec, facts),
     ...checkSizes(spec, facts),
     ...checkTerminating(spec, facts),
-    ...checkQuotas(spec, facts),
+    ...checkQuotas(facts),
+    ...checkPullSecrets(spec, facts),
+    ...checkEgress(spec, facts),
     ...checkGateway(spec, facts),
   ];
+  return [...rows, ...checkAdmission(facts, rows)];
 }
 
 /**
@@ -57,12 +67,12 @@ export async function checkCluster(
 }
 
 /** Checks a cluster before anything on it is changed. Reports all findings in one table. */
-export const clusterPreflight: Step<ClusterCheckSpec> = {
-  async run(spec) {
+export const clusterPreflight: Step<Omit<ClusterCheckSpec, "objects">, Pick<ClusterCheckSpec, "objects">> = {
+  async run(spec, { objects }) {
     const { context } = JSON.parse(process.env.PULUMI_COMMAND_STDOUT || "{}") as {
       readonly context?: string;
     };
-    const open = openReports([await checkCluster(spec, context)]);
+    const open = openReports([await checkCluster({ ...spec, objects }, context)]);
     if (worst(open) === "fail")
       throw new Error(`${renderReports(open)}\nNothing was changed on the cluster.`);
     if (open.length > 0) process.stderr.write(`${renderReports(open)}\n`);
@@ -71,17 +81,43 @@ export const clusterPreflight: Step<ClusterCheckSpec> = {
 };
 
 /** Checks that there are enough nodes. Down or cordoned nodes are included, so that they do not block an update. */
-function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): PreflightRow {
+function checkNodes(spec: ClusterCheckSpec, { nodes, dryRuns }: ClusterFacts): PreflightRow {
   const least = spec.spread === "required" ? spec.mostMembers : 1;
   const desired = `${least} or more`;
   if (nodes === "hidden") return warn("nodes", "no permission to list", desired, "verify this manually");
-  const usable = nodes.filter((node) =>
-    (node.spec?.taints ?? []).every(
-      ({ key, value = "", effect }) =>
-        effect === "PreferNoSchedule" || key.startsWith("node.kubernetes.io/") || spec.nodes[key] === value,
+  const pods = dryRuns.map(({ object }) => object).filter(({ kind }) => kind === "Pod");
+  // All pods have the same tolerations, including those that admission adds.
+  const { tolerations = [] } = (pods[0]?.spec ?? {}) as V1PodSpec;
+  const obstacles = nodes.map((node) =>
+    (node.spec?.taints ?? []).filter(
+      (taint) =>
+        taint.effect !== "PreferNoSchedule" &&
+        !taint.key.startsWith("node.kubernetes.io/") &&
+        !tolerations.some((one) => tolerates(one, taint)),
     ),
   );
+  const usable = nodes.filter((_, index) => obstacles[index]?.length === 0);
   const found = String(usable.length);
+  // The taints that keep the most nodes away. The control plane's are named only if there are no others.
+  const weight = (group: V1Taint[][]) => (group[0]?.[0]?.key.startsWith("node-role.") ? 0 : group.length);
+  const [tainted = []] = [
+    ...groupedBy(
+      obstacles.filter((taints) => taints.length > 0),
+      taintsText,
+    ).values(),
+  ].sort((one, other) => weight(other) - weight(one));
+  if (usable.length < least && tainted[0]) {
+    const entries = tainted[0].map(
+      ({ key, value, effect }) =>
+        `{key: ${key}, ${value ? `value: "${value}"` : "operator: Exists"}, effect: ${effect}}`,
+    );
+    return (spec.spread === "required" ? fail : warn)(
+      "nodes",
+      `${found}, and ${tainted.length} with the taint ${taintsText(tainted[0])}`,
+      desired,
+      `add nodes, or add to cluster.tolerations: ${entries.join(", ")}`,
+    );
+  }
   // A node pool may scale up from zero when pods are pending.
   if (usable.length === 0)
     return (spec.spread === "required" ? fail : warn)(
@@ -99,7 +135,7 @@ function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): PreflightR
     );
   for (const what of ["cpu", "memory"]) {
     const has = usable.reduce((sum, { status }) => sum + readQuantity(status?.allocatable?.[what] ?? "0"), 0);
-    const needed = spec.needs[`requests.${what}`] ?? 0;
+    const needed = usageOf(pods)[`requests.${what}`] ?? 0;
     if (has < needed)
       return warn(
         "nodes",
@@ -111,44 +147,13 @@ function checkNodes(spec: ClusterCheckSpec, { nodes }: ClusterFacts): PreflightR
   return pass("nodes", found, desired);
 }
 
-/** Checks that each quota has enough capacity for the network, in addition to other workloads. */
-function checkQuotas(
-  { needs, names, claims: planned }: ClusterCheckSpec,
-  { quotas, pods, claims }: ClusterFacts,
-): PreflightRow[] {
-  // The stack's own usage excludes pods that will be removed, such as an old chaincode, because they keep using the
-  // quota until the update ends.
-  const ownUsage = usageOf(
-    pods.flatMap(
-      ({ metadata, spec }) => (names.includes(metadata?.labels?.[labelKey.pod] ?? "") && spec) || [],
-    ),
-    claims.flatMap(({ metadata, spec }) => (Object.hasOwn(planned, metadata?.name ?? "") && spec) || []),
+const taintsText = (taints: readonly V1Taint[]) =>
+  taints.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ""}:${effect}`).join(", ");
+
+function tolerates({ key, operator, value = "", effect }: V1Toleration, taint: V1Taint): boolean {
+  return (
+    (!key || key === taint.key) &&
+    (!effect || effect === taint.effect) &&
+    (operator === "Exists" || value === (taint.value ?? ""))
   );
-  // A quota with scopes may not apply to the stack's pods.
-  const general = quotas.filter(({ spec }) => !spec?.scopes && !spec?.scopeSelector);
-  return general.map(({ metadata, spec, status }) => {
-    const short = Object.entries(spec?.hard ?? {}).flatMap(([what, hard]) => {
-      const key = what.replace(/^(cpu|memory)$/, "requests.$1").replace("count/", "");
-      const more = (needs[key] ?? 0) - (ownUsage[key] ?? 0);
-      const needed = readQuantity(status?.used?.[what] ?? "0") + more;
-      const exceeds = more > rounding && needed > readQuantity(hard) + rounding;
-      return exceeds ? [{ found: `${what} ${hard}`, wanted: `${what} ${amount(what, needed)}` }] : [];
-    });
-    const all = (side: "found" | "wanted") => short.map((one) => one[side]).join(", ");
-    return withSubject(
-      metadata?.name ?? "",
-      short.length === 0
-        ? pass("quota", "sufficient", "enough capacity")
-        : fail("quota", all("found"), all("wanted"), "raise the quota, or reduce the size of the network"),
-    );
-  });
-}
-
-/** Tolerance for rounding errors in sums of fractional CPUs. */
-const rounding = 1e-6;
-
-function amount(what: string, figure: number): string {
-  return /memory|storage/.test(what)
-    ? sizeQuantity(Math.ceil(figure / 1024 ** 2))
-    : String(Number(figure.toFixed(3)));
 }
