@@ -1,7 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Finding, formatPath, type Path } from "../src/config/findings.js";
 import { valueAt } from "../src/config/issues.js";
-import { environment, secretPlaceholder } from "../src/config/overrides.js";
+import { environment } from "../src/config/overrides.js";
+import { secretPlaceholder } from "../src/config/redact.js";
 import { type StackInput, stackSchema } from "../src/config/schema.js";
 import { schemaAt, unwrap } from "../src/config/schema-walk.js";
 import { secretEnvName } from "../src/topology/overrides.js";

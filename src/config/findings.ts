@@ -30,6 +30,8 @@ export interface RuleDescription {
   readonly source: string;
   /** Set if the rule validates server names. Such a rule is skipped on Kubernetes. */
   readonly needsServers?: true;
+  /** Set if other rules would be misled by a value that this rule rejects. Its findings' paths must contain no names. */
+  readonly invalidates?: true;
 }
 
 /** A path in the configuration as keys and indices. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { type Finding, formatPath, type Path, showValue } from "./findings.js";
-import { describeValue, mayShowKey, mayShowValue, notShown } from "./redact.js";
+import { describeValue, mayShowKey, mayShowValue, notShown, secretPlaceholder } from "./redact.js";
 import {
   accepts,
   convertQuantity,
@@ -185,6 +185,14 @@ function badValue(schema: Schema, raw: unknown, issue: Issue): Finding {
   const base = { path: formatPath(path), severity: "error" } as const;
   if (value === undefined) return { ...base, ...missing(issue, field), ...(fixed ? { remedy: fixed } : {}) };
 
+  if (value === secretPlaceholder)
+    return {
+      ...base,
+      rule: "wrong-type",
+      message: "this value cannot be a Pulumi secret",
+      remedy: "write the value in plain text; commands read it without decrypting the stack file",
+    };
+
   const shown = mayShowValue(schema, raw, issue.path, value);
   const intended = shown ? intendedValue(field, value) : undefined;
   // A size or duration in another notation may also be out of range, which is the more useful thing to know.
@@ -209,14 +217,16 @@ function badValue(schema: Schema, raw: unknown, issue: Issue): Finding {
   };
 }
 
-/** Returns a discriminator as an enum. Its example is the simplest variant that has the most of the map's keys. */
+/** Returns a discriminator as an enum. Its example is the simplest variant that fits the map's keys best. */
 function discriminatorOf(union: Schema, map: object): Schema {
   const inner = unwrap(union);
   const variants = inner instanceof z.ZodDiscriminatedUnion ? unionVariants(inner) : [];
-  const unknown = ({ shape }: z.ZodObject) => Object.keys(map).filter((key) => !(key in shape)).length;
+  const misfits = ({ shape }: z.ZodObject) =>
+    Object.keys(map).filter((key) => !(key in shape)).length +
+    Object.entries(shape).filter(([key, field]) => !(key in map) && !isOptional(field)).length;
   const size = ({ shape }: z.ZodObject) => Object.keys(shape).length;
   const examples = variants
-    .toSorted((a, b) => unknown(a.form) - unknown(b.form) || size(a.form) - size(b.form))
+    .toSorted((a, b) => misfits(a.form) - misfits(b.form) || size(a.form) - size(b.form))
     .map(({ name }) => name);
   return z.enum(variants.map(({ name }) => name)).meta({ examples, aliases: metaOf(union).aliases });
 }
@@ -230,9 +240,11 @@ function allowedValues(issue: Issue): readonly unknown[] | undefined {
 function missing(issue: Issue, field: Schema): IssueDetails {
   const own = issue.code === "custom" ? issue.message : allowedValues(issue)?.map(showValue).join(", ");
   const allowed = own ?? metaOf(field).description;
-  const example = exampleOf(field);
   const keys = knownKeys(field, {}).filter((key) => !isOptional(schemaAt(field, [key]) ?? z.unknown()));
-  const bare = keys.length > 0 ? `add it, with ${keys.join(", ")}` : "add it";
+  const filled = Object.fromEntries(keys.map((key) => [key, exampleOf(schemaAt(field, [key]) ?? z.never())]));
+  const example = exampleOf(field) ?? (keys.length > 0 && accepts(field, filled) ? filled : undefined);
+  const bare =
+    keys.length > 0 ? `add it, with the key${keys.length > 1 ? "s" : ""} ${keys.join(", ")}` : "add it";
   return {
     rule: "missing",
     message: "missing",

@@ -344,6 +344,12 @@ test.each<[string, unknown, string]>([
   ]);
 });
 
+test("a Pulumi secret in a key that must be readable is named as such", () => {
+  expect(load(withServer({ hostKey: "[secret]" })).findings).toMatchObject([
+    { path: "servers.s1.hostKey", message: "this value cannot be a Pulumi secret" },
+  ]);
+});
+
 test.each([
   { change: { user: "deploy" }, remedy: "move it to servers.s1.ssh.user" },
   { change: { hostKey: undefined, ssh: { hostKey } }, remedy: "move it to servers.s1.hostKey" },

@@ -3,9 +3,6 @@ import { bytes } from "./server-schema.js";
 
 const MiB = 1024 ** 2;
 
-/** The placeholder for a `secure:` value, which only Pulumi's engine can decrypt. */
-export const secretPlaceholder = "[secret]";
-
 /** Docker accepts at most 262144 CPU shares, which is 256 CPUs. */
 const cpuCount = z
   .number()

@@ -11,6 +11,9 @@ import { holdsSecret, metaOf, type Schema, schemaAt, unwrap } from "./schema-wal
 /** Placeholder for a redacted value or key. */
 export const notShown = "(not shown)";
 
+/** The placeholder for a `secure:` value, which only Pulumi's engine can decrypt. */
+export const secretPlaceholder = "[secret]";
+
 const harmless = [
   // A number, version or quantity: 2.5.12, 99 MB, 3m0s.
   /^[v+-]?(\d{1,20}([.,]\d{1,9}){0,3} ?[A-Za-z]{0,7} ?){0,3}$/,

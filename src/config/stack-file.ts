@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { type Finding, suggestion } from "./findings.js";
-import { secretPlaceholder } from "./overrides.js";
+import { secretPlaceholder } from "./redact.js";
 import { stackSchema } from "./schema.js";
 import { stackNameFindings, stackOfFile } from "./stack-name.js";
 import { parseYaml, readYaml } from "./yaml-file.js";

@@ -26,7 +26,7 @@ export const commonUnsupported: readonly UnsupportedFeature[] = [
   {
     feature: "chains of jump hosts",
     paths: ["jumpHosts.*.jump|proxyJump"],
-    remedy: "remove the key, and use a jump host that you can reach directly",
+    remedy: "remove the key, and reach the last jump host with its `proxyCommand`",
   },
 ];
 

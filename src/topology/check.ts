@@ -10,13 +10,15 @@ import type { PackageSecrets } from "./package-secrets.js";
 import { plannableNetworks } from "./placement/in-pods.js";
 import { type PlanOptions, planStack, type StackPlan } from "./plan.js";
 import { applyAcceptList } from "./rules/accept.js";
-import { checkPlan, checkSettings, concernsServers } from "./rules/index.js";
+import { checkPlan, checkSettings, concernsServers, invalidatesValue } from "./rules/index.js";
 import { overrideTarget } from "./rules/overrides.js";
 
 /** A stack after all offline checks. */
 export interface CheckedStack {
   /** All schema and rule findings, sorted by path. */
   readonly findings: readonly Finding[];
+  /** Set if rules were skipped, because they depend on invalid values. */
+  readonly partial?: true;
   /** Settings and plan, when no finding is an error. */
   readonly good:
     | {
@@ -39,13 +41,19 @@ export function checkStack(
   { stack, settings, findings, assumed }: LoadedStack,
   packages: Packages = {},
 ): CheckedStack {
-  if (!settings) return { findings: sortFindings(findings), good: undefined };
+  if (!settings) return { findings: sortFindings(findings), good: undefined, partial: true };
   const known = assumed.length > 0 ? hideAssumed(settings, assumed) : settings;
   const reported = (found: readonly Finding[]) =>
     found
       .filter((finding) => !(settings.cluster && concernsServers(finding)))
       .map((finding) => ({ ...finding, path: locate(finding.path, settings.inventory) }));
-  const own = [...findings, ...reported(checkSettings(known))];
+  const ofRules = reported(checkSettings(known));
+  const invalid = ofRules.find(invalidatesValue);
+  if (invalid) {
+    const rest = { findings: [...findings, invalid], assumed: [...assumed, invalid.path.split(".")] };
+    return checkStack({ stack, settings, ...rest }, packages);
+  }
+  const own = [...findings, ...ofRules];
   const options = { stack, packages };
   // A plan depends on nearly every value, so none is computed from assumed ones.
   const plannable = hasErrors(own) ? planValidServices : planStack;
@@ -66,7 +74,7 @@ export function checkStack(
     planned && !hasErrors(all)
       ? { settings: resolved, plan: planned.plan, secrets: planned.secrets }
       : undefined;
-  return { findings: all, good: valid };
+  return { findings: all, good: valid, ...(assumed.length > 0 ? { partial: true } : {}) };
 }
 
 /** Plans only the services whose servers are defined, so that ports and sizes are validated despite other errors. */

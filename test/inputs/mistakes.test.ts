@@ -6,7 +6,16 @@ import { accepts, exampleOf } from "../../src/config/remedies.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { schemaRules } from "../../src/config/schema-rules.js";
 import { isOptional } from "../../src/config/schema-walk.js";
-import { applyRemedy, errorsOf, examples, moved, type Raw, validate, withValue } from "./examples.js";
+import {
+  applyRemedy,
+  errorsOf,
+  example,
+  examples,
+  moved,
+  type Raw,
+  validate,
+  withValue,
+} from "./examples.js";
 import { type Place, patternsOf, places } from "./places.js";
 
 /* These tests derive their cases from the schema and the examples, so they cover a new key without being changed. */
@@ -165,4 +174,22 @@ test(`a well-formed but wrong value gives at most one error, which its remedy re
       : [];
   });
   expect(wrong).toEqual([]);
+});
+
+test.each([
+  ["fisco4", "1.9.1"],
+  ["wefe-prod", "3.7.3"],
+  ["wefe-prod", "3.9.0"],
+])("in %s, no other rule relies on the rejected version %s", (stack, version) => {
+  expect(errorsOf(withValue(example(stack), ["fisco", "version"], version))).toMatchObject([
+    { path: "fisco.version" },
+  ]);
+});
+
+test("a mistake in one chaincode does not hide one in another", () => {
+  const chaincodes = { a: { image: "a", version: "1" }, b: { image: "b", version: "1", policy: "OR(" } };
+  const errors = errorsOf(
+    withValue(example("dev"), ["fabric", "channels", "mychannel", "chaincodes"], chaincodes),
+  );
+  expect(errors.map(({ rule }) => rule)).toEqual(["missing", "chaincode-policy"]);
 });

@@ -98,6 +98,13 @@ test("every finding has a message, a remedy and a documented rule", async () => 
   }
 });
 
+test("the text output says when rules were skipped", async () => {
+  const outputOf = async (cpus: unknown) =>
+    (await validateFile(stackFile(stackWith({ "servers.k1.cpus": cpus })), "text")).output;
+  expect(await outputOf("many")).toContain("were skipped");
+  expect(await outputOf(1)).not.toContain("were skipped");
+});
+
 test("the text output lists errors before warnings", async () => {
   const { output } = await validateFile(join(project, "test/snapshots/stacks/bad.yaml"), "text");
   const kinds = output.split("\n").flatMap((line) => /^(error|warning) /.exec(line)?.[1] ?? []);

@@ -75,12 +75,17 @@ async function check(file: string): Promise<{ readonly checked: CheckedStack; re
   const folder = join("plans", stack);
   const conflicts = good ? compareWithPlan(join(directory, folder), good, { folder, file }) : [];
   const all = [...checked.findings, ...conflicts.filter(({ rule }) => !good?.settings.accept.includes(rule))];
-  return { checked: { findings: all, good: hasErrors(all) ? undefined : checked.good }, readable: true };
+  return {
+    checked: { ...checked, findings: all, good: hasErrors(all) ? undefined : checked.good },
+    readable: true,
+  };
 }
 
-function validationText(file: string, { findings, good }: CheckedStack): string {
+function validationText(file: string, { findings, good, partial }: CheckedStack): string {
   return joinLines(
     findings.length > 0 && renderFindings(findings),
+    partial === true &&
+      "Rules that depend on the invalid values were skipped. Validate again after you correct them.",
     good !== undefined && [operationsOf(good.plan).summary(), ""],
     `${sanitize(file)}: ${verdictOf(findings)}`,
   );

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { z } from "zod";
-import { secretPlaceholder } from "../../config/overrides.js";
+import { secretPlaceholder } from "../../config/redact.js";
 import type { ImageSettings } from "../../config/schema.js";
 import { tryRun } from "../../runtime/process.js";
 import { runPulumi } from "../operations/pulumi.js";

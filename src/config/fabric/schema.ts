@@ -66,7 +66,14 @@ const organization = z.strictObject({
   mspId: mspId.optional().meta({
     description: "Membership service provider (MSP) ID. Default: the organisation name followed by MSP.",
   }),
-  domain: domain.meta({ description: "Domain of the peers. The host name of peer0 is peer0.<domain>." }),
+  domain: domain.meta({
+    description: "Domain of the peers. The host name of peer0 is peer0.<domain>.",
+    // One example for all organisations would give them the same domain.
+    remedy(map: unknown) {
+      const label = /^[a-z0-9]([a-z0-9-]{0,40}[a-z0-9])?$/.exec(Object(map).domain ?? "")?.[0];
+      return `use a value such as "${label ?? "bank"}.example.com"`;
+    },
+  }),
   peers: z.record(name, placedNodeSchema).default({}).meta({ description: "Peers by name." }),
   orderers: z.record(name, placedNodeSchema).default({}).meta({
     description:
@@ -79,9 +86,12 @@ const organization = z.strictObject({
   stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
     description: "State database of the peers. After a change, each peer rebuilds its state from its blocks.",
   }),
-  users: z.array(name).default(["User1"]).meta({
-    description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
-  }),
+  users: z
+    .array(name.meta({ remedy: "write only the name; the identity becomes NAME@DOMAIN" }))
+    .default(["User1"])
+    .meta({
+      description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
+    }),
 });
 
 /** A CouchDB index of a chaincode. Without a matching index, a rich query scans all documents. */
@@ -117,11 +127,13 @@ const call = z.strictObject({
 export const chaincode = z.strictObject({
   image: z
     .union([name, imageReference], {
-      error: "a name in `images`, or registry/name:tag, or registry/name@sha256:digest",
+      error:
+        "a name in `images` (letters, digits and hyphens), registry/name:tag or registry/name@sha256:digest",
     })
     .meta({
       description: "Name of an image in `images`, or an image reference with a tag or digest.",
       examples: ["mycc"],
+      remedy: "write the image with its registry, as in docker.io/ORGANIZATION/mycc:1.0",
     }),
   version: z
     .string()

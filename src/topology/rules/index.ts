@@ -122,3 +122,8 @@ export function checkPlan(plan: Plan, settings: LoadedSettings): Finding[] {
 export function concernsServers({ rule, path }: Finding): boolean {
   return needServers.has(rule) || /^servers($|[.[])/.test(path);
 }
+
+/** Checks whether a finding rejects a value that other rules rely on, such as a version. */
+export function invalidatesValue({ rule }: Finding): boolean {
+  return describedRules.some(({ id, invalidates }) => id === rule && invalidates);
+}

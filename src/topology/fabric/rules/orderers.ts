@@ -18,7 +18,8 @@ export const ordererCount: Rule<FabricStack> = {
   check({ tier, fabric }, at) {
     const count = everyOrderer(fabric).length;
     const least = tier === "trial" ? 1 : 3;
-    if (count >= least) return [];
+    // BFT has a higher minimum, which `bft-quorum` reports.
+    if (count >= least || isByzantine(fabric.ordering)) return [];
     return at(path, {
       message: "too few orderers",
       found: String(count),

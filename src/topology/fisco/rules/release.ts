@@ -7,6 +7,7 @@ import type { FiscoStack } from "./subject.js";
 /** Rejects other versions, whose files differ or which have known defects. */
 export const supportedFiscoVersion: Rule<FiscoStack> = {
   id: "fisco-not-built",
+  invalidates: true,
   severity: "error",
   holds: `the chain's version must be ${supportedVersions.text}`,
   source:

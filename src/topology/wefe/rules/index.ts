@@ -82,6 +82,7 @@ export const defaultLogins: Rule<WefeStack> = {
 /** The vendor's services have the SDK of FISCO BCOS 2.x. */
 export const chainKind: Rule<WefeStack> = {
   id: "wefe-chain-kind",
+  invalidates: true,
   severity: "error",
   holds: "the union's chain must be FISCO BCOS 2.9",
   source: "WeFe deployment manual, 7.7 and 7.8",
