@@ -23,6 +23,10 @@ test.each([
     fail: () => readFileSync(join(folder, "none")),
     says: `${folder}/none: no such file or directory. Check`,
   },
+  {
+    fail: () => explainSystemError({ code: "ERR_SYSTEM_ERROR", syscall: "uv_os_homedir" }),
+    says: "Set HOME",
+  },
   { fail: () => readFileSync("a".repeat(300)), says: "name too long" },
   {
     fail: () => explainSystemError(new SshError("lost", "k1: connection lost")),

@@ -27,6 +27,7 @@ export function explainSystemError(error: unknown): unknown {
   if (error instanceof SshError) return new UsageError(error.message);
   const { code, errno = 0, syscall, path }: NodeJS.ErrnoException = Object(error);
   if (code === undefined || syscall === undefined) return error;
+  if (syscall === "uv_os_homedir") return new UsageError("this user has no home directory. Set HOME");
   const explanation = explanations[code] ?? getSystemErrorMap().get(errno)?.[1] ?? code;
   return new UsageError(`${path ?? `${syscall} failed`}: ${explanation}`);
 }
