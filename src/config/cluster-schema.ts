@@ -75,7 +75,7 @@ const destination = z
 const podSettings = {
   labels: labels.meta({
     description: "Labels of the pods and of all other objects. Changing them replaces the pods.",
-    examples: [{ "app.kubernetes.io/name": "fabric" }],
+    examples: [{ "app.kubernetes.io/name": "ledger" }],
   }),
   podAnnotations: annotations.meta({
     description: "Annotations of the pods. Changing them replaces the pods.",
@@ -90,7 +90,7 @@ const podSettings = {
   }),
   egress: z.array(destination).default([]).meta({
     description:
-      "Additional destinations for pods whose egress is restricted: chaincodes always, and the other pods with `restrictEgress`. A pod with any destination can also use DNS.",
+      "Additional destinations for pods whose egress is restricted: those that run smart contracts always, and the others with `restrictEgress`. A pod with any destination can also use DNS.",
   }),
 };
 
@@ -238,7 +238,7 @@ export const cluster = z.strictObject({
     .meta({
       description:
         "Settings for the pods of one role and their objects. Maps and lists extend the settings for all pods, and names replace them.",
-      examples: [{ chaincode: { labels: { "sidecar.istio.io/inject": "false" } } }],
+      examples: [{ peer: { priorityClass: "ledger-critical" } }],
     }),
   spread: z.enum(["required", "preferred"]).default("required").meta({
     description:

@@ -10,10 +10,11 @@ import { hasMicromamba } from "../../dev/tools/conda.js";
 import { connectApi } from "../../src/runtime/kubernetes/api.js";
 import { pathOf, pathOfObject } from "../../src/runtime/kubernetes/paths.js";
 import { run } from "../../src/runtime/process.js";
+import { dryRun, withLive } from "../../src/steps/kubernetes/preflight/dry-run.js";
 import { checkCluster } from "../../src/steps/kubernetes/preflight/run.js";
 import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
 import { driftedPaths } from "../../src/topology/kubernetes/as-applied.js";
-import { objectsOf } from "../../src/topology/kubernetes/objects.js";
+import { type Manifest, objectsOf } from "../../src/topology/kubernetes/objects.js";
 import { clusterPlan, images } from "../../src/topology/kubernetes/testing.js";
 import { startApiServer } from "./api-server.js";
 
@@ -424,6 +425,24 @@ describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {
         .toEqual([expect.stringMatching(/^warn admission Service/)]);
       expect(await problems({ ...settings, labels: { a: "b" } }, {}, "3f9a")).toEqual([
         expect.stringMatching(needsLabel("Service")),
+      ]);
+    });
+
+    test("a namespace that the operator may not patch counts as unchanged, so it blocks no update", async () => {
+      const spec = clusterCheckSpec(planOf({ namespace: "owned", createNamespace: true }), images, "3f9a");
+      const namespace = spec.objects.filter(({ kind }) => kind === "Namespace");
+      const admin = await connectApi({ context: "bare" });
+      await admin.send("POST", "/api/v1/namespaces", namespace[0] ?? {});
+      const config = JSON.parse(
+        readFileSync(server.file("kubeconfig"), "utf8").replace("admin-token", "ann-token"),
+      );
+      config.contexts[0].name = "ann";
+      writeFileSync(server.file("ann"), JSON.stringify(config));
+      vi.stubEnv("KUBECONFIG", server.file("ann"));
+      const live = await admin.get<Manifest>("/api/v1/namespaces/owned");
+      const planned = withLive(namespace, live ? [live] : []);
+      expect(await dryRun(await connectApi({ context: "ann" }), planned, "owned")).toMatchObject([
+        { refusal: expect.stringContaining("forbidden"), unchanged: true },
       ]);
     });
 

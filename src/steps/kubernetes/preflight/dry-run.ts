@@ -77,11 +77,13 @@ async function dryRunOne(api: Api, planned: DryRun, namespace: string): Promise<
     // A running pod already counts against the quota.
     if (object.kind === "Pod" && live && exceedsQuota(error.message)) return planned;
     const refusal = error.message.replace(`${api.config.currentContext}: `, "");
-    // The content of a Secret is not known here.
     const same =
-      live &&
-      object.kind !== "Pod" &&
-      changedPaths({ ...object, data: undefined }, { ...live, data: undefined }).length === 0;
+      live && object.kind !== "Pod" && changedPaths(comparable(object), comparable(live)).length === 0;
     return { ...planned, refusal, ...(same ? { unchanged: true } : {}) };
   }
+}
+
+/** Leaves out the content of a Secret, which is not known here, and adds the empty map that the API server omits. */
+function comparable({ metadata, spec = {} }: Manifest): object {
+  return { metadata: { annotations: {}, ...metadata }, spec };
 }
