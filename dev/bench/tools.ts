@@ -33,14 +33,14 @@ export async function setUp(
   logProgress: (line: string) => void,
 ): Promise<void> {
   const steps: Step[] = [
-    { id: "project", title: "project set-up", group: "any", run: projectIsSetUp },
+    { id: "project", title: "project set-up", group: "tools", run: projectIsSetUp },
     ...fromPyPI
       .filter((name) => chosen.includes(name))
       .map(
         (name): Step => ({
           id: name,
           title: `${name} from PyPI`,
-          group: "any",
+          group: "tools",
           needs: ["project"],
           run: venv(name),
         }),

@@ -1,9 +1,10 @@
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { run, tryRun } from "../../src/runtime/process.js";
 import { sha256 } from "../../src/topology/sha256.js";
 import { docker, tryDocker } from "./docker.js";
+import { privilegeArguments } from "./privilege.js";
 
 /** Packages of a lab host beyond debootstrap's minbase. */
 const packages = [
@@ -36,60 +37,79 @@ interface Release {
   readonly components: string;
 }
 
+/** Checks for Debian 13 or later, where docker.io lacks the `docker` command. Unreleased versions have no number. */
+export function hasSeparateDockerCli(release: ReadonlyMap<string, string>): boolean {
+  return release.get("ID") === "debian" && Number(release.get("VERSION_ID") ?? 99) >= 13;
+}
+
 /**
- * Builds the lab host image unless it exists, and tags it with the checksum of its inputs. A build requires root and
- * takes about a minute. Returns the image reference and whether the image already existed.
+ * Builds the lab host image unless it exists, and tags it with the checksum of its inputs. A build takes about a
+ * minute, and needs Docker access but not root. Returns the image reference and whether the image already existed.
  */
 export async function ensureHostImage(
   onLine: (line: string) => void = () => undefined,
 ): Promise<{ readonly reference: string; readonly found: boolean }> {
   const release = await machineRelease();
-  const inputs = sha256(JSON.stringify([release, packages, finalizeScript])).slice(0, 12);
+  const fields = osRelease(await readFile("/etc/os-release", "utf8"));
+  // Since the same release, minbase no longer has mkfs.ext4.
+  const include = [...packages, ...(hasSeparateDockerCli(fields) ? ["docker-cli", "e2fsprogs"] : [])];
+  const inputs = sha256(JSON.stringify([release, include, finalizeScript])).slice(0, 12);
   const reference = `consortium-lab/host:${inputs}`;
   if ((await tryDocker(["image", "inspect", reference])).code === 0) return { reference, found: true };
-  if (process.getuid?.() !== 0) {
-    throw new Error("the lab host image is built by debootstrap, which needs root. Run: sudo npm run setup");
-  }
   const folder = await mkdtemp(join(tmpdir(), "consortium-host-"));
+  const builder = basename(folder).toLowerCase();
+  const archive = join(folder, "root.tar");
   try {
-    const include = packages.join(",");
+    // The first stage only downloads and unpacks. The second one runs the packages' scripts as root, in a container.
+    const firstStage =
+      'PATH=$PATH:/usr/sbin:/sbin; debootstrap "$@" && tar -C root --numeric-owner -cf root.tar .';
+    const options = [
+      "--variant=minbase",
+      `--components=${release.components}`,
+      `--include=${include.join(",")}`,
+    ];
     await run(
       [
-        "debootstrap",
-        "--variant=minbase",
-        `--components=${release.components}`,
-        `--include=${include}`,
+        "fakeroot",
+        "sh",
+        "-c",
+        firstStage,
+        "sh",
+        "--foreign",
+        ...options,
         release.codename,
-        folder,
+        "root",
         release.mirror,
       ],
-      { onLine, timeoutSeconds: 1200 },
+      { cwd: folder, onLine, timeoutSeconds: 1200 },
     );
-    await run(["chroot", folder, "/bin/sh", "-s"], { stdin: finalizeScript });
-    onLine("importing the image");
-    await importRoot(folder, reference, inputs);
+    await docker(["import", archive, builder]);
+    const privileges = privilegeArguments(await readFile("/proc/self/status", "utf8"));
+    const secondStage = `set -eu; mkdir /target; tar -C /target -xf /root.tar
+chroot /target /debootstrap/debootstrap --second-stage; chroot /target sh -c "$1"
+tar -C /target --numeric-owner --one-file-system -cf /root.tar .`;
+    await docker([
+      "create",
+      `--name=${builder}`,
+      ...privileges,
+      builder,
+      "sh",
+      "-c",
+      secondStage,
+      "sh",
+      finalizeScript,
+    ]);
+    await docker(["cp", archive, `${builder}:/root.tar`]);
+    await docker(["start", "--attach", builder], { onLine, timeoutSeconds: 1200 });
+    await docker(["cp", `${builder}:/root.tar`, archive]);
+    const changes = ['ENTRYPOINT ["/usr/local/sbin/lab-init"]', `LABEL consortium.inputs=${inputs}`];
+    await docker(["import", ...changes.map((change) => `--change=${change}`), archive, reference]);
   } finally {
+    await tryDocker(["rm", "--force", builder]);
+    await tryDocker(["rmi", builder]);
     await rm(folder, { recursive: true, force: true });
   }
   return { reference, found: false };
-}
-
-async function importRoot(folder: string, reference: string, inputs: string): Promise<void> {
-  const archive = `${folder}.tar`;
-  try {
-    await run(["tar", "-C", folder, "--numeric-owner", "-cf", archive, "."]);
-    await docker([
-      "import",
-      "--change",
-      'ENTRYPOINT ["/usr/local/sbin/lab-init"]',
-      "--change",
-      `LABEL consortium.inputs=${inputs}`,
-      archive,
-      reference,
-    ]);
-  } finally {
-    await rm(archive, { force: true });
-  }
 }
 
 /** Returns this machine's release and the mirror that apt uses for it. */

@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import { cgroupArguments, privilegeArguments } from "./privilege.js";
 
-test("hosts run with --privileged if this machine has every capability", () => {
-  expect(privilegeArguments("CapEff:\t000001ffffffffff\n")).toEqual(["--privileged"]);
+test("hosts run with --privileged if this machine has every capability, also for a user other than root", () => {
+  expect(privilegeArguments("CapEff:\t0000000000000000\nCapBnd:\t000001ffffffffff\n")).toEqual([
+    "--privileged",
+  ]);
 });
 
 test("without CAP_SYS_RESOURCE, all other capabilities are added explicitly", () => {

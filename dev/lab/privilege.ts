@@ -6,7 +6,8 @@ const sysResource = 24n;
  * capability (some small VMs lack CAP_SYS_RESOURCE); in that case all other capabilities are added explicitly.
  */
 export function privilegeArguments(procStatus: string): string[] {
-  const mask = /^CapEff:\s*([0-9a-f]+)$/m.exec(procStatus)?.[1];
+  // The bounding set, unlike the effective set, is the same for every user.
+  const mask = /^CapBnd:\s*([0-9a-f]+)$/m.exec(procStatus)?.[1];
   if (mask === undefined || (BigInt(`0x${mask}`) >> sysResource) & 1n) return ["--privileged"];
   return [
     "--cap-add=ALL",

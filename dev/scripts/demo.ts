@@ -67,11 +67,10 @@ async function demoContext(): Promise<DemoContext> {
 }
 
 async function up(name: string): Promise<void> {
-  const { stack, hosts, promise, needs, proof } = demoByName(name);
-  await timed("set-up: tools, plugins, engine, images", async () => {
-    await show([...node, "dev/scripts/setup.ts"]);
-    for (const need of needs) await show([...node, "dev/lab/main.ts", ...need]);
-  });
+  const { stack, hosts, promise, proof } = demoByName(name);
+  await timed("set-up: tools, plugins, engine, images", () =>
+    show([...node, "dev/scripts/setup.ts", "--demo", name]),
+  );
   const promised = promise === undefined ? [] : ["--promise", promise];
   const created = hosts.length === 0 ? ["kubernetes", "up"] : ["up", "--names", hosts.join(","), ...promised];
   await timed(`lab: ${hosts.join(" ") || "a Kubernetes cluster"}`, () =>

@@ -1,4 +1,4 @@
-import type { ImageGroup } from "../lab/images/catalog.js";
+import type { Purpose } from "./setup/prerequisites.js";
 
 /** A network that the demo deploys on local lab hosts. */
 export interface Demo {
@@ -13,8 +13,10 @@ export interface Demo {
   readonly hosts: readonly string[];
   /** Simulated host capacity, for a stack that needs more than this machine has. Passed to `lab up --promise`. */
   readonly promise?: string;
-  /** Extra `npm run lab` commands that build the images or the vendor package that the set-up does not build. */
-  readonly needs: readonly (readonly ["images", ImageGroup] | readonly ["wefe-package"])[];
+  /** The source of the images. Published images are built instead if they cannot be pulled. */
+  readonly images: "published" | "stubs" | "vendor package";
+  /** Prerequisites beyond those of every demo. */
+  readonly purposes: readonly Purpose[];
   /** The final check: a title, and arguments for `./consortium`. */
   readonly proof: { readonly title: string; readonly args: readonly string[] };
 }
@@ -30,21 +32,24 @@ export const demos: Readonly<Record<string, Demo>> = {
     shows: "Fabric on Raft, 3 orderers and 3 peers on 4 hosts",
     stack: "dev",
     hosts: ["s1", "s2", "s3", "s4"],
-    needs: [],
+    images: "published",
+    purposes: [],
     proof: transfer,
   },
   kafka: {
     shows: "Fabric on Kafka, with 3 ZooKeeper servers and 4 brokers, on 4 hosts",
     stack: "kafka",
     hosts: ["b1", "b2", "b3", "b4"],
-    needs: [],
+    images: "published",
+    purposes: ["java"],
     proof: transfer,
   },
   kubernetes: {
     shows: "Fabric on Raft, on a Kubernetes cluster of 3 nodes (needs micromamba)",
     stack: "kubernetes",
     hosts: [],
-    needs: [],
+    images: "published",
+    purposes: ["conda", "cluster"],
     proof: transfer,
   },
   fisco: {
@@ -52,7 +57,8 @@ export const demos: Readonly<Record<string, Demo>> = {
     stack: "fisco4",
     hosts: ["f1", "f2", "f3", "f4"],
     promise: "disk=60GiB",
-    needs: [["images", "fisco"]],
+    images: "stubs",
+    purposes: [],
     proof: { title: "status: the chain's sealers and their heights", args: ["status"] },
   },
   fisco3: {
@@ -60,7 +66,8 @@ export const demos: Readonly<Record<string, Demo>> = {
     stack: "fisco3",
     hosts: ["a1", "a2", "a3", "a4"],
     promise: "disk=60GiB",
-    needs: [["images", "fisco3"]],
+    images: "stubs",
+    purposes: [],
     proof: {
       title: "verify --write: commit a transaction and compare the blocks",
       args: ["verify", "--write"],
@@ -72,7 +79,8 @@ export const demos: Readonly<Record<string, Demo>> = {
     stack: "wefe-demo",
     hosts: ["u1", "m1"],
     promise: "cpus=9,memory=36GiB,disk=300GiB",
-    needs: [["wefe-package"]],
+    images: "vendor package",
+    purposes: ["conda"],
     proof: { title: "status: union, member and chain", args: ["status"] },
   },
 };

@@ -1,12 +1,15 @@
 import { Command, Option } from "commander";
+import { demos } from "./demos.js";
 import { withSetupLock } from "./setup/lock.js";
 import type { PluginChoice } from "./setup/plugins.js";
+import { ensurePrerequisites } from "./setup/prerequisites.js";
 import { isUnsuccessful, runSteps, textReporter } from "./setup/run-steps.js";
-import { groups, groupsOf, parseGroups, selectSteps } from "./setup/step.js";
-import { allSteps } from "./setup/steps.js";
+import { groups, parseGroups, selectSteps } from "./setup/step.js";
+import { allSteps, demoSteps } from "./setup/steps.js";
 
 interface Options {
   readonly only?: string;
+  readonly demo?: string;
   readonly plugins: PluginChoice;
   readonly json?: true;
 }
@@ -17,6 +20,11 @@ const program = new Command("setup")
   )
   .option("--only <groups>", `run only these comma-separated groups: ${groups.join(",")}`)
   .addOption(
+    new Option("--demo <network>", "set up only what this demo uses")
+      .choices(Object.keys(demos))
+      .conflicts("only"),
+  )
+  .addOption(
     new Option("--plugins <kind>", "source of the provider plugins")
       .choices(["any", "official", "fallback"])
       .default("any"),
@@ -24,20 +32,27 @@ const program = new Command("setup")
   .option("--json", "print the result as JSON on standard output, and progress on standard error")
   .addHelpText(
     "after",
-    "\nExit status: 0 on success, 1 if a step failed (the output shows the remedy), 2 on a usage error.",
+    "\nExit status: 0 on success, 1 if a prerequisite is missing or a step failed (the output shows the remedy), 2 on a usage error.",
   )
   .exitOverride((end) => process.exit(end.exitCode === 0 ? 0 : 2))
   .parse();
 
 async function main(options: Options): Promise<number> {
   const startedAt = Date.now();
-  // Go's installer uses this directory and does not add it to the PATH.
-  process.env.PATH = `${process.env.PATH ?? ""}:/usr/local/go/bin`;
-  const desired = parseGroups(options.only);
+  // Go's installer does not add its directory to the PATH, and Debian gives the sbin directories only to root.
+  process.env.PATH = `/usr/local/go/bin:${process.env.PATH ?? ""}:/usr/sbin:/sbin`;
+  // An older Go then fetches the toolchain that the modules require.
+  process.env.GOTOOLCHAIN = "auto";
   const write = options.json ? console.error : console.log;
-  // Check system packages for every step that will run, including dependencies.
-  const touched = groupsOf(selectSteps(allSteps(desired, options.plugins), desired));
-  const steps = selectSteps(allSteps(touched, options.plugins), desired);
+  const demo = demos[options.demo ?? ""];
+  const steps = demo
+    ? demoSteps(demo, options.plugins)
+    : selectSteps(allSteps(options.plugins), parseGroups(options.only));
+  const installed = await ensurePrerequisites(
+    steps.flatMap(({ purposes = [] }) => purposes),
+    () => undefined,
+  );
+  if (installed.length > 0) write(`installed ${installed.join(" ")}`);
   const results = await withSetupLock(write, () => runSteps(steps, textReporter(write)));
   const seconds = Math.round((Date.now() - startedAt) / 100) / 10;
   const complete = !results.some(isUnsuccessful);

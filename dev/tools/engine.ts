@@ -13,11 +13,6 @@ export async function ensureEngine(): Promise<{
   readonly detail: string;
 }> {
   if (await engineResponds()) return { outcome: "present", detail: await engineVersion() };
-  if (process.getuid?.() !== 0) {
-    throw new Error(
-      "no Docker engine responds. If Docker is running, join the docker group. Otherwise, run: sudo npm run setup -- --only engine",
-    );
-  }
   const systemd = await access("/run/systemd/system").then(
     () => true,
     () => false,

@@ -1,7 +1,8 @@
-import { copyFile, cp, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { existsSync } from "node:fs";
+import { copyFile, cp, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
-import { run, tryRun } from "../../src/runtime/process.js";
+import { run } from "../../src/runtime/process.js";
 import { readCacheKey, writeCacheKey } from "./cache-key.js";
 import { computeChecksum } from "./checksum.js";
 
@@ -91,52 +92,64 @@ export const actionlintTool: GoTools = {
 /** The directory of the built binaries. */
 export const toolFolder: string = cachePath("tools", "bin");
 
+/** The packages in which the programs spend their time. */
+const hotPackages = [
+  "std",
+  "google.golang.org/protobuf/...",
+  "github.com/hyperledger/...",
+  "github.com/pulumi/pulumi/sdk/...",
+  "github.com/pulumi/pulumi/pkg/v3/resource/...",
+];
+
 /**
- * Builds a group of static binaries, with at most two compiler processes, unless the inputs are unchanged.
- * Returns whether the binaries already existed. Go verifies the module checksums in go.sum.
+ * Builds static binaries without debug information. Only hot packages are inlined, because inlining takes a third of
+ * the compile time, and most of Pulumi's code is cloud SDKs that never run here. All builds use the same flags, so that
+ * they share the compiled standard library.
+ */
+export async function goBuild(
+  folder: string,
+  args: readonly string[],
+  onLine: (line: string) => void,
+): Promise<void> {
+  const gcflags = ["all=-dwarf=false -l", ...hotPackages.map((pattern) => `${pattern}=-dwarf=false`)];
+  await run(["go", "build", "-v", "-trimpath", ...gcflags.map((flags) => `-gcflags=${flags}`), ...args], {
+    cwd: folder,
+    env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" },
+    onLine,
+  });
+}
+
+/**
+ * Builds the missing or outdated binaries of a group, and returns whether all were up to date. Go verifies the module
+ * checksums in go.sum.
+ * @param only the names of the programs to build. Default: all
  */
 export async function ensureGoTools(
   tools: GoTools,
   onLine: (line: string) => void,
+  only?: readonly string[],
 ): Promise<"present" | "created"> {
   const folder = checkoutPath("dev", "tools", tools.name);
   const inputs = await computeChecksum(
     ["go.mod", "go.sum"].map((file) => join(folder, file)),
     [tools.ldflags, process.arch, ...(tools.patches ? [JSON.stringify(tools.patches)] : [])],
   );
-  const programs = tools.packages.map((path) => path.split("/").at(-1) ?? path);
-  const present = await Promise.all(
-    programs.map((program) => stat(join(toolFolder, program)).catch(() => undefined)),
+  const binaryOf = (path: string) => join(toolFolder, basename(path));
+  if ((await readCacheKey(`go-${tools.name}`)) !== inputs)
+    for (const path of tools.packages) await rm(binaryOf(path), { force: true });
+  const missing = tools.packages.filter(
+    (path) => (only?.includes(basename(path)) ?? true) && !existsSync(binaryOf(path)),
   );
-  if (present.every((file) => file) && (await readCacheKey(`go-${tools.name}`)) === inputs) return "present";
-  if ((await tryRun(["go", "version"])).code !== 0) {
-    throw new Error(
-      "no Go compiler was found. Install Go 1.21 or later, for example in /usr/local/go, then run: npm run setup -- --only tools",
-    );
-  }
-  const partial = cachePath("tools", "partial");
+  if (missing.length === 0) return "present";
+  const partial = cachePath("tools", `partial-${tools.name}`);
   await mkdir(partial, { recursive: true });
   await mkdir(toolFolder, { recursive: true });
   const modfile = tools.patches ? ["-modfile", await patchModules(tools.patches, folder, partial)] : [];
-  await run(
-    [
-      "go",
-      "build",
-      ...modfile,
-      "-v",
-      "-p",
-      "2",
-      "-trimpath",
-      "-ldflags",
-      `-s -w ${tools.ldflags}`,
-      "-o",
-      `${partial}/`,
-      ...tools.packages,
-    ],
-    { cwd: folder, env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" }, onLine },
-  );
-  for (const program of programs) await rename(join(partial, program), join(toolFolder, program));
+  const ldflags = `-ldflags=-s -w ${tools.ldflags}`;
+  await goBuild(folder, [...modfile, ldflags, "-o", `${partial}/`, ...missing], onLine);
+  for (const path of missing) await rename(join(partial, basename(path)), binaryOf(path));
   await writeCacheKey(`go-${tools.name}`, inputs);
+  await rm(partial, { recursive: true });
   return "created";
 }
 

@@ -1,9 +1,12 @@
-import { link, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { link, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { z } from "zod";
 import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
 import { readCacheKey, writeCacheKey } from "../../tools/cache-key.js";
 import { computeChecksum } from "../../tools/checksum.js";
+import { ensureGoTools, fabricTools, type GoTools, registryTool } from "../../tools/go-tools.js";
+import { docker, tryDocker } from "../docker.js";
 import { archOf } from "../inventory.js";
 import { imageArchive } from "./archive.js";
 import { type ImageGroup, imageGroups, images } from "./catalog.js";
@@ -37,21 +40,87 @@ export async function imageIndex(): Promise<IndexedImage[]> {
  * Builds the images of a group whose inputs changed, and returns their names. Does not require a Docker engine.
  */
 export async function ensureImages(group: ImageGroup, onLine: (line: string) => void): Promise<string[]> {
-  await mkdir(cachePath("images"), { recursive: true });
-  const before = new Map((await imageIndex()).map((image) => [image.name, image]));
+  return buildImages(imageGroups[group], onLine);
+}
+
+/** The compiled programs that each image contains. */
+const programsOf: Readonly<Record<string, readonly [GoTools, programs?: readonly string[]]>> = {
+  registry: [registryTool],
+  "fabric-orderer": [fabricTools, ["orderer"]],
+  "fabric-peer": [fabricTools, ["peer"]],
+  "fabric-tools": [fabricTools],
+};
+
+async function buildImages(
+  desired: readonly (LabImage | SavedImage)[],
+  onLine: (line: string) => void,
+): Promise<string[]> {
   const built: string[] = [];
-  for (const image of imageGroups[group]) {
+  for (const image of desired) {
     const inputs = await computeInputChecksum(image);
-    const there =
-      before.has(image.name) && (await stat(cachePath("images", `${image.name}.tar`)).catch(() => undefined));
-    if (there && (await readCacheKey(`image-${image.name}`)) === inputs) continue;
+    if (await isCached(image.name, inputs)) continue;
     onLine(`${image.name}:${image.version}`);
-    before.set(image.name, await writeImage(cachePath("images"), image, onLine));
-    await writeIndex(images.flatMap((known) => before.get(known.name) ?? []));
-    await writeCacheKey(`image-${image.name}`, inputs);
+    const [tools, programs] = programsOf[image.name] ?? [];
+    if (tools) await ensureGoTools(tools, onLine, programs);
+    await store(image, inputs, onLine);
     built.push(image.name);
   }
   return built;
+}
+
+/**
+ * Provides images for a demo. An image that is not cached is pulled if it is published, and otherwise built. After one
+ * failed pull, the rest are built, because each attempt may wait for a timeout.
+ * @param desired the names in the catalogue, each with the reference of its published image if it has one
+ */
+export async function pullOrBuildImages(
+  desired: readonly { readonly name: string; readonly published?: string | undefined }[],
+  onLine: (line: string) => void,
+): Promise<{ readonly pulled: readonly string[]; readonly built: readonly string[] }> {
+  const pulled: string[] = [];
+  const toBuild: (LabImage | SavedImage)[] = [];
+  let reachable = true;
+  for (const { name, published } of desired) {
+    const image = images.find((one) => one.name === name);
+    if (!image) throw new Error(`the lab has no image ${name}`);
+    if (await isCached(name, await computeInputChecksum(image))) continue;
+    if (published !== undefined && (await isCached(name, published))) continue;
+    if (published !== undefined && reachable) {
+      reachable = (await tryDocker(["pull", published], { onLine, timeoutSeconds: 900 })).code === 0;
+      if (reachable) {
+        const archive = cachePath("images", `${name}.pulled`);
+        await mkdir(cachePath("images"), { recursive: true });
+        await docker(["save", "--output", archive, published]);
+        await store({ name, version: image.version, inputs: [], archive }, published, onLine);
+        await rm(archive);
+        pulled.push(name);
+        continue;
+      }
+    }
+    toBuild.push(image);
+  }
+  return { pulled, built: await buildImages(toBuild, onLine) };
+}
+
+async function isCached(name: string, key: string): Promise<boolean> {
+  return (
+    (await imageIndex()).some((one) => one.name === name) &&
+    existsSync(cachePath("images", `${name}.tar`)) &&
+    (await readCacheKey(`image-${name}`)) === key
+  );
+}
+
+/** Writes an image to the cache and its index. */
+async function store(
+  image: LabImage | SavedImage,
+  key: string,
+  onLine: (line: string) => void,
+): Promise<void> {
+  await mkdir(cachePath("images"), { recursive: true });
+  const index = [await writeImage(cachePath("images"), image, onLine), ...(await imageIndex())];
+  const ordered = images.flatMap(({ name }) => index.find((one) => one.name === name) ?? []);
+  await writeFile(indexFile, `${JSON.stringify(ordered, undefined, 2)}\n`);
+  await writeCacheKey(`image-${image.name}`, key);
 }
 
 /**
@@ -104,8 +173,4 @@ async function writeImage(
   await writeFile(join(folder, `${file}.partial`), archive.tar);
   await rename(join(folder, `${file}.partial`), join(folder, file));
   return { name: image.name, tag, id: archive.id, size: archive.tar.length, file };
-}
-
-async function writeIndex(index: readonly IndexedImage[]): Promise<void> {
-  await writeFile(indexFile, `${JSON.stringify(index, undefined, 2)}\n`);
 }

@@ -30,7 +30,9 @@ export const imageGroups = {
   fisco3: [registry, fiscoBcosAir],
   /** Images of the WeFe package fixture and its chain. */
   wefe: [registry, mariadb, mongo, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
-  /** Images preloaded on the lab's Kubernetes nodes: Fabric and the pod sandbox. */
+  /** The pod sandbox, which is all that the lab's Kubernetes nodes need to start. */
+  sandbox: [pause],
+  /** Images preloaded on the lab's Kubernetes nodes, if they have been built: Fabric and the pod sandbox. */
   kubernetes: [pause, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer],
 } as const satisfies Readonly<Record<string, readonly (LabImage | SavedImage)[]>>;
 export type ImageGroup = keyof typeof imageGroups;

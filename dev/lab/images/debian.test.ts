@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type Package, parsePackages, requireReleaseSeries, resolveDependencies } from "./debian.js";
+import { type Package, parsePackages, resolveDependencies } from "./debian.js";
 
 const response = `Package: redis-tools
 Version: 5:7.0.15-1
@@ -33,10 +33,4 @@ test("dependencies are resolved, including cycles, and system packages are omitt
 
 test("the error names an unavailable package", async () => {
   await expect(resolveDependencies(["x"], show)).rejects.toThrow("apt has no package x");
-});
-
-test("a package from a different release series is rejected, and the epoch in its version is ignored", () => {
-  const versions = new Map([["redis-tools", "5:7.0.15-1"]]);
-  expect(() => requireReleaseSeries(versions, "redis-tools", "7.0")).not.toThrow();
-  expect(() => requireReleaseSeries(versions, "redis-tools", "7.2")).toThrow("the lab image requires 7.2");
 });

@@ -18,6 +18,7 @@ export interface Package {
  */
 const unneeded = new Set([
   "adduser",
+  "base-files",
   "coreutils",
   "debconf",
   "dpkg",
@@ -89,7 +90,15 @@ export async function debianParts(
     const packages = [...(await resolveDependencies(desired, show)), ...(await requirePackages(alone))];
     const folder = await ensureUnpacked(packages, onLine);
     const entries = (await folderEntries("", folder)).filter(({ path }) => !dropped.test(path));
-    return { entries, versions: new Map(packages.map(({ name, version }) => [name, version])) };
+    // Since Debian 13, libraries are only in /usr, but programs still name their loader in /lib or /lib64.
+    const has = (directory: string) => entries.some(({ path }) => path.startsWith(`${directory}/`));
+    const links = ["/lib", "/lib64"]
+      .filter((path) => !has(path) && has(`/usr${path}`))
+      .map((path): Entry => ({ kind: "link", path, target: `usr${path}` }));
+    return {
+      entries: [...entries, ...links],
+      versions: new Map(packages.map(({ name, version }) => [name, version])),
+    };
   });
 }
 
@@ -110,22 +119,6 @@ async function withAptUpdateRetry<T>(onLine: (line: string) => void, work: () =>
     await run(["apt-get", "update"], { onLine, timeoutSeconds: 300 });
     return await work();
   }
-}
-
-/**
- * Checks that a package belongs to the release series that the image requires.
- * @throws Error unless the upstream version starts with `line`
- */
-export function requireReleaseSeries(
-  versions: ReadonlyMap<string, string>,
-  name: string,
-  line: string,
-): void {
-  const version = versions.get(name) ?? "none";
-  if (!version.replace(/^\d+:/, "").startsWith(`${line}.`))
-    throw new Error(
-      `this machine's release has ${name} ${version}; the lab image requires ${line} (Debian 12)`,
-    );
 }
 
 async function show(names: readonly string[]): Promise<Package[]> {

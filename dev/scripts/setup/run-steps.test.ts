@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { runSteps, textReporter } from "./run-steps.js";
 import type { Step } from "./step.js";
 
-const silent = { begin: () => undefined, line: () => undefined, end: () => undefined };
+const silent = { line: () => undefined, end: () => undefined };
 const valid: Step["run"] = async () => ({ outcome: "created", detail: "1.0" });
 
 test("direct and indirect dependents of a failed step are skipped, and the other steps run", async () => {
@@ -19,6 +19,18 @@ test("direct and indirect dependents of a failed step are skipped, and the other
     ["c", "skipped", "needs: B"],
     ["d", "created", "1.0"],
   ]);
+});
+
+test("a step does not wait for steps that it does not need", async () => {
+  let finishA = () => {};
+  const b = new Promise<void>((resolve) => {
+    finishA = resolve;
+  });
+  const steps: Step[] = [
+    { id: "a", title: "A", group: "tools", run: (onLine) => b.then(() => valid(onLine)) },
+    { id: "b", title: "B", group: "tools", run: (onLine) => valid(onLine).finally(finishA) },
+  ];
+  expect((await runSteps(steps, silent)).map(({ outcome }) => outcome)).toEqual(["created", "created"]);
 });
 
 test("a result is printed on one line, and any further lines of an error are indented", () => {

@@ -2,36 +2,41 @@ import type { Step, StepResult } from "./step.js";
 
 /** A receiver of progress events. */
 export interface Reporter {
-  begin(step: Step): void;
   line(step: Step, line: string): void;
   end(result: StepResult): void;
 }
 
-/** Runs steps in order. Dependents of a failed step are skipped, and the other steps still run. */
-export async function runSteps(steps: readonly Step[], reporter: Reporter): Promise<StepResult[]> {
-  const results: StepResult[] = [];
+/**
+ * Runs steps concurrently, so that one step's downloads overlap another's compilation. A step waits for the earlier
+ * steps that it needs, and is skipped if one of them failed.
+ */
+export function runSteps(steps: readonly Step[], reporter: Reporter): Promise<StepResult[]> {
+  const results = new Map<string, Promise<StepResult>>();
   for (const step of steps) {
-    const startedAt = Date.now();
-    const broken = results.find((result) => isUnsuccessful(result) && step.needs?.includes(result.id));
-    const settle = (outcome: StepResult["outcome"], detail: string) => {
-      const seconds = Math.round((Date.now() - startedAt) / 100) / 10;
-      const result = { id: step.id, title: step.title, outcome, seconds, detail };
-      results.push(result);
-      reporter.end(result);
-    };
-    if (broken) {
-      settle("skipped", `needs: ${broken.title}`);
-      continue;
-    }
-    reporter.begin(step);
-    try {
-      const { outcome, detail } = await step.run((line) => reporter.line(step, line));
-      settle(outcome, detail ?? "");
-    } catch (error) {
-      settle("failed", error instanceof Error ? error.message : String(error));
-    }
+    const needed = Promise.all((step.needs ?? []).flatMap((id) => results.get(id) ?? []));
+    results.set(
+      step.id,
+      needed.then((before) => runStep(step, before.find(isUnsuccessful), reporter)),
+    );
   }
-  return results;
+  return Promise.all(results.values());
+}
+
+async function runStep(step: Step, broken: StepResult | undefined, reporter: Reporter): Promise<StepResult> {
+  const startedAt = Date.now();
+  const settle = (outcome: StepResult["outcome"], detail: string) => {
+    const seconds = Math.round((Date.now() - startedAt) / 100) / 10;
+    const result = { id: step.id, title: step.title, outcome, seconds, detail };
+    reporter.end(result);
+    return result;
+  };
+  if (broken) return settle("skipped", `needs: ${broken.title}`);
+  try {
+    const { outcome, detail } = await step.run((line) => reporter.line(step, line));
+    return settle(outcome, detail ?? "");
+  } catch (error) {
+    return settle("failed", error instanceof Error ? error.message : String(error));
+  }
 }
 
 /** Checks whether a step failed or was skipped. */
@@ -41,13 +46,9 @@ export function isUnsuccessful(result: StepResult): boolean {
 
 /** Prints one line per result, and progress every 15 s for long steps. */
 export function textReporter(write: (line: string) => void): Reporter {
-  let startedAt = Date.now();
-  let lastPrintedAt = 0;
+  const startedAt = Date.now();
+  let lastPrintedAt = startedAt;
   return {
-    begin() {
-      startedAt = Date.now();
-      lastPrintedAt = startedAt;
-    },
     line(step, line) {
       if (Date.now() - lastPrintedAt < 15_000) return;
       lastPrintedAt = Date.now();

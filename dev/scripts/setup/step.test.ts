@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { groupsOf, parseGroups, type Step, selectSteps } from "./step.js";
+import { parseGroups, type Step, selectSteps } from "./step.js";
 
 const step = (id: string, group: Step["group"], ...needs: string[]): Step => ({
   id,
@@ -10,7 +10,6 @@ const step = (id: string, group: Step["group"], ...needs: string[]): Step => ({
 });
 
 const all = [
-  step("packages", "any"),
   step("engine", "engine"),
   step("pulumi", "tools"),
   step("plugins", "plugins", "pulumi"),
@@ -34,13 +33,9 @@ test("an unknown group is rejected with the list of valid ones", () => {
 });
 
 test.each([
-  { only: "plugins", ids: ["packages", "pulumi", "plugins"] },
-  { only: "engine", ids: ["packages", "engine"] },
-  { only: "images", ids: ["packages", "engine", "fabric", "images", "host-image"] },
+  { only: "plugins", ids: ["pulumi", "plugins"] },
+  { only: "engine", ids: ["engine"] },
+  { only: "images", ids: ["engine", "fabric", "images", "host-image"] },
 ])("--only $only runs the steps $ids in order, including dependencies", ({ only, ids }) => {
   expect(selectSteps(all, parseGroups(only)).map(({ id }) => id)).toEqual(ids);
-});
-
-test("the groups of a selection include those of its dependencies", () => {
-  expect(groupsOf(selectSteps(all, ["images"]))).toEqual(["tools", "engine", "images"]);
 });

@@ -1,3 +1,5 @@
+import type { Purpose } from "./prerequisites.js";
+
 /** Parts of the set-up that can be selected with `--only`. */
 export const groups = ["tools", "plugins", "engine", "images"] as const;
 export type Group = (typeof groups)[number];
@@ -9,8 +11,9 @@ export type Outcome = "present" | "created" | "failed" | "skipped";
 export interface Step {
   readonly id: string;
   readonly title: string;
-  /** The step's group. A step in the group `any` always runs. */
-  readonly group: Group | "any";
+  readonly group: Group;
+  /** Selects the prerequisites that are checked before any step runs. */
+  readonly purposes?: readonly Purpose[];
   /** Ids of the steps that this step depends on. */
   readonly needs?: readonly string[];
   /** Reports whether the item already existed. On failure, throws an error with the command that fixes it. */
@@ -40,17 +43,12 @@ export function parseGroups(text: string | undefined): readonly Group[] {
   return groups.filter((group) => desired.includes(group));
 }
 
-/** Returns the steps in the selected groups or the group `any`, and their dependencies, in the original order. */
+/** Returns the steps in the selected groups and their dependencies, in the original order. */
 export function selectSteps(all: readonly Step[], desired: readonly Group[]): Step[] {
-  const requested = all.filter(({ group }) => group === "any" || desired.includes(group));
+  const requested = all.filter(({ group }) => desired.includes(group));
   const chosen = new Set(requested.map((step) => step.id));
   for (const step of [...all].reverse()) {
     if (chosen.has(step.id)) for (const need of step.needs ?? []) chosen.add(need);
   }
   return all.filter((step) => chosen.has(step.id));
-}
-
-/** Returns the groups of these steps, in canonical order. */
-export function groupsOf(steps: readonly Step[]): Group[] {
-  return groups.filter((group) => steps.some((step) => step.group === group));
 }

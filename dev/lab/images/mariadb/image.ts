@@ -1,6 +1,6 @@
 import { checkoutPath } from "../../../../src/cli/checkout.js";
 import { baseEntries } from "../base.js";
-import { debianParts, requireReleaseSeries } from "../debian.js";
+import { debianParts } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { type Entry, fileEntry } from "../layer.js";
 
@@ -11,6 +11,7 @@ const mysqlUser = 999;
 /** See README.md in this directory. */
 export const mariadb: LabImage = {
   name: "mariadb",
+  // Debian 12's version. The label `consortium.lab.packages` has the actual one.
   version: "10.11",
   inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("dev", "lab", "images", file))],
   async content(onLine) {
@@ -20,7 +21,6 @@ export const mariadb: LabImage = {
       // Only for mariadb-admin; the rest of the package is Perl.
       ["mariadb-client"],
     );
-    requireReleaseSeries(versions, "mariadb-server-core", "10.11");
     return {
       config: {
         env: [searchPath],

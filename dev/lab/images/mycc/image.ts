@@ -1,6 +1,6 @@
 import { mkdir } from "node:fs/promises";
 import { cachePath, checkoutPath } from "../../../../src/cli/checkout.js";
-import { run } from "../../../../src/runtime/process.js";
+import { goBuild } from "../../../tools/go-tools.js";
 import type { LabImage } from "../image.js";
 import { originLabels } from "../image.js";
 import { fileEntry } from "../layer.js";
@@ -13,11 +13,8 @@ export const mycc: LabImage = {
   async content(onLine) {
     const program = cachePath("images", "parts", "mycc");
     await mkdir(cachePath("images", "parts"), { recursive: true });
-    await run(["go", "build", "-p", "2", "-trimpath", "-ldflags", "-s -w -buildid=", "-o", program, "."], {
-      cwd: checkoutPath("images", "mycc"),
-      env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" },
-      onLine,
-    });
+    const args = ["-ldflags=-s -w -buildid=", "-o", program, "."];
+    await goBuild(checkoutPath("images", "mycc"), args, onLine);
     return {
       config: {
         env: [],

@@ -1,6 +1,6 @@
 import { checkoutPath } from "../../../../src/cli/checkout.js";
 import { baseEntries } from "../base.js";
-import { debianParts, requireReleaseSeries } from "../debian.js";
+import { debianParts } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
@@ -9,11 +9,11 @@ const folder = checkoutPath("dev", "lab", "images", "nginx");
 /** See README.md in this directory. */
 export const nginx: LabImage = {
   name: "nginx",
+  // Debian 12's version. The label `consortium.lab.packages` has the actual one.
   version: "1.22",
   inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("dev", "lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(["nginx"], onLine);
-    requireReleaseSeries(versions, "nginx", "1.22");
     // Replace Debian's configuration and pages with those of the official image. Keep mime.types and similar files.
     const replaced =
       /^\/(etc\/nginx\/(nginx\.conf|sites-|conf\.d|modules-)|usr\/share\/nginx\/html|var\/www|etc\/iproute2|usr\/bin|bin|sbin)/;

@@ -1,6 +1,6 @@
 import { checkoutPath } from "../../../../src/cli/checkout.js";
 import { baseEntries } from "../base.js";
-import { debianParts, requireReleaseSeries } from "../debian.js";
+import { debianParts } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
@@ -9,11 +9,11 @@ const folder = checkoutPath("dev", "lab", "images", "redis");
 /** See README.md in this directory. */
 export const redis: LabImage = {
   name: "redis",
+  // Debian 12's version. The label `consortium.lab.packages` has the actual one.
   version: "7.0",
   inputs: [folder, ...["base.ts", "debian.ts"].map((file) => checkoutPath("dev", "lab", "images", file))],
   async content(onLine) {
     const { entries, versions } = await debianParts(["redis-tools"], onLine);
-    requireReleaseSeries(versions, "redis-tools", "7.0");
     return {
       config: {
         env: [searchPath],
