@@ -1,9 +1,11 @@
+import { resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { readImageById } from "../src/artifacts/images/archive.js";
 import { findArchives } from "../src/artifacts/images/find.js";
 import { readImageIds } from "../src/artifacts/images/ids.js";
 import type { Finding } from "../src/config/findings.js";
+import { valueAt } from "../src/config/issues.js";
 import {
   ConfigurationError,
   type LoadedSettings,
@@ -13,6 +15,7 @@ import {
   throwOnErrors,
 } from "../src/config/load.js";
 import { locate } from "../src/config/servers.js";
+import { readYaml } from "../src/config/yaml-file.js";
 import type { MirrorCa, Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
@@ -101,10 +104,17 @@ export async function loadCheckedStack(): Promise<CheckedStack> {
   const secretEnv = new Map<string, pulumi.Input<string>>();
   const raw = Object.entries(rawConfiguration()).map(([key, value]) => {
     if (!isConfigSecret(`${namespace}${key}`)) return [key, value];
-    const written = readStackFile(`Pulumi.${where.stack}.yaml`).raw[key];
+    const written = readStackFile(stackFilePath(where.stack)).raw[key];
     return [key, hideSecretEnv(value, written, [key], secretEnv)];
   });
   return { ...(await checkedStack(loadStack(Object.fromEntries(raw), where))), secretEnv };
+}
+
+/** Returns the default path of a stack's file. Pulumi does not tell a program which file it has read. */
+function stackFilePath(stack: string): string {
+  const project = readYaml(resolve("Pulumi.yaml"), "Pulumi.yaml");
+  const folder = project.ok ? valueAt(project.value, ["stackConfigDir"]) : undefined;
+  return resolve(typeof folder === "string" ? folder : ".", `Pulumi.${stack}.yaml`);
 }
 
 /**
