@@ -151,7 +151,7 @@ export class SshConnection {
       if (refusal !== undefined)
         throw new SshError(
           "shell",
-          `${this.server}: the server accepted the login, but did not run the command (exit status ${code}): ${lastLines(refusal.trim(), 3).slice(0, 300) || "no output"}`,
+          `${this.server}: the server accepted the login, but did not run the command (exit status ${code}): ${lastLines(refusal, 3).trim().slice(0, 300) || "no output"}`,
         );
       return { code, ...streams.text() };
     } finally {

@@ -35,7 +35,7 @@ export function attach(
   return {
     code: () => code,
     text: () => ({ ...sinks.text(), ...(stdout.preamble === "" ? {} : { preamble: stdout.preamble }) }),
-    refusal: () => (stdout.started ? undefined : stdout.preamble + stderr.preamble),
+    refusal: () => (stdout.started ? undefined : stdout.preamble.trim() || stderr.preamble),
   };
 }
 
