@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { type ProcessResult, run, tryRun } from "../../src/runtime/process.js";
 import { dial } from "../../src/runtime/ssh/index.js";
 import type { SshTarget } from "../../src/runtime/ssh/target.js";
-import { newKey, type RecordingServer, startServer } from "../../src/runtime/ssh/test-server.js";
+import { newKey, startServer, type TestServer } from "../../src/runtime/ssh/test-server.js";
 import { startSshAgent } from "../../src/runtime/ssh/test-sshd.js";
 import { dockerSshOptions, refuseOldOpenSsh } from "./connection.js";
 
@@ -17,7 +17,7 @@ const path = process.env.PATH ?? "";
 
 const key = newKey();
 let agent: Awaited<ReturnType<typeof startSshAgent>>;
-let server: RecordingServer;
+let server: TestServer;
 let folder: string;
 beforeAll(async () => {
   server = await startServer({ authorized: key.public });

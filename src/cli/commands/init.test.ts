@@ -1,5 +1,5 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { stringify } from "yaml";
@@ -64,6 +64,14 @@ test.each([
 ] as const)("ordering uses Raft unless Kafka is requested: $options", async ({ options, says }) => {
   const text = await written({ servers: "4", ...options });
   for (const part of says) expect(text).toContain(part);
+});
+
+test.each([
+  { keyFile: () => join(homedir(), ".ssh/prod"), line: 'ssh: { keyFile: "~/.ssh/prod" }' },
+  { keyFile: () => "${KEY_FILE}", line: 'ssh: { keyFile: "${KEY_FILE}" }' },
+  { keyFile: () => join(out, "../keys/prod"), line: 'ssh: { keyFile: "keys/prod" }' },
+])("--key-file is written without this machine's directories: $line", async ({ keyFile, line }) => {
+  expect(await written({ servers: "4", keyFile: keyFile() })).toContain(line);
 });
 
 test("the file is valid once it has the host keys", async () => {

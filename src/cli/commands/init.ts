@@ -58,6 +58,7 @@ export const init: CliCommand<InitOptions> = {
       .option("--data <policy>", "keep or delete data on destroy [delete for the trial tier, otherwise keep]")
       .option("--servers <servers>", "number of servers, comma-separated addresses or an inventory file")
       .option("--user <name>", "login user [root]")
+      .option("--key-file <file>", "private SSH key [the keys of the SSH agent]")
       .option("--mirror <registry>", "registry that replaces Docker Hub, as HOST[:PORT][/PATH]")
       .option("--mirror-ca <file>", "PEM file with the CA certificates of the mirror")
       .option("--scan", "fetch the servers' host keys and print their fingerprints")

@@ -1,9 +1,10 @@
 import { existsSync, statSync } from "node:fs";
+import { homedir } from "node:os";
 import { dirname, relative, resolve } from "node:path";
 import { renderFindings } from "../../config/findings.js";
 import { mirror } from "../../config/images-schema.js";
 import { readStackFile } from "../../config/load.js";
-import { user as userSchema } from "../../config/server-schema.js";
+import { localSshSettings, user as userSchema } from "../../config/server-schema.js";
 import { readServers } from "../../config/servers.js";
 import {
   AnswerError,
@@ -26,6 +27,7 @@ export interface InitOptions {
   readonly data?: string;
   readonly servers?: string;
   readonly user?: string;
+  readonly keyFile?: string;
   readonly mirror?: string;
   readonly mirrorCa?: string;
   readonly out?: string;
@@ -95,7 +97,14 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
     text: "Login user",
     read: (response) => checked(userSchema, response, "a user name of letters, digits and _ . - + @ \\"),
   });
-  const common = { tier, data, servers, ...(user === "root" ? {} : { user }), ...readMirror(options, out) };
+  const common = {
+    tier,
+    data,
+    servers,
+    ...(user === "root" ? {} : { user }),
+    ...readKeyFile(options, out),
+    ...readMirror(options, out),
+  };
   const starter = await place(common).catch((error: unknown) => rethrow(error, ""));
   const errors = starterErrors(common, starter, readStackFile(out));
   if (errors.length > 0)
@@ -103,6 +112,23 @@ export async function collectAnswers(options: InitOptions, query: Prompt | undef
       `these answers would give an invalid stack file, so nothing was written\n\n${renderFindings(errors.slice(0, 3))}`,
     );
   return { out, answers: { ...common, starter } };
+}
+
+/** Reads `--key-file`. A path in the project or the home directory is written so that it suits other operators. */
+function readKeyFile({ keyFile: given }: InitOptions, out: string): Pick<CommonAnswers, "keyFile"> {
+  if (given === undefined) return {};
+  const below = (folder: string, prefix: string) => {
+    const path = relative(folder, resolve(given));
+    return path.startsWith("../") ? undefined : prefix + path;
+  };
+  const keyFile = /^[~$]/.test(given)
+    ? given
+    : (below(readStackFile(out).directory, "") ?? below(homedir(), "~/") ?? resolve(given));
+  if (!localSshSettings.keyFile.safeParse(keyFile).success)
+    throw new UsageError(
+      "--key-file: pass the path of a private key, without quotes, % or \\, e.g. ~/.ssh/prod",
+    );
+  return { keyFile };
 }
 
 /** Reads `--mirror` and `--mirror-ca`. @throws UsageError */

@@ -67,12 +67,6 @@ export async function startAgent(): Promise<TestAgent> {
   };
 }
 
-/** An in-process SSH server that also counts agent forwarding requests. */
-export interface RecordingServer extends TestServer {
-  /** Returns the number of sessions in which the client requested agent forwarding. */
-  readonly agentsOffered: () => number;
-}
-
 /** A fault that a test server simulates. Login works with all faults except `silent`. */
 export type Fault =
   /** Accepts TCP and sends nothing. */
@@ -100,12 +94,11 @@ export interface TestServerOptions {
 }
 
 /** Starts an SSH server on loopback that runs commands with `sh -c` and forwards TCP and Unix sockets. */
-export async function startServer(options: TestServerOptions): Promise<RecordingServer> {
+export async function startServer(options: TestServerOptions): Promise<TestServer> {
   const hostKey = newKey();
   const pinned = options.secondHostKey ?? hostKey;
   const authorized = parse(options.authorized);
   let logins = 0;
-  let agentsOffered = 0;
   const sockets = new Set<Socket>();
   const server = new ssh2.Server({ hostKeys: [...new Set([hostKey.private, pinned.private])] }, (client) => {
     let sessions = 0;
@@ -128,9 +121,6 @@ export async function startServer(options: TestServerOptions): Promise<Recording
         const session = accept();
         session.once("close", () => {
           sessions -= 1;
-        });
-        session.on("auth-agent", () => {
-          agentsOffered += 1;
         });
         session.on("exec", (acceptExec, _reject, { command }) => {
           const channel = acceptExec();
@@ -174,7 +164,6 @@ export async function startServer(options: TestServerOptions): Promise<Recording
   return {
     target: { host: "127.0.0.1", port: address.port, user: userInfo().username, hostKey: pinned.public },
     logins: () => logins,
-    agentsOffered: () => agentsOffered,
     breakConnections,
     async close() {
       breakConnections();

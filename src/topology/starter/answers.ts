@@ -30,6 +30,8 @@ export interface CommonAnswers {
   readonly servers: StarterServers;
   /** Login user, if not root. */
   readonly user?: string;
+  /** The value of every server's `ssh.keyFile`. */
+  readonly keyFile?: string;
   /** The values of `images.mirror` and `images.mirrorCaFile`. */
   readonly mirror?: { readonly address: string; readonly caFile?: string };
 }

@@ -92,7 +92,7 @@ function serverLines(answers: CommonAnswers, starter: Starter): string[] {
         zone === undefined
           ? "      # zone: NAME   servers that can fail together share a zone"
           : `      zone: ${zone}`,
-        ...(answers.user === undefined ? [] : [`      ssh: { user: ${word(answers.user)} }`]),
+        ...sshLine(answers),
         `      cpus: ${Math.ceil(needs.cpus)}`,
         `      memory: ${Math.ceil(needs.memoryMiB / 1024)}GiB`,
         `      disk: ${Math.ceil(needs.diskMiB / 1024 / 10) * 10}GiB`,
@@ -164,4 +164,11 @@ export function imageLines({ mirror }: CommonAnswers, settings: readonly string[
 /** Formats a name as YAML, quoted if it would parse as a number or keyword, or has a special character. */
 export function word(text: string): string {
   return /^([\d.+-]|(true|false|null|yes|no|on|off)$)|[^\w.-]/i.test(text) ? JSON.stringify(text) : text;
+}
+
+function sshLine({ user, keyFile }: CommonAnswers): string[] {
+  const settings = Object.entries({ user, keyFile }).flatMap(([key, value]) =>
+    value === undefined ? [] : `${key}: ${word(value)}`,
+  );
+  return settings.length === 0 ? [] : [`      ssh: { ${settings.join(", ")} }`];
 }
