@@ -20,6 +20,7 @@ import type { MirrorCa, Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
   deployedIdentities,
+  networkHistory,
   plannedBuilds,
   plannedIdentities,
 } from "../src/topology/deployed.js";
@@ -128,7 +129,10 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     const previous = await readPreviousState();
     prepareStepCommands(previous);
     const builds = plannedBuilds(ids, previous);
-    const checked = await checkWithPackages(loaded, process.cwd(), "package and images", builds.imageIds);
+    const checked = await checkWithPackages(loaded, process.cwd(), "package and images", {
+      imageIds: builds.imageIds,
+      ...networkHistory(previous),
+    });
     const { good, findings, packages } = checked;
     throwOnErrors(stack, findings);
     if (!good) throw new Error("validation returned neither a plan nor an error finding");

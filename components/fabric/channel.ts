@@ -12,7 +12,7 @@ import { step } from "../step.js";
 import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.js";
 import { channelConfiguration, lastRun, type OrderingService } from "./channel-configuration.js";
 import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
-import { fabricNode } from "./locations.js";
+import { endpointOf, fabricNode } from "./locations.js";
 import type { Organization } from "./organization.js";
 
 export interface ChannelArgs {
@@ -87,7 +87,7 @@ export class Channel extends pulumi.ComponentResource {
     // Every anchor step updates the same channel configuration, so they run one after the other.
     let last: pulumi.Resource = configured;
     for (const member of members) {
-      const anchors = anchorsOf(member);
+      const anchors = anchorsOf(plan, member);
       if (anchors.length === 0) continue;
       const named = `${name}-anchors-${member.organization.name}`;
       const before = lastRun<AnchorsSpec, unknown>(args.ordering.previous, named)?.spec;
@@ -165,10 +165,13 @@ function chaincodeContainers(
 }
 
 /** Returns the organisation's anchor peers that join the channel. */
-function anchorsOf({ organization, peers }: ChannelOrganization) {
-  const nodes = peers.map(fabricNode);
+function anchorsOf(
+  { networks: { fabric } }: ChannelArgs["plan"],
+  { organization, peers }: ChannelOrganization,
+) {
+  const joining = peers.map((peer) => fabric.external?.[peer.name] ?? endpointOf(peer, "grpc"));
   return organization.anchors.filter(({ host, port }) =>
-    nodes.some((node) => node.address === host && node.port === port),
+    joining.some((peer) => peer.host === host && peer.port === port),
   );
 }
 
@@ -177,7 +180,7 @@ const addressList = (anchors: AnchorsSpec["anchors"]) =>
 
 function anchorRevisions(
   channel: string,
-  { organizations, ordering: { previous } }: ChannelArgs,
+  { plan, organizations, ordering: { previous } }: ChannelArgs,
 ): AnchorRevisions {
   // States from earlier releases record anchor peers only in the anchor steps.
   const applied = organizations.flatMap(({ organization: { name } }) => {
@@ -187,6 +190,8 @@ function anchorRevisions(
   return nextAnchorRevisions(
     lastRun<ManagedSpec, unknown>(previous, `${channel}-managed`)?.spec.anchors ??
       Object.fromEntries(applied),
-    Object.fromEntries(organizations.map((one) => [one.organization.name, addressList(anchorsOf(one))])),
+    Object.fromEntries(
+      organizations.map((one) => [one.organization.name, addressList(anchorsOf(plan, one))]),
+    ),
   );
 }

@@ -1,5 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { ledgerVolumes } from "../../src/steps/fabric/ledger-volumes.js";
+import { watchedQuorum } from "../../src/steps/gates/member.js";
+import { endpointRecordName, nextEndpointRecord } from "../../src/topology/fabric/endpoint-history.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
 import { fabricGenesisSettings } from "../../src/topology/fabric/genesis-settings.js";
 import { formerChannels, formerChannelsName } from "../../src/topology/fabric/known-channels.js";
@@ -15,6 +17,7 @@ import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
+import { step } from "../step.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
@@ -206,6 +209,14 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       genesisHashes.set(channel.name, genesisHash);
       updated.push(smoke);
     }
+    const endpoints = nextEndpointRecord(plan, this.#previous);
+    new pulumi.Stash(
+      endpointRecordName,
+      { input: endpoints },
+      { parent: this, protect: plan.data === "keep" },
+    );
+    if (endpoints.switched)
+      updated.push(...reconnectOrderers(plan, target, { parent: this, dependsOn: [...updated] }));
     const former = formerChannels(plan, this.#previous);
     if (Object.keys(former).length > 0)
       new pulumi.Stash(
@@ -254,6 +265,22 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       return found;
     });
   }
+}
+
+/**
+ * Restarts the orderers once after the channels have switched to names. A Raft orderer keeps connecting to the old
+ * endpoints until it restarts (orderer/consensus/etcdraft/chain.go, writeConfigBlock).
+ */
+function reconnectOrderers(
+  plan: PlanWithFabric,
+  { network }: DeploymentTarget,
+  opts: pulumi.CustomResourceOptions,
+) {
+  const orderers = plan.quorums.find(({ name }) => name === ordererQuorum);
+  if (!orderers) return [];
+  const quorum = { ...watchedQuorum(plan, orderers), stack: network.stack, network: network.id };
+  const once = { ...opts, ignoreChanges: ["create", "environment"] };
+  return [step(`${ordererQuorum}-reconnect`, { step: "restart-members", spec: { quorum } }, once)];
 }
 
 /** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */

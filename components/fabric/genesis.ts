@@ -1,7 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
+import { listedEndpoints } from "../../src/topology/fabric/endpoints.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { isByzantine, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
-import type { OrderingPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import type { OrderingPlan, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
@@ -21,7 +22,7 @@ export function genesisOf(
     ordering: {
       organizations: ordering.map((organization) => ({
         ...bundleSpec(organization.pki),
-        endpoints: endpointsOf(planned, organization.planned),
+        endpoints: listedEndpoints(plan.networks.fabric, organization.planned.orderers),
       })),
       consensus: consensusOf(planned, ordering),
       batch: planned.batch,
@@ -41,13 +42,6 @@ function issued({ material: known }: OrganizationPki, name: string): pulumi.Outp
   const found = known.get(name);
   if (!found) throw new Error(`no certificate ${name}`);
   return found;
-}
-
-function endpointsOf({ endpoints }: OrderingPlan, { orderers }: PlannedOrganization): string[] {
-  return orderers.flatMap((name) => {
-    const at = endpoints[name];
-    return at ? [`${at.host}:${at.port}`] : [];
-  });
 }
 
 function consensusOf({ consensus, endpoints }: OrderingPlan, ordering: readonly Organization[]) {

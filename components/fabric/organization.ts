@@ -48,7 +48,7 @@ export class Organization extends pulumi.ComponentResource {
         nodes: nodesOf(plan, organization).map(({ name: node, role, server }) => ({
           name: node,
           role,
-          addresses: addressesOf(plan, server),
+          addresses: [...addressesOf(plan, server), ...(plan.networks.fabric.sans?.[node] ?? [])],
         })),
         ordererAdmin:
           !hasSystemChannel(plan.networks.fabric.ordering.consensus) && organization.orderers.length > 0,

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { endpointText } from "../../src/topology/fabric/endpoints.js";
 import {
   connectionProfile,
   privateProfile,
@@ -50,19 +51,23 @@ export function fabricOutputs(
   members: readonly ChannelOrganization[],
 ): DeployedNetwork {
   const { ordering } = plan.networks.fabric;
+  const external = Object.fromEntries(
+    Object.entries(plan.networks.fabric.external ?? {}).map(([node, at]) => [node, endpointText(at)]),
+  );
   const owner = organizations.find(({ planned }) => planned.name === ordering.organizations[0]?.name);
   const profiles = members.map(({ organization, pki }) => ({
     organization: organization.name,
     pki,
-    profile: pulumi
-      .all([pki.tlsCaPem, ordererTlsCa, outside])
-      .apply(([tlsCa, ordererCa, dialled]) =>
-        withExternalEndpoints(connectionProfile(plan, organization, tlsCa, ordererCa), dialled),
-      ),
+    profile: pulumi.all([pki.tlsCaPem, ordererTlsCa, outside]).apply(([tlsCa, ordererCa, dialled]) =>
+      withExternalEndpoints(connectionProfile(plan, organization, tlsCa, ordererCa), {
+        ...dialled,
+        ...external,
+      }),
+    ),
   }));
   return {
     version: plan.networks.fabric.version,
-    endpoints: endpointsOf(plan),
+    endpoints: { ...endpointsOf(plan), ...external },
     own: {
       connectionProfiles: pulumi.secret(
         Object.fromEntries(profiles.map(({ organization, profile }) => [organization, profile])),

@@ -11,6 +11,7 @@ import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { externalEndpoint } from "../../src/topology/placement/addresses.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
@@ -151,7 +152,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       endpoints: Object.fromEntries(
         plan.networks.fisco.nodes.map(({ name, address, channelPort }) => [
           name,
-          `${address}:${channelPort}`,
+          externalEndpoint(plan, `${address}:${channelPort}`),
         ]),
       ),
       certificates: this.#timestampMs.apply((at) => {
@@ -177,7 +178,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
       return found;
     };
     return {
-      peers,
+      peers: peers.map((peer) => externalEndpoint(this.#plan, peer)),
       ca: content(material.ca),
       certificate: content(material.certificate),
       key: content(material.key),

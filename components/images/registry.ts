@@ -1,3 +1,4 @@
+import { isIP } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { registryMaterial, registryUsername } from "../../src/topology/images/registry.js";
@@ -30,12 +31,13 @@ export class RegistryAccess extends pulumi.ComponentResource {
       { commonName: "registry ca", organization: "consortium", protect: false, lifetime: args.lifetime },
       { parent: this },
     );
+    const address = args.service.ports[0]?.address ?? "";
     const pair = ca.issue(`${name}-tls`, {
       commonName: args.service.name,
       organization: "consortium",
       profile: profiles.tls,
-      dnsNames: [args.service.name],
-      ipAddresses: [args.service.ports[0]?.address ?? ""],
+      dnsNames: [args.service.name, ...(isIP(address) ? [] : [address])],
+      ipAddresses: isIP(address) ? [address] : [],
     });
     const password = new random.RandomPassword(
       `${name}-password`,

@@ -66,6 +66,13 @@ export class Server extends pulumi.ComponentResource {
       { step: "prepare-server", onDelete: "release-server", spec },
       { parent: this },
     );
+    const hostsFile =
+      server.hosts &&
+      step(
+        `${name}-hosts`,
+        { step: "write-hosts", spec: { server: this.forSteps, stack: network.stack, hosts: server.hosts } },
+        { parent: this, dependsOn: [this.prepared] },
+      );
     this.provider = new docker.Provider(
       `${name}-docker`,
       {
@@ -75,7 +82,7 @@ export class Server extends pulumi.ComponentResource {
           ? { registryAuth: args.registries.map((login) => ({ ...login })) }
           : {}),
       },
-      { parent: this, dependsOn: [this.prepared] },
+      { parent: this, dependsOn: [this.prepared, ...(hostsFile ? [hostsFile] : [])] },
     );
     this.registerOutputs({});
   }

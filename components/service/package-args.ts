@@ -32,7 +32,11 @@ export function packageArgs(
 /** Returns the ports in the order that the Docker provider reports: by container port, compared as strings. */
 function published(ports: readonly PlannedPort[]): docker.types.input.ContainerPort[] {
   return ports
-    .map(({ address, port, target = port }) => ({ internal: target, external: port, ip: address }))
+    .map(({ address, listenAddress: ip = address, port, target = port }) => ({
+      internal: target,
+      external: port,
+      ip,
+    }))
     .sort((a, b) => byName(String(a.internal), String(b.internal)) || a.external - b.external);
 }
 

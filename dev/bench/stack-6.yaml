@@ -11,6 +11,8 @@ config:
     version: "2.5"
     ordering:
       type: etcdraft
+      # The other tools copy the containers, but not the hosts file.
+      endpoints: addresses
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
       orderers: { orderer0: s1, orderer1: s2, orderer2: s3 }
     organizations:

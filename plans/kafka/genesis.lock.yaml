@@ -90,7 +90,6 @@ identities:
   - id: node peer0.org1.example.com
     fixed:
       server: b2
-      address: 10.231.0.12
       port: "7051"
     traits:
       - peer on b2
@@ -105,14 +104,12 @@ identities:
   - id: node bar.org5.example.com
     fixed:
       server: b4
-      address: 10.231.0.14
       port: "7051"
     traits:
       - peer on b4
   - id: node foo27.org5.example.com
     fixed:
       server: b3
-      address: 10.231.0.13
       port: "7051"
     traits:
       - peer on b3

@@ -9,13 +9,14 @@ import { readers } from "./networks.js";
  * packages from the local machine.
  * @param directory the project directory, to which package paths are relative
  * @param depth whether to also read the image archives, which are many gigabytes and only needed for image delivery
- * @param imageIds the IDs from `readImageIds`. Omit them to get a plan that is independent of locally built images
+ * @param deployed image IDs and network history. Omit them to get a plan that is independent of the state and of
+ * locally built images
  */
 export async function checkWithPackages(
   loaded: LoadedStack,
   directory: string,
   depth: PackageDepth,
-  imageIds: Packages["imageIds"] = {},
+  deployed: Packages = {},
 ): Promise<CheckedStack & { readonly packages: Packages }> {
   // An assumed value may be a path.
   const settings = loaded.assumed.length === 0 ? loaded.settings : undefined;
@@ -25,7 +26,10 @@ export async function checkWithPackages(
   const found = [...read, settings && (await readMirrorCa(settings.images, directory))].filter(
     (one) => one !== undefined,
   );
-  const packages: Packages = Object.assign({ imageIds }, ...found.map((one) => one.packages));
+  const packages: Packages = Object.assign(
+    { imageIds: {}, ...deployed },
+    ...found.map((one) => one.packages),
+  );
   const findings = [...loaded.findings, ...found.flatMap((one) => one.findings)];
   return { ...checkStack({ ...loaded, findings }, packages), packages };
 }

@@ -209,10 +209,10 @@ test.each([
   },
   { raw: withServer({ cpus: 1.5 }), path: "servers.s1.cpus", rule: "wrong-type", allowed: "an integer" },
   {
-    raw: withServer({ address: "k1.example.com" }),
+    raw: withServer({ address: "10.0.1.256" }),
     path: "servers.s1.address",
     rule: "malformed",
-    allowed: "an IP address, e.g. 10.0.1.11",
+    allowed: "an IP address or a lower-case DNS name, e.g. 10.0.1.11",
   },
   {
     raw: withServer({ ssh: { user: "root; reboot" } }),
@@ -311,7 +311,7 @@ test.each([
   {
     type: "etcdraft",
     says: ["fabric.ordering.kafka unknown-key"],
-    allowed: ["type, organization, orderers, batch, options"],
+    allowed: ["type, organization, orderers, endpoints, batch, options"],
   },
 ])(
   "an ordering service with Kafka brokers and type $type produces the finding $says",

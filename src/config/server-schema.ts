@@ -1,3 +1,4 @@
+import { isIPv4 } from "node:net";
 import { z } from "zod";
 import { messageOf } from "../runtime/ssh/errors.js";
 import { readPastedKey } from "../runtime/ssh/host-key.js";
@@ -57,6 +58,15 @@ export const host = z
   .string()
   .regex(/^[A-Za-z0-9]([A-Za-z0-9._:-]*[A-Za-z0-9])?$/, "a host name or an IP address")
   .meta({ examples: ["bastion.example.com"] });
+
+/** A lower-case DNS name. Its last label starts with a letter, so a mistyped IP address is not taken for a name. */
+const dnsName = /^(?=.{1,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$/;
+
+/** An IPv4 address or a DNS name that can be written into a certificate. */
+export const networkAddress = z
+  .string()
+  .refine((text) => isIPv4(text) || dnsName.test(text), "an IPv4 address or a lower-case DNS name")
+  .meta({ examples: ["ledger.example.com"] });
 
 /** A user name. LDAP and Active Directory names may contain capitals, dots and a domain, e.g. `CORP\\ann`. */
 export const user = z
@@ -187,10 +197,26 @@ export const diskDirectory = z
 
 /** A server as declared in the stack file. The plan is computed from these values, and the preflight verifies them. */
 export const server = z.strictObject({
-  address: z.union([z.ipv4(), z.ipv6()], { error: "an IP address, e.g. 10.0.1.11" }).meta({
-    examples: ["10.0.1.11"],
+  address: z
+    .union([z.ipv4(), z.ipv6(), z.string().regex(dnsName)], {
+      error: "an IP address or a lower-case DNS name, e.g. 10.0.1.11",
+    })
+    .meta({
+      examples: ["10.0.1.11"],
+      description:
+        "Advertised address: the IP address or DNS name that other servers use to reach this server's services. Use a private address if available.",
+    }),
+  listenAddress: z
+    .ipv4({ error: "an IPv4 address of one of the server's interfaces, or 0.0.0.0" })
+    .optional()
+    .meta({
+      examples: ["10.0.1.11"],
+      description:
+        "Address that services bind to, or `0.0.0.0` for all interfaces. Set it if `address` is on no interface, as behind NAT. Default: `address`, or `0.0.0.0` if that is a DNS name.",
+    }),
+  externalAddress: networkAddress.optional().meta({
     description:
-      "IP address that other servers use to reach this server's services. Use a private address if available.",
+      "IP address or DNS name at which applications reach this server's services, on the same ports. Default: `address`.",
   }),
   hostKey,
   arch: z

@@ -39,6 +39,8 @@ export function storedPaths(stack: string, root = "") {
     owner: `${directory}/owner`,
     /** The log of quorum changes: one JSON object per line, readable only by root. */
     events: `${directory}/events.jsonl`,
+    /** The file that containers mount as /etc/hosts. */
+    hosts: `${directory}/hosts`,
     bootstrapMarkers: `${directory}/formed`,
     /** The directory with one marker for each volume that has held data. */
     volumeMarkers: `${directory}/filled`,

@@ -45,8 +45,8 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       alsoAt: alsoAt?.map(({ path, access }) => ({ path, access })),
     })),
     files,
-    ports: ports.map(({ name, port, exposure, address, authority, target }) => ({
-      ...{ name, port, exposure, address, authority, target },
+    ports: ports.map(({ name, port, exposure, address, authority, target, listenAddress }) => ({
+      ...{ name, port, exposure, address, authority, target, listenAddress },
     })),
     limits: {
       memoryMiB: limits.memoryMiB,

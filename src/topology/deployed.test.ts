@@ -55,12 +55,13 @@ const fabric = (changes: Record<string, unknown> = {}) =>
     "fabric.ordering.organization": { name: "Ord", mspId: "OrdMSP", domain: "ord.example.com" },
     ...changes,
   });
-const raft = fabric({ "fabric.ordering.type": "etcdraft" });
+const raft = fabric({ "fabric.ordering.type": "etcdraft", "fabric.ordering.endpoints": "addresses" });
 const onServers = {
   kafka: fabric(),
   raft,
   bft: fabric({
     "fabric.ordering.type": "BFT",
+    "fabric.ordering.endpoints": "addresses",
     "fabric.version": "3.1",
     "fabric.ordering.orderers.orderer4": "k1",
   }),
@@ -88,7 +89,7 @@ describe.each(Object.entries({ ...onServers, cluster }))("%s", (_name, stack) =>
 describe.each(Object.entries(onServers))("%s on servers", (_name, stack) => {
   test.each([
     ["100.91", "100.99", "servers.o1.address"],
-    ["100.21", "100.99", "servers.p1.address"],
+    ["100.21", "100.99", ""],
     ['"o1"', '"o9"', "servers.o9"],
     ['"foo27":"p2"', '"foo27":"spare"', "fabric.organizations.Org5.peers.foo27.server"],
     ['"foo27":"p2"', '"new":"spare"', ""],

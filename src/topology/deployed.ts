@@ -1,4 +1,5 @@
 import type { LoadedSettings } from "../config/load.js";
+import type { Packages } from "./context.js";
 import { type Identity, memberTrait, type PlannedIdentity, targetIdentities } from "./identities.js";
 import type { Plan } from "./model/plan.js";
 import { storedSteps } from "./model/state.js";
@@ -43,6 +44,11 @@ export function servingBuilds(archived: ImageIds, state: readonly Partial<Stored
     { ...archived, ...last.spec.imageIds },
     ...networkTypes.map((kind) => kind.servingBuilds?.(state)),
   );
+}
+
+/** Returns the planning inputs that all network types read from a Pulumi state. */
+export function networkHistory(state: readonly Partial<StoredResource>[]): Packages {
+  return Object.assign({}, ...networkTypes.map((kind) => kind.history?.(state)));
 }
 
 /** Returns all identities defined by a stack file. */

@@ -21,6 +21,8 @@ export interface PlannedIdentity extends Identity {
   readonly reason: string;
   /** The supported alternative. */
   readonly instead: string;
+  /** The supported alternative to changing its server's address. Default: `instead`. */
+  readonly insteadOfAddress?: string;
   /** Whether it may replace a removed identity at another endpoint. An update may add only one such identity. */
   readonly swappable?: true;
   /** Whether it may move to another server. Its other fixed values may change in the same update. */
@@ -33,7 +35,7 @@ export const identityRule = {
   id: "identity-changed",
   severity: "error",
   holds:
-    "deployed organisations, nodes, servers, ledgers and smart contracts must keep their names, and nodes must keep their addresses",
+    "deployed organisations, nodes, servers, ledgers and smart contracts must keep their names, and nodes that others know by address must keep it",
   source:
     "project rule: keys and volumes are stored by name, and other quorum members keep connecting to the old address",
 } as const satisfies RuleDescription;
@@ -115,7 +117,17 @@ export function identityChanges(
   const removed = new Set(deployed.filter(({ id }) => !planned.some((one) => one.id === id)));
   const errors = new Map<string, Finding>();
   const swapped = planned.filter(({ id, swappable }) => swappable && !deployed.some((one) => one.id === id));
-  for (const { id, path, fixed, traits, reason, instead, movable, derived } of planned) {
+  for (const {
+    id,
+    path,
+    fixed,
+    traits,
+    reason,
+    instead,
+    insteadOfAddress = instead,
+    movable,
+    derived,
+  } of planned) {
     const refuse = (at: string, change: string, found: string, allowed: string) =>
       errors.set(id, {
         path: at,
@@ -124,7 +136,7 @@ export function identityChanges(
         message: `${change}: ${reason}`,
         found,
         allowed,
-        remedy: `restore ${allowed}; ${instead}`,
+        remedy: `restore ${allowed}; ${at.endsWith(".address") ? insteadOfAddress : instead}`,
       });
     const before = deployed.find((one) => one.id === id);
     if (before) {

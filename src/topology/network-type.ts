@@ -22,6 +22,8 @@ import type { NetworkStatusRules } from "./status/network-status.js";
 
 /** A network's contribution to the plan: services, quorums, bridge networks and its type-specific part. */
 export interface NetworkPart {
+  /** Entries of the hosts files that services mount: on server `on`, `host` resolves to a server's `address`. */
+  readonly hostsFiles?: readonly { readonly on: string; readonly host: string; readonly address: string }[];
   readonly services: readonly PlannedService[];
   readonly quorums: readonly PlannedQuorum[];
   readonly bridges: readonly PlannedBridge[];
@@ -102,6 +104,8 @@ export interface NetworkType {
   identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
   /** Returns the ledgers and smart contracts, which cannot be renamed once they exist. `unsafeChanges` enforces this. */
   ledgerIdentities?(plan: Plan): readonly PlannedIdentity[];
+  /** Returns the planning inputs that depend on earlier deployments. Its planner finds them in `packages`. */
+  history?(state: readonly Partial<StoredResource>[]): Packages;
   /** Returns the identities whose keys are stored in a state. */
   storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
   /** Returns the short image IDs of the active builds, by image name. */

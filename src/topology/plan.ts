@@ -2,6 +2,7 @@ import { parseCpuType } from "../config/cpu-type.js";
 import type { Finding } from "../config/findings.js";
 import { networkKeys } from "../config/networks.js";
 import type { ServerSettings, StackSettings } from "../config/schema.js";
+import { localAddress } from "../runtime/host.js";
 import type { SshTarget } from "../runtime/ssh/target.js";
 import type { Packages, StackBase, StackContext } from "./context.js";
 import { planFlows } from "./flows.js";
@@ -17,7 +18,7 @@ import { overridesOf, withOverrides } from "./overrides.js";
 import { mergedSecrets, type PackageSecrets } from "./package-secrets.js";
 import { inPods } from "./placement/in-pods.js";
 import { onCluster, planCluster } from "./placement/kubernetes.js";
-import { onServers } from "./placement/servers.js";
+import { onServers, planAddresses, withListenAddress } from "./placement/servers.js";
 import { PortPlan } from "./ports.js";
 import { overrideRules, overrideTarget } from "./rules/overrides.js";
 import { runRules } from "./rules/rule.js";
@@ -43,7 +44,7 @@ export function sshTarget(settings: StackSettings, name: string): SshTarget {
 }
 
 /** The parts of a plan from which its servers are derived. */
-type Parts = Pick<Required<NetworkPart>, "services" | "own" | "dials">;
+type Parts = Pick<Required<NetworkPart>, "services" | "own" | "dials" | "hostsFiles">;
 
 type NamedSettings = readonly [name: string, settings: ServerSettings];
 
@@ -75,11 +76,18 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
   const inUse = servers.filter(([name]) => used.has(name));
   return inUse.map(([name, server]) => {
     const { rows, dataRoot } = needsOf({ tier: settings.tier, services, networks: own }, name);
+    const hosts = parts.hostsFiles
+      .filter((entry) => entry.on === name)
+      .map(({ host, address }) => [
+        host,
+        address === server.address ? localAddress(planAddresses(server)) : address,
+      ]);
     const folder = server.dataRoot ?? dataRoot;
     const docker = { ...settings.docker, ...server.docker };
     return {
       name,
-      address: server.address,
+      ...planAddresses(server),
+      ...(hosts.length === 0 ? {} : { hosts: Object.fromEntries(hosts) }),
       ssh: sshTarget(settings, name),
       ...parseCpuType(server.arch),
       ...(server.zone === undefined ? {} : { zone: server.zone }),
@@ -130,9 +138,9 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
   };
   const registry = planRegistry(context);
   const networks = planNetworks(context);
-  const { bridges, own, dials, secrets, entries } = networks;
+  const { bridges, own, secrets, entries } = networks;
   const overridesFor = (service: PlannedService) => overridesOf(settings, service, entries.get(service.name));
-  const planned = [...(registry ? [withLeastPrivilege(registry)] : []), ...networks.services];
+  const planned = [...(registry ? [finished(registry, context)] : []), ...networks.services];
   // The service names of a network whose package was not read are unknown.
   const complete = networkKeys.every((key) => settings[key] === undefined || key in own);
   const findings = [
@@ -152,7 +160,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
     stack,
     tier: settings.tier,
     data: settings.data,
-    servers: planServers(settings, { services, own, dials }),
+    servers: planServers(settings, { ...networks, services }),
     ...(cluster ? { cluster: planCluster(cluster, services) } : {}),
     services,
     quorums,
@@ -182,25 +190,31 @@ function planNetworks(stack: StackBase): Required<NetworkPart> {
     Object.assign(own, part.own);
     return part;
   });
-  const finished = (service: PlannedService) =>
-    withLeastPrivilege({
-      ...service,
-      container: stack.placement.containerOf(service),
-      // A pod requests half of the tier's CPUs by default, because it can use the idle CPUs of a large node.
-      ...(stack.settings.cluster ? { limits: { ...service.limits, cpus: service.limits.cpus / 2 } } : {}),
-    });
+  const finish = (service: PlannedService) => finished(service, stack);
   return {
-    services: parts.flatMap(({ services }) => services.map(finished)),
+    services: parts.flatMap(({ services }) => services.map(finish)),
     quorums: parts.flatMap(({ quorums }) =>
-      quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(finished) })),
+      quorums.map((quorum) => ({ ...quorum, members: quorum.members.map(finish) })),
     ),
     bridges: parts.flatMap(({ bridges }) => bridges),
     own,
     entries: new Map(parts.flatMap(({ entries = [] }) => [...entries])),
     dials: parts.flatMap(({ dials = [] }) => dials),
+    hostsFiles: parts.flatMap(({ hostsFiles = [] }) => hostsFiles),
     secrets: mergedSecrets(parts.flatMap(({ secrets = [] }) => secrets)),
     findings: parts.flatMap(({ findings = [] }) => findings),
   };
+}
+
+/** Adds the settings that are the same for all network types to a service. */
+function finished(service: PlannedService, { placement, settings }: StackBase): PlannedService {
+  const named = {
+    ...service,
+    container: placement.containerOf(service),
+    // A pod requests half of the tier's CPUs by default, because it can use the idle CPUs of a large node.
+    ...(settings.cluster ? { limits: { ...service.limits, cpus: service.limits.cpus / 2 } } : {}),
+  };
+  return withLeastPrivilege(withListenAddress(named, settings.servers?.[service.server]));
 }
 
 /**

@@ -1,4 +1,5 @@
 import { existsSync } from "node:fs";
+import type { HostSettings } from "../../dev/lab/host-settings.js";
 import { buildFabricImageSet } from "../../dev/lab/images/build.js";
 import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
 import { referenceHostNames } from "../../dev/lab/names.js";
@@ -19,6 +20,8 @@ export interface EnvironmentSpec {
   readonly network?: "fisco";
   /** The capacity that the hosts report. Default: this machine's. */
   readonly capacity?: SimulatedCapacity;
+  /** Settings of the hosts that differ from the default, such as NAT. */
+  readonly settings?: Readonly<Record<string, HostSettings>>;
   /** Number of lab cluster nodes, if the stack runs on the cluster instead of hosts. */
   readonly nodes?: number;
   /** Hosts with a dedicated disk, for the disk-full fault. Default: none. */
@@ -75,6 +78,16 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
   kafka: { ...onKafka, stack: "faults", ownDisk: ["b4"] },
   raft: { ...onRaft, stack: "faults-raft" },
   small: { ...onRaft, stack: "faults-small", hosts: ["s1", "s2"], prepare: async () => minimal },
+  nat: {
+    ...onRaft,
+    stack: "faults-nat",
+    hosts: ["s1", "s2"],
+    settings: { s1: { nat: "plain" }, s2: { nat: "plain" } },
+    prepare: async () => (config) => {
+      minimal(config);
+      config["consortium:fabric"].ordering.orderers.orderer2 = "s2";
+    },
+  },
   onePeer: {
     ...onRaft,
     stack: "faults-one",

@@ -3,6 +3,7 @@ export const environmentDescriptions = {
   kafka: "Fabric on Kafka, 4 hosts",
   raft: "Fabric on Raft, 4 hosts",
   small: "Fabric on Raft, 2 hosts",
+  nat: "Fabric on Raft, 2 hosts behind NAT",
   onePeer: "Fabric on Raft with one peer and frequent snapshots, 2 hosts",
   couchdb: "Fabric on Raft with CouchDB, 4 hosts",
   bft: "Fabric 3.1 on BFT, 4 hosts",

@@ -5,6 +5,7 @@ import { fiscoUpgraded } from "./fisco/upgraded.js";
 import { randomFabric } from "./random/fabric.js";
 import { randomFisco } from "./random/fisco.js";
 import type { Scenario } from "./scenario.js";
+import { addressChanged, behindNat } from "./scenarios/addresses.js";
 import { bftChanged } from "./scenarios/bft.js";
 import { raftChanged } from "./scenarios/changed.js";
 import { raftChangesInterrupted } from "./scenarios/changes-interrupted.js";
@@ -77,6 +78,8 @@ export const scenarios: readonly Scenario[] = [
   raftMachineLost,
   raftChanged,
   raftChangesInterrupted,
+  addressChanged,
+  behindNat,
   ...randomFabric,
   channelChangedManually,
   raftQuorumLost,

@@ -14,6 +14,7 @@ import { withCommandContext } from "../../src/cli/runner.js";
 import type { ProcessResult } from "../../src/runtime/process.js";
 import type { Operations } from "../../src/steps/fabric/specs.js";
 import { waitUntilQuorumHealthy } from "../../src/steps/gates/bootstrap.js";
+import type { ConnectionProfile } from "../../src/topology/fabric/profile.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import {
@@ -149,13 +150,17 @@ export class TestEnvironment {
     };
   }
 
-  /** Returns the secret output that applications and day-2 commands use. */
+  /** Returns the secret output that day-2 commands use, with the peers' endpoints from the connection profiles. */
   async operations(): Promise<Operations> {
-    const { operations, outside } = (await this.#outputs()) as {
+    const { operations, connectionProfiles } = (await this.#outputs()) as {
       operations: Operations;
-      outside?: Record<string, string>;
+      connectionProfiles: Record<string, ConnectionProfile>;
     };
-    return outside ? withExternalAddresses(operations, outside) : operations;
+    const peers = Object.values(connectionProfiles).flatMap((profile) => Object.entries(profile.peers));
+    return withExternalAddresses(
+      operations,
+      Object.fromEntries(peers.map(([name, { url }]) => [name, new URL(url).host])),
+    );
   }
 
   /** Returns the stack's containers by service name. */
@@ -311,7 +316,7 @@ async function recreateHosts(
   spec: EnvironmentSpec,
   logProgress: (line: string) => void,
 ): Promise<void> {
-  const { ownDisk = [] } = spec;
+  const { ownDisk = [], settings = {} } = spec;
   Object.assign(process.env, await labEnvironment());
   const present = (await presentHosts(lab)).filter(({ name }) => spec.hosts.includes(name));
   const running = present.filter((host) => host.running).map(({ name }) => name);
@@ -328,7 +333,7 @@ async function recreateHosts(
       logProgress,
     );
   const shared = spec.hosts.filter((name) => !ownDisk.includes(name));
-  await labUp(lab, { names: shared, disk: undefined, promise: spec.capacity, logProgress });
+  await labUp(lab, { names: shared, disk: undefined, promise: spec.capacity, settings, logProgress });
   if (ownDisk.length > 0)
     await labUp(lab, { names: ownDisk, disk: diskSize, promise: undefined, logProgress });
 }

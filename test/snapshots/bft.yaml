@@ -12,12 +12,12 @@ command:local:Command:
   mycc-23664-mychannel-peer0.org1.example.com-ready: ae5de8acff915e15
   mychannel-anchors-Org1: 79a2aab695f36a67
   mychannel-anchors-Org5: c6ee265fd3835d5d
-  mychannel-config: 598aefb5c4a1b24d
-  mychannel-genesis: b3a753ab29e25882
+  mychannel-config: 9c7cfc2b69c4f27c
+  mychannel-genesis: fbf486093cd3190a
   mychannel-genesis-hash: 294dd6552458a368
   mychannel-join-Org1: 472ef158e0f24de8
   mychannel-join-Org5: c8cddb11ecaa1fde
-  mychannel-managed: d848a45bdc4f8842
+  mychannel-managed: 10d500d529678674
   mychannel-mycc-approve-Org1: 7e01743f14688b4f
   mychannel-mycc-approve-Org5: 189cbaa73a4789db
   mychannel-mycc-commit: beab799b05fdc67a
@@ -32,33 +32,37 @@ command:local:Command:
   orderer2.example.com-quorum-check: a51d46d56bea83cb
   orderer3.example.com-in-sync: e6f5640d365aceb1
   orderer3.example.com-quorum-check: 3258939630e2a668
-  orderers-formed: f4178b662e649123
-  orderers-ready: 59e3cb5921d4a09d
+  orderers-formed: 1e9beb7eb69e3bab
+  orderers-ready: ce62de644ec37018
   peer0.org1.example.com-in-sync: 256412866a1d0a2f
   peer0.org1.example.com-quorum-check: 24df649e8afaaba4
-  peers-Org1-formed: 3dfdfa4a887cad2f
-  peers-Org1-ready: 592c5807d7784a49
-  peers-Org5-formed: 4d18b86437c89ceb
-  peers-Org5-ready: 0925c7569fd93bf5
-  preflight: f3b1e93befb19899
-  revision: debde48527b782a9
+  peers-Org1-formed: f06f09f94e0e4a47
+  peers-Org1-ready: cd1f89da44015795
+  peers-Org5-formed: a95758c945f8882a
+  peers-Org5-ready: 30264d10a08c2bd2
+  preflight: 80e8de247598093b
+  revision: e298ec1b3cc1c058
   revision-publish: dd868c812ad1448f
+  s1-hosts: e42c78b23eec25c1
   s1-prepare: 0096402ffeea2467
+  s2-hosts: 947b0ef3a6615eae
   s2-prepare: 771a91b2e5a130fd
+  s3-hosts: 36e1184d0f13dd03
   s3-prepare: 99f166b11e4504e9
+  s4-hosts: 43db940c81ddbf56
   s4-load-images: 9a8dc009daf5aef5
   s4-prepare: dfa035e8dbf1b926
 docker:index/container:Container:
-  bft-bar.org5.example.com: f3ada6014e55916e spec 6a831fe1012ec993
-  bft-foo27.org5.example.com: 70bc9c7e248d6bd2 spec d9fd1ac7e2d77d5f
+  bft-bar.org5.example.com: f971e47f0632869a spec dce116e83165ed8e
+  bft-foo27.org5.example.com: 1d315f198ae3e60d spec 4c35626f89f5e6e0
   bft-mycc-23664-mychannel-bar.org5.example.com: 4d6a28dd46b0a410 spec 09827d363b739d4d
   bft-mycc-23664-mychannel-foo27.org5.example.com: d6b2349eb0564f35 spec c56aac45ab740a89
   bft-mycc-23664-mychannel-peer0.org1.example.com: 9fd6af96c2e4f7ea spec be6a93ec9948b1b3
-  bft-orderer0.example.com: 6429b470f7fe3e32 spec 97d83e034c5a6a0f
-  bft-orderer1.example.com: 85538c16911372b3 spec 74c7499823d81769
-  bft-orderer2.example.com: 145add7d296d1212 spec 95be5ce732bacca0
-  bft-orderer3.example.com: 9c8d137b1afbd22a spec 844ed62bf3a1b910
-  bft-peer0.org1.example.com: fa787a0fc9bb7ccc spec 079b48aafd27370e
+  bft-orderer0.example.com: 638abbad7e90684b spec 82b292bf8b06c511
+  bft-orderer1.example.com: a4fb8539d9a3533a spec 5f4d3935f765ccfd
+  bft-orderer2.example.com: 902b48f033ab23e2 spec 24a8b4edd547dba7
+  bft-orderer3.example.com: 775d4755f92e8419 spec 47562aded63185cc
+  bft-peer0.org1.example.com: f3143e212ca62358 spec 1125008e13227af1
   bft-registry: f998f4adf997b228 spec 619d3725ec050597
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461
@@ -87,6 +91,7 @@ docker:index/volume:Volume:
   bft-registry-data: b2a90c7590a8626a
 pulumi:index:Stash:
   fabric-ca-database: c969c32fe4bfcc7e
+  fabric-orderer-endpoints: 949b5346afb9f980
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

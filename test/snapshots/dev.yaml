@@ -12,12 +12,12 @@ command:local:Command:
   mycc-23664-mychannel-peer0.org1.example.com-ready: 253085bb4d8e0bf7
   mychannel-anchors-Org1: c848cafb7f03aea3
   mychannel-anchors-Org5: ec036095f6df4580
-  mychannel-config: a0b724d58360408b
-  mychannel-genesis: d61818a659449fe7
+  mychannel-config: fb86b8f2aa703e6e
+  mychannel-genesis: ac764917840f4326
   mychannel-genesis-hash: 78c25da2bdbbafb2
   mychannel-join-Org1: 7ba1670767ed798e
   mychannel-join-Org5: 23ad4fd74568369f
-  mychannel-managed: 76dbf0794e489fdc
+  mychannel-managed: 073a27e165572ca7
   mychannel-mycc-approve-Org1: da4430c01e1cdd79
   mychannel-mycc-approve-Org5: 9ffbf2cd64d7febc
   mychannel-mycc-commit: 520003cbaadf94dd
@@ -30,32 +30,36 @@ command:local:Command:
   orderer1.example.com-quorum-check: f2fdb396f808d5a6
   orderer2.example.com-in-sync: eb1b6e459a59459f
   orderer2.example.com-quorum-check: e003015a602a66dd
-  orderers-formed: de48995baa9b66fc
-  orderers-ready: 1497cf147249678b
+  orderers-formed: c1f6d657a83800bd
+  orderers-ready: 6e85d2b7f76e7cd4
   peer0.org1.example.com-in-sync: 5c64d5874d75e0aa
   peer0.org1.example.com-quorum-check: c2e6cf6a3d3decfb
-  peers-Org1-formed: 254290dd8d08bc82
-  peers-Org1-ready: 5bc80c460829d511
-  peers-Org5-formed: 77be9bc8f971dbb8
-  peers-Org5-ready: d62ba03e53d9c0c6
-  preflight: c09ad1da41d0c309
-  revision: a55594440f0b393f
+  peers-Org1-formed: 2b8ddb4bc202cb75
+  peers-Org1-ready: 3feda633f3562c50
+  peers-Org5-formed: e5e459d47be4867f
+  peers-Org5-ready: 75d2b3b6f83c25bf
+  preflight: c91b546039928886
+  revision: e67ac829bd4c1ad4
   revision-publish: 4ecc47127fe884c9
+  s1-hosts: aca5e7792788be67
   s1-load-images: 5d2205728ec07232
   s1-prepare: bc41ebe69a6e3408
+  s2-hosts: 30c52a33259650ed
   s2-prepare: 20df1d13c5aa8d78
+  s3-hosts: 4d2575f44e29893c
   s3-prepare: 33fcb8a891e27d7e
+  s4-hosts: 1fe0356160ed01c0
   s4-prepare: 7beadd07b227ec53
 docker:index/container:Container:
-  dev-bar.org5.example.com: a0a438ec9e359041 spec 7f170916ec45e7f6
-  dev-foo27.org5.example.com: d1be4612416371ec spec de02d4fafc7a4e58
+  dev-bar.org5.example.com: 6e85137f4f11c531 spec 7b9602531a94ac4d
+  dev-foo27.org5.example.com: 5ccabe04599644dd spec 1d06ba63042bf7ec
   dev-mycc-23664-mychannel-bar.org5.example.com: bef16dec56c1ba32 spec 12d046165f70c104
   dev-mycc-23664-mychannel-foo27.org5.example.com: 7d250979d8848929 spec e8e20500257cc57b
   dev-mycc-23664-mychannel-peer0.org1.example.com: cd33dc3370a0049d spec d61d3906989b8d14
-  dev-orderer0.example.com: 022f327fe48b8587 spec d2e02b0aae591f3d
-  dev-orderer1.example.com: 64eaf89f51a27eeb spec e5f12ed347b070e0
-  dev-orderer2.example.com: 426d9561f91be2b6 spec f712358080868d63
-  dev-peer0.org1.example.com: 0e57865c111aced2 spec 6b61dd4c3a26dd90
+  dev-orderer0.example.com: 242afec441a23cee spec a8ec7ca6139fe5d0
+  dev-orderer1.example.com: 0365d74f033b2f7c spec 92e0a840a35afb83
+  dev-orderer2.example.com: 503e94e6a8b5f245 spec b9d602a126b43b80
+  dev-peer0.org1.example.com: a10784555b32c173 spec 567c36b324070cac
   dev-registry: 3e8ae318f716843c spec 04f2a31c4cac6e86
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff
@@ -82,6 +86,7 @@ docker:index/volume:Volume:
   dev-registry-data: b6c4dbcd58f1d014
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
+  fabric-orderer-endpoints: 1e15e31d886747ed
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

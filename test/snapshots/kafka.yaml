@@ -54,7 +54,7 @@ command:local:Command:
   peers-Org5-formed: 12721764439f2d68
   peers-Org5-ready: 65fd25f4dcc90a55
   preflight: 79d44bd2b02d7880
-  revision: 9244ce673a950d26
+  revision: a5f242e6f15a1150
   revision-publish: 02eecdbe7a7ff1af
   system-channel-config: 80877bd672eaef35
   system-channel-genesis-hash: 65be4b8600f7764d
@@ -127,6 +127,7 @@ docker:index/volume:Volume:
   kafka-zookeeper3-datalog: 8d03e3be2a96d364
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
+  fabric-orderer-endpoints: 87bbbc52cb6c8736
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c
   b2-docker: 021d5e763d984f03

@@ -104,6 +104,7 @@ kubernetes:policy/v1:PodDisruptionBudget:
   peers-org5-23664: 58d06c482aa07b53
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
+  fabric-orderer-endpoints: 33d8bbd209c74a7a
 pulumi:providers:kubernetes:
   cluster: e550a6fbf3181d95
 random:index/randomId:RandomId:

@@ -61,7 +61,7 @@ command:local:Command:
   peers-Org5-formed: 4e7c81fee50ae633
   peers-Org5-ready: 615c24e731b2e11c
   preflight: 5f5b6d0bbe4ec079
-  revision: d80b69501813c857
+  revision: 27cd1c4578125f1c
   revision-publish: 4b21157dcc622902
   system-channel-config: 60fa3d3e7c4900bc
   system-channel-genesis-hash: dbb2b7a60cbfc39f
@@ -137,6 +137,7 @@ docker:index/volume:Volume:
   lab13-zookeeper3-datalog: c5792a44c2b5046d
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
+  fabric-orderer-endpoints: 87bbbc52cb6c8736
 pulumi:providers:docker:
   k1-docker: 9b4466c42fa5aab9
   k2-docker: 564561d28261cd15

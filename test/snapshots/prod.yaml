@@ -61,7 +61,7 @@ command:local:Command:
   peers-Org5-formed: b22a475385d8681d
   peers-Org5-ready: 95bbfaa50f7f048e
   preflight: 19f8b59c8f3fa095
-  revision: 4b0a9da5939693db
+  revision: 3b21c954c2862ba0
   revision-publish: f40b701a631f53da
   system-channel-config: 2d7f419ec3826da8
   system-channel-genesis-hash: a353493e91440b21
@@ -134,6 +134,7 @@ docker:index/volume:Volume:
   prod-zookeeper3-datalog: 7cab17d70f8ead40
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
+  fabric-orderer-endpoints: 87bbbc52cb6c8736
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe
   k2-docker: e5e17e9cd782b547

@@ -39,7 +39,7 @@ command:local:Command:
   peers-Org5-formed: 05a06dea7766a055
   peers-Org5-ready: 4d35f4b787a6b6c5
   preflight: b49ff9488e26341c
-  revision: f3eb358c91ac5f56
+  revision: 0a9fdf977b635c18
   revision-publish: 71f973d9e9693828
   s1-prepare: 19ee68ea529e8003
   s2-prepare: 8a9312bf9d4f3d59
@@ -82,6 +82,7 @@ docker:index/volume:Volume:
   raft-orgs-registry-data: 76b7d1e1c9f2ecf4
 pulumi:index:Stash:
   fabric-ca-database: f21c54928562aa30
+  fabric-orderer-endpoints: 766a87b303aa8fc5
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

@@ -1,4 +1,5 @@
 import { mkdirSync, writeFileSync } from "node:fs";
+import { isIP } from "node:net";
 import { join } from "node:path";
 import { InvalidArgumentError, Option } from "commander";
 import { readStackFile } from "../../config/load.js";
@@ -132,6 +133,11 @@ export function renderFirewalls(
   if (policy === "drop" && operator.length === 0)
     throw new UsageError(
       "--policy drop without --operator would either leave SSH open to everyone or lock you out; pass your source address, e.g. --operator 203.0.113.7",
+    );
+  const named = firewalls.find(({ address }) => !isIP(address));
+  if (named)
+    throw new UsageError(
+      `firewall rules need IP addresses, but the address of server ${named.server} is the DNS name ${named.address}; write the rules from --format table or --format json`,
     );
   const { ending, render } = scripts[format];
   if (out !== undefined) {

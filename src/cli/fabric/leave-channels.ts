@@ -18,7 +18,7 @@ export async function leaveChannels(member: LeavingMember): Promise<void> {
   if (!administrators) return;
   const all = ordererConnections(quorum, plan, known.tlsCaCertificate);
   const orderers = all.filter((orderer) => orderer.name !== service.name);
-  const leaving = all.find((orderer) => orderer.name === service.name);
+  const leaving = plan.networks.fabric?.ordering.endpoints[service.name];
   if (!leaving) throw new Error(`${service.name} is not an orderer`);
   const secrets = { ...administrators, clients: {} };
   for (const channel of ledgers) {

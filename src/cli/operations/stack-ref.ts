@@ -6,8 +6,9 @@ import { type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js
 import { stackOfFile } from "../../config/stack-name.js";
 import { lastLines } from "../../runtime/process.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
-import { servingBuilds } from "../../topology/deployed.js";
+import { networkHistory, servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
+import { networkTypes } from "../../topology/networks.js";
 import { UsageError } from "../cli-command.js";
 import { currentProject, findProject, readSettings } from "../project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
@@ -89,19 +90,21 @@ export async function loadPlanAndSettings(place: StackRef, edit = (written: RawS
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
     "package",
-    await servingImageIds(place, loaded, directory),
+    await readDeployed(place, loaded, directory),
   );
   throwOnErrors(label, all);
   if (!good) throw new UsageError(`${file}: cannot be planned; run ./consortium validate ${file}`);
   return good;
 }
 
-/** Reads the deployed image IDs from the state. Falls back to the archives' IDs if the backend is unavailable. */
-async function servingImageIds(place: StackRef, loaded: LoadedStack, directory: string) {
+/** Reads the planning inputs from the state. If the backend is unavailable, the stack is planned like a new one. */
+async function readDeployed(place: StackRef, loaded: LoadedStack, directory: string) {
   const { ids, unreadable } = await readImageIds(loaded, directory);
-  if (Object.keys(ids).length + unreadable.length === 0) return {};
+  const hasBuilds = Object.keys(ids).length + unreadable.length > 0;
+  if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key])) return {};
   const state = await exportState(place, 20).catch(() => undefined);
-  return servingBuilds(ids, state?.deployment?.resources ?? []);
+  const resources = state?.deployment?.resources ?? [];
+  return { imageIds: hasBuilds ? servingBuilds(ids, resources) : {}, ...networkHistory(resources) };
 }
 
 /** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { overrideFields } from "../overrides.js";
-import { name, port } from "../server-schema.js";
+import { name, networkAddress, port } from "../server-schema.js";
 
 /** Fabric accepts each level only in all lower case or all upper case (common/flogging/levels.go). */
 const levels = "debug|info|notice|warn|warning|error|critical|dpanic|panic|fatal";
@@ -39,6 +39,19 @@ export const numberedMemberSchema = z.strictObject({
   ...overrideFields,
 });
 
+/** `host:port`, parsed into its parts. */
+const endpoint = z
+  .string()
+  .refine((text) => {
+    const [, host, number] = /^(.+):([1-9]\d*)$/.exec(text) ?? [];
+    return networkAddress.safeParse(host).success && port.safeParse(Number(number)).success;
+  }, "an IPv4 address or a lower-case DNS name with a port, e.g. peer0.example.com:7051")
+  .transform((text) => {
+    const [host = "", number] = text.split(":");
+    return { host, port: Number(number) };
+  })
+  .meta({ examples: ["peer0.example.com:7051"] });
+
 /** `orderer0: o1` is short for `orderer0: { server: o1 }`. */
 export const placedNodeSchema = z
   .preprocess(
@@ -49,6 +62,14 @@ export const placedNodeSchema = z
         description: "Listen port. Default: the role's standard port, or the next free port on the server.",
       }),
       logLevel: logLevel.default("info"),
+      externalEndpoint: endpoint.optional().meta({
+        description:
+          "`host:port` at which applications and other organisations' peers reach the node, e.g. through port forwarding. Default: the server's `externalAddress` with the node's port.",
+      }),
+      sans: z.array(networkAddress).optional().meta({
+        description:
+          "Additional DNS names and IP addresses (subject alternative names) for the node's TLS certificate.",
+      }),
       ...overrideFields,
     }),
   )

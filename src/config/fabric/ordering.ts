@@ -103,6 +103,10 @@ const consenterFields = {
     description: "Organisation that runs only orderers. Peer organisations declare their own `orderers`.",
   }),
   orderers: orderers.default({}).meta({ description: "Orderers of the ordering organisation, by name." }),
+  endpoints: z.enum(["names", "addresses"]).optional().meta({
+    description:
+      "How channels refer to orderers on servers. With `names`, a server's address can change; no DNS is needed. Default: `names` for a new network; an existing network keeps its form. A network can switch from `addresses` to `names`, but not back.",
+  }),
   batch,
 };
 

@@ -1,5 +1,5 @@
 import type { ConnectionPool } from "../connection-pool.js";
-import type { Host } from "../host.js";
+import { dialFrom, type Host } from "../host.js";
 import { limits, scaled } from "../limits.js";
 import { asHost } from "../pod.js";
 import type { Action, ActionTarget, Platform, Runtime, ServiceHandle } from "../runtime.js";
@@ -87,7 +87,7 @@ function dockerServiceHandle(connection: Connection, container: string, server: 
     state: () => containerState(connection, container),
     checkPasses: () => runHealthCheck(connection, container),
     failedCheck: () => failedHealthCheck(connection, container),
-    dial: (host, port) => connection.connectTcp(host, port),
+    dial: (host, port) => dialFrom(server, connection, host, port),
     listens: async (port) => (await dialInside("127.0.0.1", port)).code === 0,
     dialInside,
     run(words, { stdin, timeoutSeconds = limits.programSeconds } = {}) {

@@ -16,6 +16,7 @@ import {
   type PublicOrganization,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
+import { refersTo } from "../../topology/fabric/endpoints.js";
 import { isByzantine } from "../../topology/fabric/ordering/traits.js";
 import type { Refusal } from "./actions.js";
 import { ChannelReader } from "./channel-reader.js";
@@ -88,7 +89,7 @@ export class ChannelOrderers {
           Math.max(...heights) > 1 ? await this.configBlock() : Buffer.from(firstBlock, "base64");
         const known = consentersOf(newest, desired);
         for (const { orderer } of missing) {
-          const listed = known.includes(`${orderer.host}:${orderer.port}`);
+          const listed = known.some((consenter) => refersTo(consenter, orderer));
           const next = ordererJoin({ name: orderer.name, listed, heights, channel });
           if (next.action === "refuse") throw new Error(`${this.#channel}: ${next.reason}`);
           await this.#adminPortOf(orderer).join(newest);
@@ -222,7 +223,7 @@ export class ChannelOrderers {
   }
 
   #ordererAt(address: string): ChannelOrderer {
-    const orderer = this.#orderers.find(({ host, port }) => `${host}:${port}` === address);
+    const orderer = this.#orderers.find((one) => refersTo(address, one));
     if (!orderer) throw new Error(`${this.#channel}: no orderer of the stack is at ${address}`);
     return orderer;
   }

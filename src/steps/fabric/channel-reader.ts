@@ -11,6 +11,7 @@ import {
   readChannelConfig,
   verifySuccessor,
 } from "../../topology/fabric/blocks/index.js";
+import { refersTo } from "../../topology/fabric/endpoints.js";
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { OrdererClient, OrdererRefusal } from "./orderer-client.js";
 
@@ -156,7 +157,7 @@ export class ChannelReader {
     if (this.#genesisHash === undefined && this.#clients.length > 2) return undefined;
     const { type, consenters } = readChannelConfig(first.block).ordering;
     const serving = this.#clients.filter(
-      ({ orderer: { host, port } }) => usesBrokers({ type }) || consenters.includes(`${host}:${port}`),
+      ({ orderer }) => usesBrokers({ type }) || consenters.some((consenter) => refersTo(consenter, orderer)),
     );
     return delivered.length >= Math.min(this.#witnesses, serving.length - 1) ? first : undefined;
   }

@@ -32,12 +32,16 @@ export function ledgerVolumes(
           template: templateOf(service),
         })),
       );
-  const endpoints = Object.entries(plan.networks.fabric.ordering.endpoints);
+  const orderers = plan.services.filter(({ role }) => role === "orderer");
   return {
     stack: plan.stack,
     orderers: volumesOf("orderer"),
     peers: volumesOf("peer"),
     brokers: volumesOf("kafka"),
-    endpoints: Object.fromEntries(endpoints.map(([name, { host, port }]) => [name, `${host}:${port}`])),
+    endpoints: Object.fromEntries(
+      orderers.flatMap(({ name, ports }) =>
+        ports.filter((port) => port.name === "grpc").map(({ address, port }) => [name, `${address}:${port}`]),
+      ),
+    ),
   };
 }

@@ -4,6 +4,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
 import { readChannelConfig } from "../../topology/fabric/blocks/read.js";
+import { isConsenter } from "../../topology/fabric/endpoints.js";
 import { raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
 import { hasRaftLog, quorumSize, usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { HeightsByService } from "../../topology/heights.js";
@@ -128,7 +129,7 @@ export async function staleQuorums(
     if (brokers.length > 0) stale.push(...(await emptyOnKafka(channel, orderers, peers)));
     const canOrder = async ({ orderer, gap, type, consenters }: StaleOrderer) => {
       if (usesBrokers({ type })) return gap.forked || !(await isGapInKafka(brokers, channel, gap, open));
-      const votes = ({ name }: StoredNode) => consenters.includes(endpoints[name] ?? "");
+      const votes = ({ name }: StoredNode) => isConsenter(name, endpoints[name], consenters);
       const quorum = quorumSize({ type }, consenters.length);
       const voters = orderers.filter(votes);
       const isStale = (voter: StoredNode) => stale.some((one) => one.orderer === voter);

@@ -243,6 +243,7 @@ class ProbedNode {
     const temporary = {
       ...node,
       address,
+      ...(peers ? {} : { listenAddress: isolatedAddress }),
       rpcAddress: isolatedAddress,
       log: { ...node.log, level: "warning" },
     };

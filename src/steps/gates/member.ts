@@ -32,8 +32,8 @@ export function gateMember(service: PlannedService, server: HostOrPod): GateMemb
 }
 
 /** Returns the name, address and SSH login of a planned server, for use in step specs. */
-export function stepServer({ name, address, ssh }: PlannedServer): Host {
-  return { name, address, ssh };
+export function stepServer({ name, address, listenAddress, ssh }: PlannedServer): Host {
+  return { name, address, ...(listenAddress === undefined ? {} : { listenAddress }), ssh };
 }
 
 /** Returns the server or pod that a planned service runs on. @throws Error if it is not in the plan */

@@ -1,3 +1,4 @@
+import { dialFrom } from "../../runtime/host.js";
 import { type Connection, dial } from "../../runtime/ssh/index.js";
 import { RegistryClient } from "./registry-client.js";
 import type { RegistryEndpoint, RegistrySecrets } from "./specs.js";
@@ -14,7 +15,7 @@ export async function withRegistry<T>(
 ): Promise<T> {
   const connection = await dial(server.ssh);
   const agent = new TunnelAgent({
-    open: () => connection.connectTcp(server.address, port),
+    open: () => dialFrom(server, connection, server.address, port),
     address: server.address,
     caCertificate,
     connections: uploads,

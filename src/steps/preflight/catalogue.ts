@@ -60,6 +60,10 @@ export const checks = {
     passes: "if Docker Engine has an HTTP proxy, its `NO_PROXY` covers the stack's registry",
     warns: "the registry is not covered, but the server already runs the stack",
   },
+  "listen address": {
+    passes: "`servers.NAME.listenAddress`, which defaults to `address`, is on one of the server's interfaces",
+    warns: "the server cannot reach its own `address`, as behind NAT without hairpinning",
+  },
   claim: { passes: "the server is not owned by a stack with the same name in another Pulumi state" },
   port: {
     passes: "each planned port is free, or used by that service's own container",

@@ -83,6 +83,12 @@ function directoryFacts(path: string): string {
 const routes = `awk 'NR > 1 { print "route", $1, $2, $8 }' /proc/net/route
 `;
 
+/** Returns a line that tests whether a server with a separate listen address reaches its own advertised address. */
+function reachSelf({ server: { name, address, listenAddress }, services }: PreflightSpec): string {
+  const own = services.flatMap(({ ports }) => ports).find((port) => port.address === listenAddress);
+  return own ? `reach ${quote(name)} ${quote(address)} ${own.port} &\n` : "";
+}
+
 /** Returns a read-only script that prints facts about a server, one per line. Unavailable facts are omitted. */
 export function factsScript(spec: PreflightSpec): string {
   const volumes = spec.services.flatMap((service) => service.volumes.map(({ name }) => name));
@@ -102,6 +108,7 @@ ${engineFacts}data=$(docker info --format '{{.DockerRootDir}}' 2>/dev/null) || d
 ${spec.vendorPackage === undefined ? "" : realPath}until [ -e "$data" ]; do data=$(dirname "$data"); done
 df -Pk "$data" | awk -v at="$data" 'NR == 2 { print "disk-kib", $2, $4, at }'
 ${spec.services.flatMap(({ directories = [] }) => directories.map(directoryFacts)).join("")}
+awk '/32 host LOCAL/ { print "address", above } { above = $2 }' /proc/net/fib_trie 2>/dev/null
 if command -v ss >/dev/null; then
   echo "listeners known"
   ss -Hltnp | while read -r state received sent local peer users; do
@@ -130,7 +137,7 @@ reach() {
   esac
 }
 ${spec.dials.flatMap(({ name, address, ports }) => ports.map(({ port }) => `reach ${quote(`${name}:${port}`)} ${quote(address)} ${port} &`)).join("\n")}
-wait
+${reachSelf(spec)}wait
 echo complete
 `;
 }

@@ -47,6 +47,8 @@ export interface Facts {
   readonly proxy?: { readonly url: string; readonly noProxy: string };
   /** Version of the running engine. */
   readonly running?: string;
+  /** The IPv4 addresses of its interfaces, or `undefined` if they cannot be read. */
+  readonly addresses?: readonly string[];
   /** Listening TCP sockets, or `undefined` when the server has no `ss`. */
   readonly listeners?: readonly Listener[];
   readonly containers: readonly Container[];
@@ -167,6 +169,7 @@ export function parseFacts(printed: string): Facts {
     ...optional("socketGroup", "socket-group"),
     ...(url ? { proxy: { url, noProxy: noProxy.join(" ") } } : {}),
     ...optional("running", "running"),
+    ...(one("address") === "" ? {} : { addresses: [...new Set(all("address"))] }),
     ...(one("listeners") === "known" ? { listeners: all("listen").map(readListener) } : {}),
     containers: all("container").map((line) => {
       const [id = "", name = "", state = "", stack = "", network = ""] = line.split("|");

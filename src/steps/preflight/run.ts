@@ -6,6 +6,7 @@ import { isSlow, messageOf } from "../../runtime/ssh/errors.js";
 import { type Connection, describeTarget, dial, SshError } from "../../runtime/ssh/index.js";
 import { inProject } from "../../runtime/ssh/local.js";
 import type { PreflightSpec } from "../specs.js";
+import { checkAddress } from "./check-address.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
 import { checkMachine } from "./check-machine.js";
@@ -47,6 +48,7 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
         pass("ssh", describeTarget(spec.server.ssh), "login with the pinned host key"),
         ...checkMachine(spec, known, facts),
         ...checkDocker(spec, known, facts),
+        ...checkAddress(spec, known),
         ...checkClaims(spec, known),
       ],
     };

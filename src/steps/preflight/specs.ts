@@ -6,6 +6,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { needsOf } from "../../topology/needs.js";
 import { enginesOf, networkTypes } from "../../topology/networks.js";
 import { sha256 } from "../../topology/sha256.js";
+import { stepServer } from "../gates/member.js";
 import type { PreflightSpec } from "../specs.js";
 
 /** Builds the preflight spec of one server of a plan. `networkId` is undefined before the first `up`. */
@@ -23,7 +24,7 @@ export function preflightSpec(
     step: "preflight",
     stack: plan.stack,
     ...(networkId === undefined ? {} : { network: networkId }),
-    server: { name: server.name, address: server.address, ssh: server.ssh },
+    server: stepServer(server),
     arch: server.arch,
     cpus: server.cpus,
     memoryMiB: server.memoryMiB,
@@ -61,7 +62,11 @@ function preflightService({ name, container, ports, volumes }: PlannedService) {
   return {
     name,
     container,
-    ports: ports.map(({ name: what, address, port }) => ({ name: what, address, port })),
+    ports: ports.map(({ name: what, address, listenAddress = address, port }) => ({
+      name: what,
+      address: listenAddress,
+      port,
+    })),
     volumes: volumes.map(({ name: volume, frozen }) => ({ name: volume, frozen })),
     ...(directories.length === 0 ? {} : { directories }),
   };

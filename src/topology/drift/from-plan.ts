@@ -29,7 +29,10 @@ function connectionOf({ bridge, ports, binds = [] }: PlannedService) {
       ? {
           bridges: [bridge.network],
           ports: Object.fromEntries(
-            ports.map(({ address, port, target = port }) => [`${address}:${port}`, String(target)]),
+            ports.map(({ address, listenAddress = address, port, target = port }) => [
+              `${listenAddress}:${port}`,
+              String(target),
+            ]),
           ),
         }
       : {}),

@@ -12,5 +12,8 @@ export interface CertificateNames {
  */
 export function certificateNames(node: string, addresses: readonly string[]): CertificateNames {
   const names = [node, node.split(".")[0] ?? node, ...addresses.filter((address) => !isIP(address))];
-  return { dnsNames: [...new Set(names)], ipAddresses: addresses.filter((address) => isIP(address)) };
+  return {
+    dnsNames: [...new Set(names)],
+    ipAddresses: [...new Set(addresses.filter((address) => isIP(address)))],
+  };
 }

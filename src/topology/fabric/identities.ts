@@ -5,8 +5,9 @@ import type { Plan } from "../model/plan.js";
 import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { nodeName } from "../names.js";
+import { addressChangeRemedy } from "./endpoint-history.js";
 import { clustersOf } from "./ordering/clusters.js";
-import { isByzantine } from "./ordering/traits.js";
+import { isByzantine, usesBrokers } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
 import type { PlannedChannel } from "./types.js";
 
@@ -31,6 +32,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         within: [`organisation ${name}`],
         instead: inTwoUpdates(node.role),
         ports: { port: "grpc" },
+        ...addressRule(fabric, plan, nodeName(node.name, domain)),
         reason:
           "the other nodes identify it by its certificate and endpoint, and its server holds its ledger",
       }),
@@ -60,6 +62,26 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         }
       : one,
   );
+}
+
+/** Returns whether the address of a node's server may change, and otherwise the supported alternative. */
+function addressRule({ ordering, organizations }: FabricSettings, plan: Plan, node: string) {
+  const free = { address: "free" } as const;
+  const endpoint = plan.networks.fabric?.ordering.endpoints[node];
+  if (endpoint && usesBrokers(ordering))
+    return { insteadOfAddress: "add an orderer on a server with the new address, then remove this one" };
+  if (endpoint) return endpoint.host === node ? free : { insteadOfAddress: addressChangeRemedy };
+  const server = plan.services.find(({ name }) => name === node)?.server;
+  if (plan.servers.some(({ name, hosts }) => name === server && hosts)) return free;
+  // Without names, the other peers learn a peer's new address only after it has connected to an anchor peer.
+  const anchors = Object.values(organizations).flatMap(({ domain, peers, anchors: names }) =>
+    names.filter((name) => peers[name]?.server !== server).map((name) => nodeName(name, domain)),
+  );
+  const isAlone = ({ peers }: PlannedChannel) =>
+    peers.length > 2 && peers.includes(node) && !peers.some((peer) => anchors.includes(peer));
+  return plan.networks.fabric?.channels.some(isAlone)
+    ? { insteadOfAddress: "first give each of its channels an anchor peer on another server" }
+    : free;
 }
 
 /** Returns the organisations that have a CA in the state. */

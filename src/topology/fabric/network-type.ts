@@ -4,6 +4,7 @@ import type { KnownReason, NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
+import { endpointChanges, endpointHistory } from "./endpoint-history.js";
 import { fabricGenesisSettings } from "./genesis-settings.js";
 import { channelIdentities, channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
@@ -19,6 +20,7 @@ import { fabricRoles } from "./roles.js";
 import { fabricRules } from "./rules/index.js";
 import { fabricStatus } from "./status/status.js";
 import { fabricText } from "./text.js";
+import { hasFabric } from "./types.js";
 import { publishedImage } from "./versions.js";
 
 /** Peer log messages about CouchDB failures (Fabric 2.4 to 3.1), with explanations. */
@@ -61,10 +63,13 @@ export const fabricNetworkType: NetworkType = {
   ledgerIdentities: ({ networks: { fabric } }) => channelIdentities(fabric?.channels ?? []),
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
-  unsafeChanges({ networks: { fabric } }, state) {
-    const channels = fabric?.channels ?? [];
+  history: (state) => ({ fabric: endpointHistory(state) }),
+  unsafeChanges(plan, state) {
+    if (!hasFabric(plan)) return [];
+    const { channels } = plan.networks.fabric;
     const chaincodes = channels.flatMap((channel) => channel.chaincodes);
     return [
+      ...endpointChanges(plan, state),
       ...channelRenames(channels, state),
       ...replacedInPlace(chaincodes, state),
       ...uncheckedBuilds(chaincodes, state),

@@ -1,6 +1,7 @@
 import type { FabricSettings } from "../../config/fabric/schema.js";
 import type { Path } from "../../config/findings.js";
 import { defaultMspId, sortedEntries } from "../names.js";
+import type { Endpoint } from "./types.js";
 
 /** An orderer or a peer as written in the stack. */
 export interface WrittenNode {
@@ -11,6 +12,9 @@ export interface WrittenNode {
   /** The explicitly configured port, if any. */
   readonly port?: number | undefined;
   readonly logLevel: string;
+  readonly externalEndpoint?: Endpoint | undefined;
+  /** Additional names and addresses for its TLS certificate. */
+  readonly sans?: readonly string[] | undefined;
   /** Path of its entry below `fabric`. */
   readonly path: Path;
 }

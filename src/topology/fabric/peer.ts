@@ -2,9 +2,11 @@ import { containerOf, dataVolume, limitsOf } from "../context.js";
 import type { PlannedService } from "../model/service.js";
 import { defaultMspId, nodeName, sortedEntries } from "../names.js";
 import { secondaryPort } from "../ports.js";
+import type { AddressOverride } from "./address-overrides.js";
 import type { FabricContext } from "./context.js";
 import { type CouchDB, couchdbUser } from "./couchdb.js";
-import { material, nodeFiles, secretFile } from "./material.js";
+import { endpointText, externalEndpointOf, hostOf, nameResolution } from "./endpoints.js";
+import { material, nodeFiles, publicFile, secretFile } from "./material.js";
 import { type OrdererMember, ordererQuorum } from "./ordering/orderer.js";
 import { rolePorts } from "./roles.js";
 import type { PeerOnServer } from "./types.js";
@@ -40,12 +42,15 @@ export function placePeers(context: FabricContext): PeerOnServer[] {
       const allocateSecondary = (other: number) =>
         context.ports.allocate(placed.server, secondaryPort(placed.port, own.grpc, other));
       const grpc = placed.port ?? context.ports.allocate(placed.server, own.grpc);
+      const name = nodeName(short, domain);
+      const address = context.placement.addressOf(placed.server);
       return {
-        name: nodeName(short, domain),
+        name,
         shortName: short,
         organization,
         server: placed.server,
-        address: context.placement.addressOf(placed.server),
+        host: hostOf(context, { name, server: placed.server }),
+        published: externalEndpointOf(context, placed, grpc) ?? { host: address, port: grpc },
         logLevel: placed.logLevel,
         grpc,
         chaincode: allocateSecondary(own.chaincode),
@@ -70,15 +75,40 @@ function addressNumber(grpc: number): number {
 /** Returns a peer's gossip bootstrap list: its organisation's anchor peers, or itself if there are none. */
 function bootstrapOf(peer: PeerOnServer, all: readonly PeerOnServer[]): string {
   const anchors = all.filter((p) => p.anchor && p.organization === peer.organization && p.name !== peer.name);
-  return (anchors.length > 0 ? anchors : [peer]).map((p) => `${p.address}:${p.grpc}`).join(" ");
+  return (anchors.length > 0 ? anchors : [peer]).map((p) => `${p.host}:${p.grpc}`).join(" ");
 }
 
-/** Plans one peer. Gossip uses addresses (which are in the certificates), so a new peer changes no other container. */
+/**
+ * Returns a start command and files that give a peer these overrides. Before 2.5.15, Fabric reads them only from
+ * core.yaml, so the command starts the peer with an edited copy of the image's file.
+ */
+function withOverrides(command: readonly string[], overrides: readonly AddressOverride[]) {
+  if (overrides.length === 0) return { command, files: [] };
+  const caPath = (organization: string) => `${directory}/orderer-tlsca/${organization}.pem`;
+  const list = overrides.map(({ from, to, organization }) => ({
+    from,
+    to,
+    caCertsFile: caPath(organization),
+  }));
+  const script = [
+    "mkdir -p /tmp/config",
+    `sed 's|^\\( *addressOverrides:\\) *$|\\1 ${JSON.stringify(list)}|' "$FABRIC_CFG_PATH/core.yaml" >/tmp/config/core.yaml`,
+    'FABRIC_CFG_PATH=/tmp/config exec "$@"',
+  ].join(" && ");
+  return {
+    command: ["sh", "-c", script, "sh", ...command],
+    files: [...new Set(overrides.map(({ organization }) => organization))].map((organization) =>
+      publicFile(caPath(organization), material.tlsCa(organization)),
+    ),
+  };
+}
+
+/** Plans one peer. Gossip needs no host entries for other peers, so a new peer changes no other container. */
 export function planPeer(
   context: FabricContext,
   peer: PeerOnServer,
   all: readonly PeerOnServer[],
-  orderers: readonly OrdererMember[],
+  orderers: { readonly dialled: readonly OrdererMember[]; readonly overrides: readonly AddressOverride[] },
   couchdb: CouchDB | undefined,
 ): PeerMember {
   const { placement } = context;
@@ -88,6 +118,7 @@ export function planPeer(
     throw new Error(`peer ${peer.name} references the unknown organisation ${peer.organization}`);
   const mspId = organization.mspId ?? defaultMspId(peer.organization);
   const password = couchdb ? [secretFile(passwordPath, material.couchdbPassword(peer.name))] : [];
+  const start = withOverrides(peerCommand("start", couchdb !== undefined), orderers.overrides);
   return {
     name: peer.name,
     container: containerOf(context, peer.name),
@@ -97,7 +128,7 @@ export function planPeer(
     phase: "peer",
     server: peer.server,
     image: "fabric-peer",
-    command: peerCommand("start", couchdb !== undefined),
+    command: start.command,
     env: {
       FABRIC_LOGGING_SPEC: peer.logLevel,
       CORE_PEER_ID: peer.name,
@@ -112,8 +143,8 @@ export function planPeer(
       CORE_PEER_TLS_KEY_FILE: `${directory}/tls/server.key`,
       CORE_PEER_TLS_ROOTCERT_FILE: `${directory}/tls/ca.crt`,
       CORE_PEER_GOSSIP_BOOTSTRAP: bootstrapOf(peer, all),
-      CORE_PEER_GOSSIP_ENDPOINT: `${peer.address}:${peer.grpc}`,
-      CORE_PEER_GOSSIP_EXTERNALENDPOINT: `${peer.address}:${peer.grpc}`,
+      CORE_PEER_GOSSIP_ENDPOINT: `${peer.host}:${peer.grpc}`,
+      CORE_PEER_GOSSIP_EXTERNALENDPOINT: endpointText(peer.published),
       CORE_PEER_GOSSIP_USELEADERELECTION: "false",
       CORE_PEER_GOSSIP_ORGLEADER: "true",
       CORE_PEER_GOSSIP_STATE_ENABLED: "false",
@@ -129,14 +160,14 @@ export function planPeer(
           }
         : {}),
     },
-    hosts: placement.hostEntries([peer, ...orderers]),
+    ...nameResolution(context, [peer, ...orderers.dialled]),
     volumes: [
       dataVolume(context, peer.name, "ledger", "/var/hyperledger/production", {
         mspId,
         stateDatabase: organization.stateDatabase,
       }),
     ],
-    files: [...nodeFiles(directory, peer.organization, peer.name), ...password],
+    files: [...nodeFiles(directory, peer.organization, peer.name), ...password, ...start.files],
     ports: [
       placement.sharedPort("grpc", peer.server, peer.grpc),
       placement.ownPort("chaincode", peer.chaincode),

@@ -5,13 +5,16 @@ import type { PlannedQuorum } from "../model/quorum.js";
 import { nodeName } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import type { Override } from "../overrides.js";
+import { addressOverrides } from "./address-overrides.js";
 import { chaincodeBridges, planChaincodeServices, planChannels } from "./chaincode.js";
 import type { FabricContext } from "./context.js";
 import { planCouchDB } from "./couchdb.js";
+import { hostsFileEntries, planExternal } from "./endpoints.js";
 import { clustersOf } from "./ordering/clusters.js";
 import type { Consensus } from "./ordering/consensus.js";
 import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
+import { usesBrokers } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
 import { withLocalCrls } from "./pki/revocation.js";
@@ -32,7 +35,7 @@ function planOrganizations(
       mspId,
       domain,
       owner: "ours",
-      anchors: own.filter((peer) => peer.anchor).map((peer) => ({ host: peer.address, port: peer.grpc })),
+      anchors: own.filter((peer) => peer.anchor).map((peer) => peer.published),
       peers: own.map((peer) => peer.name),
       orderers: orderers.filter(({ owner }) => owner === name).map((orderer) => orderer.name),
       users,
@@ -61,9 +64,16 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
       .filter((peer) => fabric.organizations[peer.organization]?.stateDatabase === "couchdb")
       .map((peer) => [peer.name, planCouchDB(context, peer)]),
   );
-  const peers: PeerMember[] = placed.map((peer) =>
-    planPeer(context, peer, placed, consensus.orderersDialEachOther ? [] : orderers, couchdbs.get(peer.name)),
-  );
+  const endpoints = ordererEndpoints(context, consensus, orderers);
+  const ordering = {
+    dialled: consensus.orderersDialEachOther ? [] : orderers,
+    overrides: addressOverrides(context, orderers, endpoints, planExternal(context, orderers).external),
+  };
+  const peers = placed.map((peer) => planPeer(context, peer, placed, ordering, couchdbs.get(peer.name)));
+  const inheritsAddresses =
+    !usesBrokers(fabric.ordering) &&
+    !fabric.ordering.endpoints &&
+    context.packages.fabric?.form === "addresses";
   const channels = planChannels(context, placed);
   const chaincodes = planChaincodeServices(context, channels, peers);
   const all = planOrganizations(context, orderers, placed);
@@ -87,6 +97,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     entries: entriesOf(fabric, channels),
     bridges: chaincodeBridges(context, chaincodes),
     ...(consensus.orderersDialEachOther ? { dials: dialsOfOrderers(orderers, peers) } : {}),
+    hostsFiles: hostsFileEntries(context, [...orderers, ...peers]),
     own: {
       fabric: {
         version: minorVersion(fabric.version),
@@ -94,10 +105,12 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
           organizations: all.filter((organization) => organization.orderers.length > 0),
           batch: { timeoutMs, maxMessageCount, absoluteMaxBytes, preferredMaxBytes },
           consensus: consensus.plan(orderers),
-          endpoints: ordererEndpoints(context, consensus, orderers),
+          endpoints,
+          ...(inheritsAddresses && context.placement.usesHostNetwork ? { inheritsAddresses } : {}),
         },
         organizations,
         channels,
+        ...planExternal(context, [...orderers, ...peers]),
         certificates: lifetimeOf(fabric),
         revoked: fabric.revoked,
       },
@@ -137,7 +150,7 @@ function lifetimeOf({ certificates: { duration, renewBefore } }: FabricContext["
   return { durationHours, renewBeforeHours: renewBefore === undefined ? byDefault : renewBefore / hourMs };
 }
 
-/** Returns the pairs of servers that connect by IP address: every orderer and peer connects to every orderer. */
+/** Returns the pairs of servers that connect without host entries: every orderer and peer connects to every orderer. */
 function dialsOfOrderers(
   orderers: readonly OrdererMember[],
   peers: readonly PeerMember[],

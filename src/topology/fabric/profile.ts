@@ -7,7 +7,7 @@ const timeout = { peer: { endorser: "300" }, orderer: "300" };
 /** A node in a profile. Clients connect to its IP address and verify its TLS name, so they need no DNS. */
 export interface ProfileNode {
   readonly url: string;
-  /** The URL for in-cluster clients, when `url` is the external one. */
+  /** The URL for clients in the cluster or the servers' network, when `url` is the external one. */
   readonly insideUrl?: string;
   readonly tlsCACerts: { readonly pem: string };
   readonly grpcOptions: { readonly "ssl-target-name-override": string; readonly hostnameOverride: string };
@@ -91,7 +91,7 @@ export function connectionProfile(
   };
 }
 
-/** Adapts a profile for clients outside a cluster. @param outside `host:port` by node; other nodes are unchanged */
+/** Adapts a profile for external clients. @param outside `host:port` by node; other nodes are unchanged */
 export function withExternalEndpoints(
   profile: ConnectionProfile,
   outside: Readonly<Record<string, string>>,

@@ -36,7 +36,11 @@ export const peerEnv: readonly ReservedEnv[] = [
   {
     pattern: /^CORE_PEER_GOSSIP_(EXTERNAL)?ENDPOINT=/,
     reason: "the peer's certificate and the channel's anchor peers must match the endpoint",
-    instead: "the addresses of the node's server",
+    instead: "the node's `externalEndpoint`, or the addresses of its server",
+  },
+  {
+    pattern: /^CORE_PEER_DELIVERYCLIENT_ADDRESSOVERRIDES=/,
+    reason: "the stack derives the overrides from the orderers' current and former endpoints",
   },
   {
     pattern: /^CORE_PEER_GOSSIP_BOOTSTRAP=/,

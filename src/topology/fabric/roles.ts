@@ -54,7 +54,6 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     asked: true,
     reservedEnv: couchdbEnv,
   },
-  // Peers gossip by address.
   peer: {
     title: "Peers",
     showsOwner: true,

@@ -38,8 +38,8 @@ export function sdkBundle(application: Application): Record<string, string> {
   };
 }
 
-function hasInside({ peers }: ConnectionProfile): boolean {
-  return Object.values(peers).some(({ insideUrl }) => insideUrl !== undefined);
+function hasInside({ peers, orderers }: ConnectionProfile): boolean {
+  return Object.values({ ...peers, ...orderers }).some(({ insideUrl }) => insideUrl !== undefined);
 }
 
 function withInternalUrls(nodes: ConnectionProfile["peers"]): Record<string, ProfileNode> {
@@ -57,7 +57,7 @@ function readme({ user, profile, chaincodes }: Application): string {
     (name) => `- ${name}: ${chaincodes[name]?.join(", ") || "no chaincode"}`,
   );
   const inside =
-    "| `connection-inside.json` | the connection profile for applications inside the cluster. Service discovery works only inside the cluster |\n";
+    "| `connection-inside.json` | the connection profile for applications inside the cluster or the servers' network. On a cluster, service discovery works only there |\n";
   return `# ${user} of ${organization}
 
 Anyone with \`${keyFile}\` can act as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.

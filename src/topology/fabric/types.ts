@@ -6,6 +6,12 @@ import type { Networks, Plan } from "../model/plan.js";
 import type { Batch, PolicyOverrides } from "./blocks/index.js";
 import type { CertificateNames } from "./certificate-names.js";
 
+/** A host name or IP address with a port. */
+export interface Endpoint {
+  readonly host: string;
+  readonly port: number;
+}
+
 /** The public data of an organisation. For an external organisation, the stack has only this data. */
 export interface PlannedOrganization {
   readonly name: string;
@@ -14,7 +20,7 @@ export interface PlannedOrganization {
   /** Whether its keys are in this stack's state. */
   readonly owner: "ours" | "foreign";
   /** Anchor peers, which other organisations' peers contact first. Each host is in the peer certificate's SAN. */
-  readonly anchors: readonly { readonly host: string; readonly port: number }[];
+  readonly anchors: readonly Endpoint[];
   /** Names of its peer services. */
   readonly peers: readonly string[];
   /** Names of its orderer services. */
@@ -30,7 +36,10 @@ export interface PeerOnServer {
   readonly shortName: string;
   readonly organization: string;
   readonly server: string;
-  readonly address: string;
+  /** The host at which its organisation's other peers reach it. */
+  readonly host: string;
+  /** The endpoint that service discovery reports, and that other organisations' peers connect to. */
+  readonly published: Endpoint;
   readonly logLevel: string;
   readonly grpc: number;
   readonly chaincode: number;
@@ -109,8 +118,10 @@ export interface BftPlan {
 export interface OrderingPlan {
   /** The organisations that run orderers. */
   readonly organizations: readonly PlannedOrganization[];
-  /** The endpoint of each orderer, by service name. Clients, peers and other orderers all use it. */
-  readonly endpoints: Readonly<Record<string, { readonly host: string; readonly port: number }>>;
+  /** The endpoint of each orderer, by service name. Peers and other orderers use it. */
+  readonly endpoints: Readonly<Record<string, Endpoint>>;
+  /** Set if the endpoints are addresses only because the network was deployed with them. */
+  readonly inheritsAddresses?: true;
   readonly consensus: KafkaPlan | RaftPlan | BftPlan;
   readonly batch: Batch;
 }
@@ -120,6 +131,10 @@ export interface FabricPlan {
   readonly ordering: OrderingPlan;
   readonly organizations: readonly PlannedOrganization[];
   readonly channels: readonly PlannedChannel[];
+  /** The endpoints for applications, by node. Lists only nodes that have a separate one. */
+  readonly external?: Readonly<Record<string, Endpoint>>;
+  /** Additional names and addresses in TLS certificates, by node. Lists only nodes that have some. */
+  readonly sans?: Readonly<Record<string, readonly string[]>>;
   readonly certificates: Lifetime;
   readonly revoked: readonly Revocation[];
 }
@@ -139,4 +154,27 @@ export type PlanWithFabric = Plan & { readonly networks: Networks & { readonly f
 /** Checks whether a stack has a Fabric network. */
 export function hasFabric(plan: Plan): plan is PlanWithFabric {
   return plan.networks.fabric !== undefined;
+}
+
+/** What the state records about a network's orderer endpoints. It is kept as long as the ledgers. */
+export interface EndpointRecord {
+  /** How its channels refer to orderers. */
+  readonly form: "names" | "addresses";
+  /** Every `host:port` that a channel may ever have listed. */
+  readonly listed: readonly string[];
+  /** Set if it has names, but once had addresses. */
+  readonly switched?: true;
+}
+
+/** The orderer endpoints of a network. A new network has no `form`. */
+export interface EndpointHistory extends Partial<EndpointRecord> {
+  readonly listed: readonly string[];
+  /** The endpoints in each block 0. That of a system channel has no `channel`, because all channels derive from it. */
+  readonly genesis: readonly { readonly channel?: string; readonly endpoints: readonly string[] }[];
+}
+
+declare module "../context.js" {
+  interface Packages {
+    readonly fabric?: EndpointHistory;
+  }
 }

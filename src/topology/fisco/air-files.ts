@@ -10,10 +10,11 @@ import type { FiscoNode, FiscoPlan } from "./types.js";
 
 /** Renders `config.ini`. */
 export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: FiscoNode): string {
+  const { listenAddress = node.address } = node;
   const since37 = <Keys>(keys: Keys) => (isOlder(version, "3.7.0") ? {} : keys);
   return iniText({
     p2p: {
-      listen_ip: node.address,
+      listen_ip: listenAddress,
       listen_port: node.p2pPort,
       sm_ssl: false,
       nodes_path: "./",
@@ -22,7 +23,12 @@ export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: Fis
     // Any key in an empty section would enable its feature.
     certificate_blacklist: {},
     certificate_whitelist: {},
-    rpc: { listen_ip: node.rpcAddress, listen_port: node.rpcPort, thread_count: 4, sm_ssl: false },
+    rpc: {
+      listen_ip: node.rpcAddress === node.address ? listenAddress : node.rpcAddress,
+      listen_port: node.rpcPort,
+      thread_count: 4,
+      sm_ssl: false,
+    },
     cert: {
       ca_path: "./conf",
       ca_cert: "ca.crt",

@@ -8,14 +8,17 @@ import type { FiscoNode, FiscoPlan } from "./types.js";
  */
 export function nodeConfigFile(
   chain: Pick<FiscoPlan, "version" | "chainId" | "sdkCertificate">,
-  node: Pick<FiscoNode, "address" | "p2pPort" | "channelPort" | "rpcAddress" | "rpcPort" | "log">,
+  node: Pick<
+    FiscoNode,
+    "address" | "listenAddress" | "p2pPort" | "channelPort" | "rpcAddress" | "rpcPort" | "log"
+  >,
   dialled: readonly Pick<FiscoNode, "address" | "p2pPort">[],
 ): string {
   // Supported since 2.9.1 (FISCO-BCOS libinitializer/RPCInitializer.cpp).
   const threads = chain.version === "2.9.0" ? {} : { channel_thread_count: 8, jsonrpc_thread_count: 8 };
   return iniText({
     rpc: {
-      channel_listen_ip: node.address,
+      channel_listen_ip: node.listenAddress ?? node.address,
       channel_listen_port: node.channelPort,
       jsonrpc_listen_ip: node.rpcAddress,
       jsonrpc_listen_port: node.rpcPort,
@@ -24,7 +27,7 @@ export function nodeConfigFile(
       ...threads,
     },
     p2p: {
-      listen_ip: node.address,
+      listen_ip: node.listenAddress ?? node.address,
       listen_port: node.p2pPort,
       peers_param_limit: 10,
       max_nodes_limit: 100,

@@ -92,6 +92,7 @@ function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNo
   return placements.map(({ name, agency, role, weight, settings }, index) => {
     const { server, logLevel = fisco.logs.level, onMove = "copy", dataDirectory } = settings;
     const address = placement.addressOf(server);
+    const listenAddress = placement.listenAddress(server);
     const allocateSecondary = (other: number) =>
       ports.allocate(server, secondaryPort(settings.p2pPort, nodePorts.p2p, other));
     const p2pPort = settings.p2pPort ?? ports.allocate(server, nodePorts.p2p);
@@ -102,6 +103,7 @@ function assignNodeEndpoints({ fisco, ports, placement }: FiscoContext): FiscoNo
       : { rpcAddress: placement.ownAddress(), rpcPort: settings.rpcPort ?? allocateSecondary(nodePorts.rpc) };
     return {
       ...{ name, agency, role, weight, server, address, p2pPort, channelPort, ...rpc, onMove },
+      ...(listenAddress === address ? {} : { listenAddress }),
       ...(dataDirectory === undefined ? {} : { dataDirectory }),
       dials: placements.slice(0, index).map((earlier) => earlier.name),
       log: { level: logLevel, maxFileMiB: fisco.logs.maxFileSize / 1024 ** 2 },

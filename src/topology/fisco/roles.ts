@@ -21,6 +21,7 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
   "fisco-node": {
     title: "FISCO BCOS nodes",
     callers: { p2p: ["fisco-node"], channel: ["fisco-console", "clients"] },
+    needsIpAddress: true,
     hostOnly: ["rpc"],
     stateDependent: ["/data/config.ini"],
     logFiles,
@@ -29,6 +30,7 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
   "fisco-air-node": {
     title: "FISCO BCOS nodes",
     callers: { p2p: ["fisco-air-node"], rpc: ["clients"] },
+    needsIpAddress: true,
     stateDependent: ["/data/nodes.json"],
     logFiles,
     dataPaths: () => ["/data/data"],

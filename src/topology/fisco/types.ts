@@ -34,10 +34,12 @@ export interface FiscoNode extends Standing {
   readonly server: string;
   /** Address at which the other nodes dial it. */
   readonly address: string;
+  /** Address that its P2P and SDK ports bind to. Absent if that is `address`. */
+  readonly listenAddress?: string;
   readonly p2pPort: number;
   /** TLS port for SDKs. In 3.x, this is the RPC port. */
   readonly channelPort: number;
-  /** Address of JSON-RPC. In 2.9, only its own server can reach it. */
+  /** Address to connect to for JSON-RPC. In 2.9, only its own server can reach it. */
   readonly rpcAddress: string;
   readonly rpcPort: number;
   /** Names of the nodes that it dials. For each pair of nodes, exactly one dials the other. */

@@ -23,7 +23,7 @@ export function planRegistry(context: StackBase): PlannedService | undefined {
   const settings = context.settings.images.registry;
   if (!settings) return undefined;
   const name = "registry";
-  const address = context.placement.addressOf(settings.server);
+  const address = context.placement.listenAddress(settings.server);
   const port = context.ports.claim(settings.server, settings.port);
   return {
     name,

@@ -23,6 +23,8 @@ export interface RoleTraits {
   readonly dialsAs?: readonly { readonly role: string; readonly port: string; readonly host: string }[];
   /** Roles that a service connects to by name. The service needs host entries for them. */
   readonly dials?: readonly string[];
+  /** Set if its software accepts only IP addresses as endpoints, so its server's address cannot be a DNS name. */
+  readonly needsIpAddress?: true;
   /** Ports restricted to the local server, because they expose administration or data. */
   readonly hostOnly?: readonly string[];
   /**

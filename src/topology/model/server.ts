@@ -24,8 +24,14 @@ export interface DockerInstallation {
 
 export interface PlannedServer {
   readonly name: string;
-  /** Address at which its services are reached. */
+  /** IP address or DNS name at which other servers reach its services. */
   readonly address: string;
+  /** The address that its services bind to, or `0.0.0.0`. Absent if that is `address`. */
+  readonly listenAddress?: string;
+  /** IP address or DNS name at which applications reach its services. Absent if that is `address`. */
+  readonly externalAddress?: string;
+  /** Entries of the stack's hosts file on this server: name → address. Absent if no service mounts the file. */
+  readonly hosts?: Readonly<Record<string, string>>;
   readonly ssh: SshTarget;
   readonly arch: "amd64" | "arm64";
   /** The Arm architecture version from the stack file. Software for a later one fails with "illegal instruction". */

@@ -8,6 +8,8 @@ export interface PlannedPort {
   readonly exposure: Exposure;
   /** Address to connect to: that of its server or pod, a loopback address, or `0.0.0.0` if public. */
   readonly address: string;
+  /** Address that the port binds to. Absent if that is `address`. */
+  readonly listenAddress?: string;
   /** Port in the container, when it is on a bridge network. Absent: the service itself listens on `port`. */
   readonly target?: number;
   /** Roles that connect to this port in this network, in addition to the default callers of the service's role. */

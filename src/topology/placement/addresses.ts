@@ -15,7 +15,10 @@ export function addressesOf(
   { servers, cluster }: Pick<Plan, "servers" | "cluster">,
   server: string,
 ): string[] {
-  if (!cluster) return servers.filter(({ name }) => name === server).map(({ address }) => address);
+  if (!cluster)
+    return servers
+      .filter(({ name }) => name === server)
+      .flatMap(({ address, externalAddress }) => [address, ...(externalAddress ? [externalAddress] : [])]);
   const { target, domain, outside } = cluster;
   return [
     ...onCluster({ ...target, domain }).namesOf(server),
@@ -24,6 +27,12 @@ export function addressesOf(
       host !== undefined && podName(name) === server ? [host] : [],
     ),
   ];
+}
+
+/** Returns the `host:port` at which applications reach a `host:port` that a server advertises. */
+export function externalEndpoint({ servers }: Pick<Plan, "servers">, endpoint: string): string {
+  const server = servers.find(({ address }) => endpoint.startsWith(`${address}:`));
+  return server?.externalAddress ? endpoint.replace(server.address, server.externalAddress) : endpoint;
 }
 
 /** Returns `namespace NAME` for a cluster, or undefined for servers. Data cannot move between deployment targets. */

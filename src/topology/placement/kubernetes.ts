@@ -41,6 +41,7 @@ export function onCluster({ namespace, domain }: Pick<ClusterSettings, "namespac
     namesOf: (pod) => [addressOf(pod), `${addressOf(pod)}.${domain}`, `${pod}-0.${addressOf(pod)}.${domain}`],
     ownAddress: () => loopback,
     listenAddress: () => everywhere,
+    externalAddress: () => undefined,
     // The kubelet probes from outside the pod. A NetworkPolicy blocks other pods.
     probedAddress: everywhere,
     nameOf: ({ server }) => addressOf(server),

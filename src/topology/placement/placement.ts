@@ -17,6 +17,8 @@ export interface Placement {
   namesOf(server: string): readonly string[];
   /** Returns the bind address for remote connections. */
   listenAddress(server: string): string;
+  /** Returns the address at which applications reach this server, or undefined if that is {@link addressOf}. */
+  externalAddress(server: string): string | undefined;
   /** The bind address for health probes. */
   readonly probedAddress: string;
   /** Returns the name at which other services reach a service, given its {@link hostEntries}. */

@@ -54,6 +54,9 @@ function serverText(server: PlannedServer): Record<string, unknown> {
   return {
     server: server.name,
     address: server.address,
+    ...(server.listenAddress === undefined ? {} : { listenAddress: server.listenAddress }),
+    ...(server.externalAddress === undefined ? {} : { externalAddress: server.externalAddress }),
+    ...section("hostsFile", server.hosts ?? {}),
     login: login(ssh),
     hostKey: ssh.hostKey,
     ...(ssh.keyFile ? { keyFile: ssh.keyFile } : {}),

@@ -1,8 +1,10 @@
+import { isIP } from "node:net";
 import type { LoadedSettings } from "../../config/load.js";
 import { type Network, overlaps, parseNetwork } from "../ipv4.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { traitsOf } from "../networks.js";
+import { addressFor } from "../placement/servers.js";
 import { groupedBy, servicesOn } from "../services-on.js";
 import { type Rule, repeated } from "./rule.js";
 
@@ -54,16 +56,43 @@ export const addressUsable: Rule<LoadedSettings> = {
   holds: "each server address must be a unicast address that other servers can reach",
   source: "RFC 6890: loopback, unspecified, link-local and multicast addresses",
   check({ servers }, at) {
-    return Object.entries(servers)
-      .filter(([, { address }]) => unusable.test(address))
-      .map(([name, { address }]) =>
-        at(["servers", name, "address"], {
+    return Object.entries(servers).flatMap(([name, server]) =>
+      (["address", "listenAddress", "externalAddress"] as const).flatMap((key) => {
+        const address = server[key] ?? "";
+        const isUnusable = isIP(address) ? unusable.test(address) : address === "localhost";
+        if (!isUnusable || (key === "listenAddress" && address === "0.0.0.0")) return [];
+        return at(["servers", name, key], {
           message: "other servers cannot reach this address",
           found: address,
           allowed: "the server's address in the network that it shares with the other servers",
           remedy: "use the address that `ip -brief address` shows on the server; ssh.host may differ from it",
-        }),
-      );
+        });
+      }),
+    );
+  },
+};
+
+export const addressNotIp: Rule<Plan> = {
+  id: "address-not-ip",
+  severity: "error",
+  holds: "a server's address must be an IP address if its services cannot be reached by a DNS name",
+  source: "project rule: Docker's host entries and the peer lists of some nodes take only IP addresses",
+  check({ servers, services }, at) {
+    return servers.flatMap(({ name, address }) => {
+      if (isIP(address)) return [];
+      const needing = servicesOn(services, name).filter(({ role, name: service }) => {
+        const { needsIpAddress, packaged } = traitsOf(role);
+        const isEntry = services.some(({ hosts }) => hosts[service] === address);
+        return needsIpAddress || packaged || isEntry;
+      });
+      if (needing[0] === undefined) return [];
+      return at(["servers", name, "address"], {
+        message: `${needing[0].name} can be reached only at an IP address`,
+        found: address,
+        allowed: "an IPv4 address",
+        remedy: `set address to the IP address of ${address}; ssh.host and externalAddress can keep the name`,
+      });
+    });
   },
 };
 
@@ -80,7 +109,14 @@ export const bridgeSubnet: Rule<Plan> = {
   source:
     "project rule: a server cannot reach remote addresses that are inside the subnet of a local bridge network",
   check({ bridges = [], servers, services }, at) {
-    const hosts = servers.map((host) => ({ ...host, network: parseNetwork(host.address) }));
+    const hosts = servers
+      .flatMap(({ name, address, listenAddress = "0.0.0.0" }) =>
+        [address, ...(listenAddress === "0.0.0.0" ? [] : [listenAddress])].map((one) => ({
+          name,
+          address: one,
+        })),
+      )
+      .map((host) => ({ ...host, network: parseNetwork(host.address) }));
     // Caches the servers that each subnet shadows, because most Docker networks have the same subnet.
     const hiddenBy = new Map<string, typeof hosts>();
     const byServer = groupedBy(bridges, ({ server }) => server);
@@ -130,7 +166,13 @@ export const hostEntries: Rule<Plan> = {
   holds: "every service must have a correct host entry for each name that it connects to",
   source: "project rule: clients connect to the names that services advertise",
   check({ services, servers }, at) {
-    const addressOf = new Map(servers.map(({ name, address }) => [name, address]));
+    const serverOf = new Map(servers.map((server) => [server.name, server]));
+    const addressOf = (server: string, caller: PlannedService) =>
+      addressFor(
+        caller,
+        serverOf.get(caller.server),
+        serverOf.get(server)?.address ?? `the address of ${server}`,
+      );
     const byRole = groupedBy(services, ({ role }) => role);
     const named = new Map(services.map((service) => [service.name, service]));
     const dialledBy = ({ role, hosts }: PlannedService) => {
@@ -140,12 +182,12 @@ export const hostEntries: Rule<Plan> = {
     };
     return services.flatMap((service) =>
       dialledBy(service)
-        .filter(({ name, server }) => service.hosts[name] !== addressOf.get(server))
+        .filter(({ name, server }) => service.hosts[name] !== addressOf(server, service))
         .map((dialled) =>
           at(["servers", service.server], {
             message: `${service.name} cannot resolve ${dialled.name}`,
             found: service.hosts[dialled.name] ?? "no host entry",
-            allowed: addressOf.get(dialled.server) ?? `the address of ${dialled.server}`,
+            allowed: addressOf(dialled.server, service),
             remedy: "report this as a bug: the planner generated this value",
           }),
         ),

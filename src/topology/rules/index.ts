@@ -8,7 +8,14 @@ import type { Plan } from "../model/plan.js";
 import { networkTypes } from "../networks.js";
 import { placementOf } from "../placement/addresses.js";
 import { acceptRule, acceptUnused } from "./accept.js";
-import { addressFamily, addressTwice, addressUsable, bridgeSubnet, hostEntries } from "./addresses.js";
+import {
+  addressFamily,
+  addressNotIp,
+  addressTwice,
+  addressUsable,
+  bridgeSubnet,
+  hostEntries,
+} from "./addresses.js";
 import { clusterRules, exposedService } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
 import {
@@ -59,6 +66,7 @@ const planRules: readonly Rule<Plan>[] = [
   serverFits,
   bridgeSubnet,
   exposedService,
+  addressNotIp,
 ];
 
 /** Consistency rules for the planner itself. They require unique service names. */

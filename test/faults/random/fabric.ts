@@ -1,4 +1,5 @@
 import { X509Certificate } from "node:crypto";
+import { injectFault } from "../../../dev/lab/faults/index.js";
 import { buildFabricImageSet } from "../../../dev/lab/images/build.js";
 import { nameIn, revealSecrets, type StateExport } from "../../../src/cli/operations/state.js";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
@@ -44,6 +45,15 @@ class FabricRun extends Run<Step> {
 
   override async runStep(step: Step, id: number): Promise<string> {
     if (step.op === "lose quorum") this.#survivor = await this.#loseQuorum();
+    if (step.op === "new address") {
+      if (!this.healthy) return "skipped: the network is not healthy";
+      await injectFault(
+        this.testEnv.lab,
+        "new-address",
+        [(await this.testEnv.service(step.member)).server],
+        {},
+      );
+    }
     return super.runStep(step, id);
   }
 
@@ -61,6 +71,12 @@ class FabricRun extends Run<Step> {
         return this.rollBack(
           await buildFabricImageSet(`crashing-${step.edit}`, [crashingImage(step.edit)], () => {}),
         );
+      case "new address": {
+        const outcome = await this.up();
+        // Applications load their connection profiles again.
+        await this.load.interrupt();
+        return outcome;
+      }
       case "revoke":
         return this.#revoke();
       default:
@@ -161,7 +177,7 @@ function randomised(on: EnvironmentName): Scenario {
   return {
     name,
     title:
-      "a random sequence of stack file edits, mistakes, interruptions, commands and member faults runs under load",
+      "a random sequence of stack file edits, mistakes, interruptions, commands, new addresses and member faults runs under load",
     holds:
       "no transaction is lost, block hashes match, no command takes a quorum down, revocations stay in effect, and up converges",
     starts: "nothing",
@@ -182,6 +198,7 @@ function randomised(on: EnvironmentName): Scenario {
         edits,
         mistakes: Object.keys(mistakes),
         recoverable: on === "raft",
+        movable: on === "raft",
       });
       await runSteps(name, stage, steps, (load) => new FabricRun(testEnv, load, { quorums, edits, revoked }));
     },

@@ -18,7 +18,8 @@ export type Step =
   | { readonly op: "fault"; readonly fault: (typeof faults)[number]; readonly member: string }
   | { readonly op: "command"; readonly command: (typeof commands)[number]; readonly member: string }
   | { readonly op: "revoke" | "resume" | "heal" }
-  | { readonly op: "lose quorum" };
+  | { readonly op: "lose quorum" }
+  | { readonly op: "new address"; readonly member: string };
 
 /** The options that steps are drawn from. */
 export interface Choices {
@@ -29,6 +30,8 @@ export interface Choices {
   readonly mistakes: readonly string[];
   /** Set if `recover-quorum` supports the orderers. */
   readonly recoverable?: boolean;
+  /** Set if the servers' addresses may change. */
+  readonly movable?: boolean;
 }
 
 /**
@@ -37,7 +40,7 @@ export interface Choices {
  * A `lose quorum` step also recovers the quorum.
  */
 export function drawSteps(chance: Random, count: number, choices: Choices): Step[] {
-  const { quorums, edits, mistakes, recoverable } = choices;
+  const { quorums, edits, mistakes, recoverable, movable } = choices;
   const applied = new Set<string>();
   const faulty = new Map<string, string>();
   let interrupted = false;
@@ -86,6 +89,7 @@ export function drawSteps(chance: Random, count: number, choices: Choices): Step
         () => ({ op: "bad build", edit: pickRandom(chance, ["mycc", "fabric-orderer"]) }),
       ],
       [recoverable && faulty.size === 0 && !interrupted ? 1 : 0, () => ({ op: "lose quorum" })],
+      [movable && faulty.size === 0 && !interrupted ? 2 : 0, () => ({ op: "new address", member: member() })],
       [faulty.has(focus) ? 0 : interrupted ? 12 : 3, fault],
       [faulty.has(focus) ? 6 : 1, command],
       [interrupted ? 2 + 14 * faulty.size : 0, settle("resume")],
@@ -111,6 +115,7 @@ export function drawInterruption(chance: Random, rolls: string | undefined): Int
 export function stepText(step: Step): string {
   if (step.op === "fault") return `fault: ${step.fault} ${step.member}`;
   if (step.op === "command") return `command: ${step.command} ${step.member}`;
+  if (step.op === "new address") return `new address for the server of ${step.member}`;
   if (!("edit" in step)) return step.op;
   const cut = "interruption" in step ? step.interruption : undefined;
   const at = typeof cut?.at === "number" ? `operation ${cut.at}` : `the ${cut?.at}`;

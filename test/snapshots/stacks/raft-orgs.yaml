@@ -12,6 +12,8 @@ config:
     version: "2.5"
     ordering:
       type: etcdraft
+      # Pins the containers of networks from before channels listed names.
+      endpoints: addresses
       organization: { name: OrdererOrg, mspId: OrdererMSP, domain: example.com }
       orderers: { orderer0: s1, orderer1: s2 }
     organizations:

@@ -1,8 +1,9 @@
 import { createPrivateKey } from "node:crypto";
 import * as grpc from "@grpc/grpc-js";
 import { connect, type Gateway, hash, type Signer, signers } from "@hyperledger/fabric-gateway";
-import { gateway as gatewayProto, msp, peer } from "@hyperledger/fabric-protos";
+import { discovery, gateway as gatewayProto, gossip, msp, peer } from "@hyperledger/fabric-protos";
 import type { FabricNode, OperatedOrganization } from "../../../src/steps/fabric/specs.js";
+import { create, encode } from "../../../src/topology/fabric/blocks/message.js";
 
 /** The signing identity of an organisation's user. */
 export interface UserCredentials {
@@ -79,13 +80,10 @@ export class GatewayPeer {
    * @throws GatewayError if the call times out
    */
   async commitStatus(channel: string, transactionId: string): Promise<number> {
-    const creator = new msp.SerializedIdentity();
-    creator.setMspid(this.#user.mspId);
-    creator.setIdBytes(Buffer.from(this.#user.certificate));
     const request = new gatewayProto.CommitStatusRequest();
     request.setChannelId(channel);
     request.setTransactionId(transactionId);
-    request.setIdentity(creator.serializeBinary());
+    request.setIdentity(this.#creator());
     const signed = new gatewayProto.SignedCommitStatusRequest();
     signed.setRequest(request.serializeBinary());
     const unsigned = this.#gateway.newCommit(signed.serializeBinary());
@@ -110,11 +108,39 @@ export class GatewayPeer {
     const unsigned = gatewayProto.ProposedTransaction.deserializeBinary(proposal.getBytes()).getProposal();
     if (!unsigned) throw new Error("the proposal is empty");
     unsigned.setSignature(await this.#signer(proposal.getDigest()));
-    const response = (await this.#endorser(unsigned)).getResponse();
+    const reply = await this.#call("/protos.Endorser/ProcessProposal", unsigned.serializeBinary());
+    const response = peer.ProposalResponse.deserializeBinary(reply).getResponse();
     const payload = Buffer.from(response?.getPayload_asU8() ?? []).toString(encoding);
     return response?.getStatus() === 200
       ? { answer: payload }
       : { refused: `${response?.getStatus() ?? "no status"} ${response?.getMessage() ?? ""}` };
+  }
+
+  /** Returns the `host:port` of a channel's orderers and peers, as reported by service discovery. */
+  async discover(channel: string): Promise<string[]> {
+    const payload = encode(discovery.Request, {
+      authentication: create(discovery.AuthInfo, { clientIdentity: this.#creator() }),
+      queriesList: [
+        create(discovery.Query, { channel, configQuery: new discovery.ConfigQuery() }),
+        create(discovery.Query, { channel, peerQuery: new discovery.PeerMembershipQuery() }),
+      ],
+    });
+    const signature = await this.#signer(hash.sha256(payload));
+    const request = create(discovery.SignedRequest, { payload, signature });
+    const response = await this.#call("/discovery.Discovery/Discover", request.serializeBinary());
+    const [config, membership] = discovery.Response.deserializeBinary(response).getResultsList();
+    const orderers = [...(config?.getConfigResult()?.getOrderersMap().entries() ?? [])]
+      .flatMap(([, endpoints]) => endpoints.getEndpointList())
+      .map((endpoint) => `${endpoint.getHost()}:${endpoint.getPort()}`);
+    const peers = [...(membership?.getMembers()?.getPeersByOrgMap().entries() ?? [])]
+      .flatMap(([, all]) => all.getPeersList())
+      .map((one) =>
+        gossip.GossipMessage.deserializeBinary(
+          one.getMembershipInfo()?.getPayload_asU8() ?? new Uint8Array(),
+        ),
+      )
+      .flatMap((message) => message.getAliveMsg()?.getMembership()?.getEndpoint() ?? []);
+    return [...orderers, ...peers];
   }
 
   close(): void {
@@ -122,13 +148,20 @@ export class GatewayPeer {
     this.#client.close();
   }
 
-  #endorser(proposal: peer.SignedProposal): Promise<peer.ProposalResponse> {
+  #creator(): Uint8Array {
+    const creator = new msp.SerializedIdentity();
+    creator.setMspid(this.#user.mspId);
+    creator.setIdBytes(Buffer.from(this.#user.certificate));
+    return creator.serializeBinary();
+  }
+
+  #call(method: string, request: Uint8Array): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
       this.#client.makeUnaryRequest(
-        "/protos.Endorser/ProcessProposal",
-        (message: peer.SignedProposal) => Buffer.from(message.serializeBinary()),
-        (bytes: Buffer) => peer.ProposalResponse.deserializeBinary(bytes),
-        proposal,
+        method,
+        (message: Uint8Array) => Buffer.from(message),
+        (bytes: Buffer) => bytes,
+        request,
         new grpc.Metadata(),
         within(callSeconds.query),
         (error, response) => {

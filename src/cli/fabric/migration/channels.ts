@@ -12,6 +12,7 @@ import {
   readBlock,
   readChannelConfig,
 } from "../../../topology/fabric/blocks/index.js";
+import { endpointText } from "../../../topology/fabric/endpoints.js";
 import { bftMigrationBlockers } from "../../../topology/fabric/migration/bft-blockers.js";
 import {
   type ObservedConsensus,
@@ -102,7 +103,7 @@ export async function channelObstacles(
     migration.way === "to bft"
       ? bftMigrationBlockers(
           readChannelConfig(block),
-          orderersOf(migration).map(({ host, port }) => `${host}:${port}`),
+          Object.values(migration.target.networks.fabric.ordering.endpoints).map(endpointText),
         )
       : [];
   if (unfit.length > 0) return unfit.map((why) => `${channel}: ${why}`);

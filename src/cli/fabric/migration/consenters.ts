@@ -2,6 +2,7 @@ import type { common } from "@hyperledger/fabric-protos";
 import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
 import { tlsOver } from "../../../steps/tls-over.js";
 import { type ChannelChange, type Consenter, commonName } from "../../../topology/fabric/blocks/index.js";
+import { listedEndpoints } from "../../../topology/fabric/endpoints.js";
 import {
   observedConsensus,
   raftCertificates,
@@ -22,7 +23,7 @@ export async function consensusChange(
   const addresses = Object.fromEntries(
     organizations.map(({ mspId, orderers }) => [
       mspId,
-      orderers.map(address).map(({ host, port }) => `${host}:${port}`),
+      listedEndpoints(migration.target.networks.fabric, orderers),
     ]),
   );
   const known = (certificates: ReadonlyMap<string, string>, key: string) =>

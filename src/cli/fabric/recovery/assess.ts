@@ -9,6 +9,7 @@ import {
   stagingDirectory,
 } from "../../../steps/fabric/stored-nodes.js";
 import { readChannelConfig } from "../../../topology/fabric/blocks/read.js";
+import { isConsenter } from "../../../topology/fabric/endpoints.js";
 import { hasRaftLog } from "../../../topology/fabric/ordering/traits.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
 
@@ -69,20 +70,20 @@ export async function assess(recovery: Recovery, open: OpenVolume): Promise<Asse
     if (!recovery.channels.includes(channel)) continue;
     const { type, consenters } = readChannelConfig(await ledger.configAt(ledger.height - 1)).ordering;
     const hasLog = await hasEntry(survivor, `etcdraft/wal/${channel}`);
-    if (!hasRaftLog({ type }) || !hasLog || !consenters.includes(endpoints[from] ?? ""))
+    if (!hasRaftLog({ type }) || !hasLog || !isConsenter(from, endpoints[from], consenters))
       refused.push(
         `channel ${channel}: ${from} is not a Raft consenter with a write-ahead log; name another orderer with --from`,
       );
     for (const consenter of consenters) voters.add(consenter);
   }
   for (const voter of voters)
-    if (!Object.values(endpoints).includes(voter))
+    if (!Object.entries(endpoints).some(([name, endpoint]) => isConsenter(name, endpoint, [voter])))
       refused.push(
         `the consenter at ${voter} cannot be fenced, because it is not in the stack file; add the orderer back to the stack file`,
       );
   return {
     heights: Object.fromEntries([...survivor.ledgers].map(([channel, { height }]) => [channel, height])),
-    rebuilt: others.map(({ name }) => name).filter((name) => voters.has(endpoints[name] ?? "")),
+    rebuilt: others.map(({ name }) => name).filter((name) => isConsenter(name, endpoints[name], [...voters])),
     refused,
     interrupted: await hasEntry(survivor, recoveryMarker),
     stale: (await staleQuorums(recovery, { orderers, peers }, open)).length > 0,

@@ -13,6 +13,8 @@ export interface Membership {
   keys(root: common.ConfigGroup): (readonly [address: string, keys: string])[];
   /** Sets the consenters to these addresses. Existing ones are unchanged; new ones are taken from `desired`. */
   set(root: common.ConfigGroup, desired: common.ConfigGroup, addresses: readonly string[]): void;
+  /** Changes the hosts of consenters, given as current `host:port` → new host. Their keys and IDs are unchanged. */
+  rename(root: common.ConfigGroup, hosts: ReadonlyMap<string, string>): void;
   /** Returns the consensus options by field. */
   options(root: common.ConfigGroup): object;
   /** Returns the consensus metadata, with the options in scope taken from `desired`. */
@@ -33,6 +35,11 @@ const memberships: Readonly<Record<string, Membership>> = {
       raft.setConsentersList(
         selectConsenters(addresses, [...raft.getConsentersList(), ...raftIn(desired).getConsentersList()]),
       );
+      setConsensusMetadata(root, raft.serializeBinary());
+    },
+    rename(root, hosts) {
+      const raft = raftIn(root);
+      for (const one of raft.getConsentersList()) one.setHost(hosts.get(addressOf(one)) ?? one.getHost());
       setConsensusMetadata(root, raft.serializeBinary());
     },
     mergeOptions(root, desired, inScope) {
@@ -67,6 +74,12 @@ const memberships: Readonly<Record<string, Membership>> = {
       group?.getValuesMap().get("Orderers")?.setValue(mapping.serializeBinary());
       // Orderers reject a mapping change without the matching policy change.
       group?.getPoliciesMap().get("BlockValidation")?.setPolicy(signedByQuorum(consenters));
+    },
+    rename(root, hosts) {
+      const mapping = mappingIn(root);
+      for (const one of mapping.getConsenterMappingList())
+        one.setHost(hosts.get(addressOf(one)) ?? one.getHost());
+      root.getGroupsMap().get("Orderer")?.getValuesMap().get("Orderers")?.setValue(mapping.serializeBinary());
     },
     mergeOptions: (root, desired, inScope) =>
       mergeFields(bftOptions(root), bftOptions(desired), inScope).serializeBinary(),

@@ -3,7 +3,7 @@ import { type Managed, nextRevisions, updateScope } from "../managed.js";
 import { channelRoot, type Genesis } from "./channel-groups.js";
 import { planChanges } from "./next-change.js";
 import { settingsOf } from "./settings.js";
-import { genesis, organization, raftChannel } from "./testing/network.js";
+import { bftChannel, genesis, organization, raftChannel } from "./testing/network.js";
 
 const nothing: Omit<Managed, "revisions"> = { organizations: [], consenters: [] };
 
@@ -132,3 +132,27 @@ test("a consenter is removed before a CRL of the same run is applied", () => {
     changes(withConsenters("10.0.0.1", "10.0.0.2"), to, { ...nothing, consenters: ["10.0.0.2:7050"] }),
   ).toEqual(["the orderer at 10.0.0.2:7050 is no longer a consenter", "MSP of Org5MSP changes"]);
 });
+
+test.each([raftChannel, bftChannel])(
+  "$ordering.consensus.type consenters that keep their keys get new hosts in one update",
+  (channel) => {
+    const withHosts = (...hosts: string[]): Genesis => {
+      const { consensus: all } = channel.ordering;
+      const consenters = ("consenters" in all ? all.consenters : []).slice(0, 3).map((one, index) => ({
+        ...one,
+        host: hosts[index] ?? "",
+        certificate: organization(["OrdererMSP", "Org1MSP", "Org5MSP"][index] ?? "").tlsCaCertificate,
+      }));
+      return {
+        ...channel,
+        ordering: { ...channel.ordering, consensus: Object.assign({}, all, { consenters }) },
+      };
+    };
+    expect(
+      changes(
+        withHosts("10.0.0.1", "10.0.0.2", "c.example"),
+        withHosts("a.example", "b.example", "c.example"),
+      ),
+    ).toEqual(["consenters get new hosts: a.example, b.example"]);
+  },
+);

@@ -96,6 +96,26 @@ const removeRekeyedConsenter: Phase = (to, desired, inScope) => {
   return { what: `the orderer at ${former} has new keys and is not a consenter until it catches up` };
 };
 
+/** Changes the hosts of consenters that keep their keys and ports. This is no membership change, so one update suffices. */
+const renameConsenters: Phase = (to, desired, inScope) => {
+  const membership = sameConsensus(to, desired);
+  if (!membership) return undefined;
+  const kept = membership.of(desired);
+  const hosts = new Map(
+    membership.keys(to).flatMap(([address, keys]) => {
+      const [[next = ""] = [], ...others] = membership.keys(desired).filter(([, same]) => same === keys);
+      if (others.length > 0 || membership.of(to).includes(next)) return [];
+      const [host = "", port] = next.split(":");
+      const renamed =
+        !kept.includes(address) && address.endsWith(`:${port}`) && inScope(consenterSetting(next));
+      return renamed ? [[address, host] as const] : [];
+    }),
+  );
+  if (hosts.size === 0) return undefined;
+  membership.rename(to, hosts);
+  return { what: `consenters get new hosts: ${[...hosts.values()].join(", ")}` };
+};
+
 const addConsenter: Phase = (to, desired, inScope) => {
   const membership = sameConsensus(to, desired);
   const present = membership?.of(to) ?? [];
@@ -212,6 +232,7 @@ const removeOrganizations: Phase = (to, desired, inScope) => {
 
 const phases: readonly Phase[] = [
   addOrganizations,
+  renameConsenters,
   removeRekeyedConsenter,
   addConsenter,
   // Policies change before values, because peers reject a call whose ACL references a missing policy.

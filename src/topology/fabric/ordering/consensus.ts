@@ -32,8 +32,8 @@ export interface Consensus {
   /** Whether an orderer starts with the genesis block of a system channel, instead of without any channel. */
   readonly systemChannel: boolean;
   /**
-   * Whether orderers dial each other. If so, all callers dial them by address, so a new orderer needs no host entry in
-   * other containers.
+   * Whether orderers dial each other. If so, all callers dial them by address or through the hosts file, so a new
+   * orderer needs no host entry in other containers.
    */
   readonly orderersDialEachOther: boolean;
   /** Values that cannot change once an orderer's ledger exists. */

@@ -3,6 +3,7 @@ import type { PlannedFile, PlannedService } from "../../model/service.js";
 import { nodeName } from "../../names.js";
 import { secondaryPort } from "../../ports.js";
 import type { FabricContext } from "../context.js";
+import { hostOf, nameResolution } from "../endpoints.js";
 import { material, nodeFiles } from "../material.js";
 import { everyOrganization, type WrittenNode, type WrittenOrganization } from "../organizations.js";
 import { rolePorts } from "../roles.js";
@@ -82,7 +83,7 @@ function planOrderer(
       ORDERER_METRICS_PROVIDER: "prometheus",
       ...part.lastEnv,
     },
-    hosts: placement.hostEntries([{ name, server }, ...consensus.dialled]),
+    ...nameResolution(context, [{ name, server }, ...consensus.dialled]),
     volumes: [dataVolume(context, name, "ledger", data, { mspId: organization.mspId, ...consensus.frozen })],
     files: [
       ...nodeFiles(directory, organization.name, name),
@@ -111,9 +112,9 @@ function bootstrapFrom({ systemChannel }: Consensus, version: string): Record<st
   return isFabric3(version) ? {} : { ORDERER_GENERAL_BOOTSTRAPMETHOD: "none" };
 }
 
-/** Returns the orderer endpoints: addresses if the orderers dial each other, otherwise names. */
+/** Returns the endpoints at which peers and other orderers reach the orderers. */
 export function ordererEndpoints(
-  { placement }: Pick<FabricContext, "placement">,
+  context: FabricContext,
   { orderersDialEachOther }: Consensus,
   orderers: readonly OrdererMember[],
 ): OrderingPlan["endpoints"] {
@@ -121,7 +122,9 @@ export function ordererEndpoints(
     orderers.map(({ name, server, grpcPort }) => [
       name,
       {
-        host: orderersDialEachOther ? placement.addressOf(server) : placement.nameOf({ name, server }),
+        host: orderersDialEachOther
+          ? hostOf(context, { name, server })
+          : context.placement.nameOf({ name, server }),
         port: grpcPort,
       },
     ]),

@@ -24,6 +24,7 @@ import {
   certificateName,
   duplicateDomain,
   duplicateMspId,
+  externalEndpointTwice,
   hostName,
   nameLength,
   nameReserved,
@@ -70,7 +71,7 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   policySatisfiable,
 ];
 
-const planRules: readonly Rule<Plan>[] = [certificateName, ordererNames];
+const planRules: readonly Rule<Plan>[] = [certificateName, externalEndpointTwice, ordererNames];
 
 const stateRules: readonly RuleDescription[] = [
   genesisSettingsRule,

@@ -5,6 +5,7 @@ import { addressesOf } from "../../placement/addresses.js";
 import { hostNameProblem } from "../../rules/host-name.js";
 import { type Named, type Rule, repeated } from "../../rules/rule.js";
 import { certificateNames } from "../certificate-names.js";
+import { endpointText } from "../endpoints.js";
 import { clustersOf } from "../ordering/clusters.js";
 import { operator } from "../ordering/kafka/messaging.js";
 import { everyOrganization, type WrittenOrganization } from "../organizations.js";
@@ -132,11 +133,18 @@ export const certificateName: Rule<Plan> = {
   source: "Fabric release notes 2.0 (Go 1.15): a server is identified only by its subject alternative names",
   check(plan, at) {
     if (!hasFabric(plan)) return [];
+    const { external = {}, sans = {} } = plan.networks.fabric;
     const known = plan.services
       .filter(({ role }) => role === "orderer" || role === "peer")
       .flatMap((node) => {
-        const { dnsNames, ipAddresses } = certificateNames(node.name, addressesOf(plan, node.server));
-        const ports = node.ports.filter(({ name }) => name === "grpc");
+        const { dnsNames, ipAddresses } = certificateNames(node.name, [
+          ...addressesOf(plan, node.server),
+          ...(sans[node.name] ?? []),
+        ]);
+        const ports = [
+          ...node.ports.filter(({ name }) => name === "grpc"),
+          ...[external[node.name] ?? []].flat(),
+        ];
         return ports.flatMap(({ port }) => [...dnsNames, ...ipAddresses].map((name) => `${name}:${port}`));
       });
     return endpointsOf(plan)
@@ -149,6 +157,24 @@ export const certificateName: Rule<Plan> = {
           remedy: "report this as a bug: the planner generated this endpoint",
         }),
       );
+  },
+};
+
+export const externalEndpointTwice: Rule<Plan> = {
+  id: "external-endpoint-twice",
+  severity: "error",
+  holds: "each orderer and peer must have its own external endpoint",
+  source: "project rule: peers and applications tell nodes apart by their endpoints",
+  check({ networks: { fabric } }, at) {
+    return repeated(Object.entries(fabric?.external ?? {}), ([, endpoint]) => endpointText(endpoint)).map(
+      (same) =>
+        at(["fabric"], {
+          message: `${same.map(([node]) => node).join(" and ")} have the same external endpoint`,
+          found: same[0] ? endpointText(same[0][1]) : "",
+          allowed: "one node per endpoint",
+          remedy: "forward a separate port to each node, and set it in the node's externalEndpoint",
+        }),
+    );
   },
 };
 

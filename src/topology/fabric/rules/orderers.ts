@@ -1,5 +1,6 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
 import type { Plan } from "../../model/plan.js";
+import { addressFor } from "../../placement/servers.js";
 import type { Rule } from "../../rules/rule.js";
 import { isByzantine, usesBrokers } from "../ordering/traits.js";
 import { everyOrderer } from "../organizations.js";
@@ -47,7 +48,10 @@ export const ordererNames: Rule<Plan> = {
       .filter(({ role }) => role === "peer")
       .flatMap((peer) =>
         dialled
-          .filter(({ host, address }) => peer.hosts[host] !== address)
+          .filter(({ host, address = "" }) => {
+            const own = plan.servers.find(({ name }) => name === peer.server);
+            return (own?.hosts ?? peer.hosts)[host] !== addressFor(peer, own, address);
+          })
           .map(({ host, address }) =>
             at(["servers", peer.server], {
               message: `${peer.name} cannot resolve ${host}`,

@@ -1,4 +1,4 @@
-import { BlockList, isIPv6 } from "node:net";
+import { BlockList, isIP, isIPv6 } from "node:net";
 import type { KafkaOrderingSettings } from "../../../../../config/fabric/ordering.js";
 import type { Finding } from "../../../../../config/findings.js";
 import { formatSize } from "../../../../../config/units.js";
@@ -80,7 +80,13 @@ export const publicAddress: Rule<KafkaStack> = {
     const inner = placementsOf(fabric).filter(({ role }) => role === "zookeeper" || role === "kafka");
     return [...new Set(inner.map(({ server }) => server))].flatMap((name) => {
       const address = servers[name]?.address;
-      if (address === undefined || notRouted.check(address, isIPv6(address) ? "ipv6" : "ipv4")) return [];
+      // `address-not-ip` reports a DNS name.
+      if (
+        address === undefined ||
+        !isIP(address) ||
+        notRouted.check(address, isIPv6(address) ? "ipv6" : "ipv4")
+      )
+        return [];
       const services = inner.filter(({ server }) => server === name).map((one) => one.name);
       return at(["servers", name, "address"], {
         message: "internal services listen on a public address",

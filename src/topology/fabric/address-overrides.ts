@@ -1,0 +1,50 @@
+import { byName } from "../names.js";
+import type { FabricContext } from "./context.js";
+import { endpointText } from "./endpoints.js";
+import type { OrdererMember } from "./ordering/orderer.js";
+import type { Endpoint } from "./types.js";
+
+/** An entry of a peer's `deliveryclient.addressOverrides`: it connects to `to` where a channel lists `from`. */
+export interface AddressOverride {
+  readonly from: string;
+  readonly to: string;
+  /** The organisation whose TLS CA signed the certificate at `to`. */
+  readonly organization: string;
+}
+
+/**
+ * Returns the overrides of all peers. A peer connects to the orderers of the last configuration block that it has, so a
+ * new peer starts with those of block 0. Once all of them are gone, every former endpoint leads to a current orderer.
+ * External endpoints lead to internal ones, so that peers do not depend on NAT or a load balancer.
+ * @param endpoints the internal endpoints, by orderer
+ * @param external the external endpoints, by orderer
+ */
+export function addressOverrides(
+  { fabric, placement, packages }: FabricContext,
+  orderers: readonly OrdererMember[],
+  endpoints: Readonly<Record<string, Endpoint>>,
+  external: Readonly<Record<string, Endpoint>> = {},
+): AddressOverride[] {
+  const targets = orderers.map(({ name, server, grpcPort: port, owner = "" }) => {
+    const direct = { host: placement.addressOf(server), port };
+    const [to, outside] = [endpointText(endpoints[name] ?? direct), external[name]];
+    const published = outside ? endpointText(outside) : to;
+    return { to, published, current: [to, published, endpointText(direct)], name: `${name}:${port}`, owner };
+  });
+  const isGone = (endpoint: string) => !targets.some(({ current }) => current.includes(endpoint));
+  const { genesis = [], listed = [] } = packages.fabric ?? {};
+  const needed = genesis.some(
+    ({ channel, endpoints: first }) =>
+      (channel === undefined || Object.hasOwn(fabric.channels, channel)) && first.every(isGone),
+  );
+  const former = needed ? listed.filter(isGone) : [];
+  return [
+    ...targets
+      .filter(({ to, published }) => published !== to)
+      .map(({ to, published, owner }) => ({ from: published, to, organization: owner })),
+    ...[...new Set(former)].sort(byName).flatMap((from, index) => {
+      const target = targets.find(({ name }) => name === from) ?? targets[index % targets.length];
+      return target ? [{ from, to: target.to, organization: target.owner }] : [];
+    }),
+  ];
+}

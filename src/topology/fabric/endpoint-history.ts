@@ -1,0 +1,122 @@
+/** The orderer endpoints that a deployed network's channels have or once had, read from the Pulumi state. */
+
+import { isIP } from "node:net";
+import type { Finding } from "../../config/findings.js";
+import { identityRule } from "../identities.js";
+import { storedSteps } from "../model/state.js";
+import type { StoredResource } from "../model/stored-resource.js";
+import type { Genesis } from "./blocks/index.js";
+import { listedEndpoints } from "./endpoints.js";
+import { formerChannels } from "./known-channels.js";
+import type { Managed } from "./managed.js";
+import { ordererQuorum } from "./ordering/orderer.js";
+import { hasSystemChannel, usesBrokers } from "./ordering/traits.js";
+import type { Endpoint, EndpointHistory, EndpointRecord, PlanWithFabric } from "./types.js";
+
+type State = readonly Partial<StoredResource>[];
+
+/** Name of the resource that stores the {@link EndpointRecord}. */
+export const endpointRecordName = "fabric-orderer-endpoints";
+
+/** Returns the endpoint history of the network in a state. */
+export function endpointHistory(state: State): EndpointHistory {
+  const stored = state.find(({ urn }) => urn?.endsWith(`:Stash::${endpointRecordName}`));
+  const record = stored?.outputs?.input as EndpointRecord | undefined;
+  const genesis = storedSteps<{ readonly genesis: Genesis }>(state, "genesis").map(
+    ({
+      spec: {
+        genesis: { channel, ordering },
+      },
+    }) => ({
+      ...(hasSystemChannel(ordering.consensus) ? {} : { channel }),
+      endpoints: ordering.organizations.flatMap(({ endpoints }) => endpoints),
+    }),
+  );
+  if (record) return { ...record, genesis };
+  // The network is new, or was deployed by a release that knew only addresses.
+  const later = storedSteps(state, "managed")
+    .flatMap(({ stdout }) => Object.keys((JSON.parse(stdout || "{}") as Partial<Managed>).revisions ?? {}))
+    .flatMap((setting) => /\/Endpoints\/(.+)$/.exec(setting)?.[1] ?? []);
+  const isDeployed =
+    genesis.length > 0 ||
+    storedSteps<{ readonly quorum: { readonly name: string } }>(state, "formed").some(
+      ({ spec }) => spec.quorum.name === ordererQuorum,
+    );
+  const listed = [...genesis.flatMap(({ endpoints }) => endpoints), ...later];
+  return { ...(isDeployed ? { form: "addresses" } : {}), listed, genesis };
+}
+
+/** Returns the record that an update stores. */
+export function nextEndpointRecord(
+  { networks: { fabric }, servers }: PlanWithFabric,
+  state: State,
+): EndpointRecord {
+  const before = endpointHistory(state);
+  const form = servers.some(({ hosts }) => hosts) ? "names" : "addresses";
+  const listed = [...before.listed, ...listedEndpoints(fabric, Object.keys(fabric.ordering.endpoints))];
+  const switched = form === "names" && (before.switched || before.form === "addresses");
+  return { form, listed: [...new Set(listed)].sort(), ...(switched ? { switched } : {}) };
+}
+
+/**
+ * Returns findings for consenters whose endpoint cannot change as planned. The only supported change replaces an IP
+ * address with the orderer's name, while the server keeps that address.
+ */
+export function endpointChanges(plan: PlanWithFabric, state: readonly StoredResource[]): Finding[] {
+  const { endpoints, inheritsAddresses } = plan.networks.fabric.ordering;
+  type Update = { readonly wanted: Genesis; readonly orderers: readonly (Endpoint & { name: string })[] };
+  const findings = new Map<string, Finding>();
+  const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
+    findings.set(path, { path, rule: identityRule.id, severity: "error", message, found, allowed, remedy });
+  const former = Object.keys(formerChannels(plan, state));
+  for (const { spec } of storedSteps<Update>(state, "configure-channel")) {
+    const { consensus } = spec.wanted.ordering;
+    if (usesBrokers(consensus)) continue;
+    for (const { name, host: address } of spec.orderers) {
+      const listed = consensus.consenters.some(({ host }) => host === name) ? name : address;
+      const planned = endpoints[name]?.host ?? listed;
+      const on = plan.services.find((one) => one.name === name)?.server;
+      const server = plan.servers.find((one) => one.name === on);
+      if (!server || planned === listed) continue;
+      const path = `servers.${server.name}.address`;
+      if (listed === name && isIP(planned))
+        refuse(
+          setting,
+          "channels cannot switch back to addresses",
+          "addresses",
+          "names",
+          "set endpoints: names",
+        );
+      else if (server.address !== address) {
+        // `identityChanges` reports a change from one IP address or DNS name to another.
+        if (planned !== name && listed !== name) continue;
+        const message = `the channels list ${name} as ${listed}, and cannot follow this address change`;
+        refuse(path, message, server.address, address, `restore ${address}; ${addressChangeRemedy}`);
+      } else if (former.length > 0)
+        refuse(
+          setting,
+          "the orderers also serve channels that are no longer in the stack file, and these would keep their addresses",
+          "names",
+          "addresses",
+          `add these channels to the stack file again until the switch is done: ${former.join(", ")}`,
+        );
+    }
+  }
+  return [...findings.values(), ...(inheritsAddresses ? [inherited] : [])];
+}
+
+const setting = "fabric.ordering.endpoints";
+
+/** The supported alternatives to changing the address of an orderer that the channels list by address. */
+export const addressChangeRemedy = `an IP address can change after an update with ${setting}: names. Otherwise, remove the server's orderers in the update that changes its address, and add new ones afterwards (docs/guides/addresses.md)`;
+
+const inherited: Finding = {
+  path: setting,
+  rule: "orderer-addresses",
+  severity: "warning",
+  message: "the channels list orderers by IP address, so the addresses of their servers cannot change",
+  found: "nothing",
+  allowed: "names or addresses",
+  remedy:
+    "set `names` to switch, or `addresses` to keep them; until then, ./consortium plan shows names (docs/guides/addresses.md)",
+};
