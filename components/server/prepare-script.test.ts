@@ -125,6 +125,19 @@ describe("the server cleanup script", () => {
     expect(existsSync(join(root, "etc/docker/certs.d"))).toBe(false);
   });
 
+  test("removes the mirror's CA that the stack installed, and keeps the one that the operator installed", () => {
+    withEngine();
+    const mirror = "mirror.internal:8443";
+    const directory = join(root, "etc/docker/certs.d", mirror);
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, "ca.crt"), "theirs\n");
+    run(prepareScript({ ...args, mirror, mirrorCaPem: "PEM\n" }, root));
+    expect(readFileSync(join(directory, "consortium-prod.crt"), "utf8")).toBe("PEM\n");
+    stub("docker", "");
+    run(removeScript({ stack: "prod", mirror }, root));
+    expect(readdirSync(directory)).toEqual(["ca.crt"]);
+  });
+
   test("does not delete another stack's directory or other registries' certificates", () => {
     withEngine();
     run(prepareScript(args, root));

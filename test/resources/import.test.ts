@@ -19,6 +19,7 @@ const credentials = { address: "registry.example.com", username: "reader" };
 
 let all: Registration[] = [];
 let refusal: unknown;
+let unpinned: unknown;
 let registeredWhenRejected: readonly Registration[] = [];
 let network: Consortium;
 let second: unknown;
@@ -43,6 +44,8 @@ beforeAll(async () => {
         images: { ...settings.images, credentials: { ...credentials, password: pulumi.secret("sesame") } },
       } as unknown as ConsortiumSettings;
       refusal = await refusalOf(Consortium.create("network", bad, { stack: "no name" }));
+      const withoutLock = { ...settings, images: { ...settings.images, lock: join(archives, "none.lock") } };
+      unpinned = await refusalOf(Consortium.create("network", withoutLock));
       registeredWhenRejected = [...registrations];
       const parent = new pulumi.ComponentResource("test:Platform", "platform");
       network = await Consortium.create("network", settings, { parent });
@@ -64,6 +67,10 @@ test("invalid settings are rejected with all findings, before any resource is re
   ]);
   for (const { remedy } of findings) expect(message).toContain(remedy);
   expect(registeredWhenRejected).toEqual([]);
+});
+
+test("a production stack without a lock file is rejected", () => {
+  expect(unpinned).toMatchObject({ findings: [{ path: "images", rule: "image-lock", severity: "error" }] });
 });
 
 test("all resources are descendants of the component, which has the given parent", () => {
