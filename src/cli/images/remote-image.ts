@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
-import { rootCertificates } from "node:tls";
+import { checkServerIdentity, type PeerCertificate, rootCertificates } from "node:tls";
 import { Agent } from "@npmcli/agent";
 import { downloadLayer, registryCall } from "@snyk/docker-registry-v2-client";
 import { z } from "zod";
@@ -153,6 +153,9 @@ export class RemoteImage {
         proxy: this.#proxy,
         noProxy: env.NO_PROXY || env.no_proxy,
         ...(mirrorCa?.address === host ? { ca: [...rootCertificates, mirrorCa.pem] } : {}),
+        // In a proxy's tunnel to an IP address, the agent omits the host, and Node would verify the name `localhost`.
+        checkServerIdentity: (name: string, certificate: PeerCertificate) =>
+          checkServerIdentity(name === "localhost" ? host.replace(/:.*/, "") : name, certificate),
         keepAlive: false,
         timeouts: { connection: 15_000, idle: 60_000 },
       }),
