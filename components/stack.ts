@@ -33,6 +33,7 @@ import {
 } from "../src/topology/images/catalogue.js";
 import { neededImages } from "../src/topology/images/needed.js";
 import { registryAddress } from "../src/topology/images/registry.js";
+import { withoutLockedTags } from "../src/topology/images/sources.js";
 import { type VendorImage, vendorImages } from "../src/topology/images/vendor-images.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
@@ -137,8 +138,10 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     throwOnErrors(stack, findings);
     if (!good) throw new Error("validation returned neither a plan nor an error finding");
     const { plan, secrets, settings } = good;
-    throwOnErrors(stack, lockFindings(loaded.settings ?? settings));
-    const { images, findings: imageFindings } = await loadImageCatalogue(settings, plan, packages);
+    const written = loaded.settings ?? settings;
+    throwOnErrors(stack, lockFindings(written));
+    const { images: resolved, findings: imageFindings } = await loadImageCatalogue(settings, plan, packages);
+    const images = withoutLockedTags(resolved, written);
     throwOnErrors(stack, imageFindings);
     warn([...findings, ...imageFindings]);
     if (plan.servers.length > 0) await refuseOldOpenSsh();

@@ -42,14 +42,14 @@ docker:index/container:Container:
   fisco3-prod-insurer0: f27b0f7193330d66 spec 402c85db1f3c3239
   fisco3-prod-insurer1: 2284ed49fe5e118f spec e732bec748a5b89c
 docker:index/remoteImage:RemoteImage:
-  fiscobcos-be507d01-on-a1: b42912e2f28bc32d
-  fiscobcos-be507d01-on-a2: b42912e2f28bc32d
-  fiscobcos-be507d01-on-b1: b42912e2f28bc32d
-  fiscobcos-be507d01-on-b2: b42912e2f28bc32d
-  fiscobcos-be507d01-on-c1: b42912e2f28bc32d
-  fiscobcos-be507d01-on-c2: b42912e2f28bc32d
-  fiscobcos-be507d01-on-d1: b42912e2f28bc32d
-  fiscobcos-be507d01-on-d2: b42912e2f28bc32d
+  fiscobcos-2c188c1b-on-a1: 363eca08563801f3
+  fiscobcos-2c188c1b-on-a2: 363eca08563801f3
+  fiscobcos-2c188c1b-on-b1: 363eca08563801f3
+  fiscobcos-2c188c1b-on-b2: 363eca08563801f3
+  fiscobcos-2c188c1b-on-c1: 363eca08563801f3
+  fiscobcos-2c188c1b-on-c2: 363eca08563801f3
+  fiscobcos-2c188c1b-on-d1: 363eca08563801f3
+  fiscobcos-2c188c1b-on-d2: 363eca08563801f3
 docker:index/volume:Volume:
   fisco3-prod-auditor0-data: 0b42686cc506bae9
   fisco3-prod-auditor0-log: 4b901f90ba6938d9

@@ -99,22 +99,22 @@ docker:index/network:Network:
   prod-chaincode-on-p2: a1868cb727015e4d
   prod-chaincode-on-p3: a1868cb727015e4d
 docker:index/remoteImage:RemoteImage:
-  fabric-orderer-02a3c23b-on-o1: eb006dd73e3ab2e5
-  fabric-orderer-02a3c23b-on-o2: eb006dd73e3ab2e5
-  fabric-orderer-02a3c23b-on-o3: eb006dd73e3ab2e5
-  fabric-peer-854adba0-on-p1: 34bed135024e0b6b
-  fabric-peer-854adba0-on-p2: 34bed135024e0b6b
-  fabric-peer-854adba0-on-p3: 34bed135024e0b6b
-  kafka-509db6a7-on-k1: 3ca1c9ecd98b391e
-  kafka-509db6a7-on-k2: 3ca1c9ecd98b391e
-  kafka-509db6a7-on-k3: 3ca1c9ecd98b391e
-  kafka-509db6a7-on-k4: 3ca1c9ecd98b391e
+  fabric-orderer-87c31847-on-o1: a9e04ad515219de9
+  fabric-orderer-87c31847-on-o2: a9e04ad515219de9
+  fabric-orderer-87c31847-on-o3: a9e04ad515219de9
+  fabric-peer-11ceb261-on-p1: ba76d5ddd5c139db
+  fabric-peer-11ceb261-on-p2: ba76d5ddd5c139db
+  fabric-peer-11ceb261-on-p3: ba76d5ddd5c139db
+  kafka-95fec66b-on-k1: 60a89a2da48b0ab6
+  kafka-95fec66b-on-k2: 60a89a2da48b0ab6
+  kafka-95fec66b-on-k3: 60a89a2da48b0ab6
+  kafka-95fec66b-on-k4: 60a89a2da48b0ab6
   mycc-44d4969e-on-p1: 5021b8bdfef10f9a
   mycc-44d4969e-on-p2: 5021b8bdfef10f9a
   mycc-44d4969e-on-p3: 5021b8bdfef10f9a
-  zookeeper-5ba73412-on-zk1: 970786033438d26c
-  zookeeper-5ba73412-on-zk2: 970786033438d26c
-  zookeeper-5ba73412-on-zk3: 970786033438d26c
+  zookeeper-91a3e44e-on-zk1: 9c0d7046b07f5c22
+  zookeeper-91a3e44e-on-zk2: 9c0d7046b07f5c22
+  zookeeper-91a3e44e-on-zk3: 9c0d7046b07f5c22
 docker:index/volume:Volume:
   prod-bar.org5.example.com-ledger: e9636a600cc2c405
   prod-foo27.org5.example.com-ledger: 7151880f82c0f467

@@ -139,10 +139,10 @@ docker:index/remoteImage:RemoteImage:
   clickhouse-stand-in-22.8-7cd88acb-on-m2: 91c33fd891793c19
   clickhouse-stand-in-22.8-7cd88acb-on-m3: 91c33fd891793c19
   fisco-console-ccafed54-on-u1: 511b33d6b7606b0e
-  fiscobcos-f91b86d8-on-f1: 3dc0af42165502ae
-  fiscobcos-f91b86d8-on-f2: 3dc0af42165502ae
-  fiscobcos-f91b86d8-on-f3: 3dc0af42165502ae
-  fiscobcos-f91b86d8-on-u1: 3dc0af42165502ae
+  fiscobcos-d603528f-on-f1: e73ca005702d534c
+  fiscobcos-d603528f-on-f2: e73ca005702d534c
+  fiscobcos-d603528f-on-f3: e73ca005702d534c
+  fiscobcos-d603528f-on-u1: e73ca005702d534c
   mariadb-10.11-86cd5ef1-on-m1: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m2: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m3: b0062ebb2b651174
@@ -157,7 +157,7 @@ docker:index/remoteImage:RemoteImage:
   redis-7.0-e7c055dc-on-m1: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m2: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m3: 9f4a69f1cdb702d6
-  registry-0e9d6df5-on-u1: 95f8b56d0f05e7a9
+  registry-e3ef446c-on-u1: 98c1919518fd0c66
   wefe-blockchain-data-sync-stand-in-3.8.3-47094650-on-u1: 365b8e020ad01481
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m1: b7fbbd1a44ddd636
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m2: b7fbbd1a44ddd636

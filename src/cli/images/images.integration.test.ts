@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { createServer, get, type RequestListener } from "node:http";
+import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,6 +17,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, tes
 import { parse, stringify } from "yaml";
 import { readArchive } from "../../artifacts/images/archive.js";
 import { writeLegacyArchive } from "../../artifacts/images/testing/archives.js";
+import { serverIdentity } from "../../steps/images/testing/certificates.js";
 import { type Mirror, startMirror } from "../../steps/images/testing/mirror.js";
 import { createProgram } from "../program.js";
 
@@ -173,6 +175,25 @@ test("pin connects to Docker Hub through HTTPS_PROXY, and reports a refusal", as
   vi.stubEnv("NO_PROXY", "bank.internal");
   await expect(run("pin", {})).rejects.toThrow("docker.io or the proxy returned status 403");
   expect(tunnels).toEqual(["registry-1.docker.io:443"]);
+});
+
+test("behind a proxy, pin verifies the certificate of a mirror at an IP address", async () => {
+  const { caCertificate, certificate: cert, key } = await serverIdentity("192.0.2.1");
+  const mirror = createTlsServer({ cert, key }, (_, response) => response.writeHead(404).end());
+  const proxy = createServer().listen(0, "127.0.0.1");
+  onTestFinished(() => void proxy.close());
+  proxy.on("connect", (_, socket) => {
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    mirror.emit("connection", socket);
+  });
+  await once(proxy, "listening");
+  vi.stubEnv("HTTPS_PROXY", `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`);
+  vi.stubEnv("NO_PROXY", "bank.internal");
+  writeFileSync(join(folder, "ca.pem"), caCertificate);
+  await expect(run("pin", { mirror: "192.0.2.1", mirrorCaFile: "ca.pem" })).rejects.toThrow(
+    "has no such image",
+  );
+  await expect(run("pin", { mirror: "192.0.2.2", mirrorCaFile: "ca.pem" })).rejects.toThrow("is not trusted");
 });
 
 test("pin does not overwrite a lock file with a merge conflict", async () => {

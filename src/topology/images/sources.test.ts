@@ -7,7 +7,7 @@ import { lockFindings } from "../rules/images.js";
 import { settingsWith, stackWith } from "../rules/testing/stack.js";
 import { settingsOf, wefeStack } from "../wefe/testing/stack.js";
 import { digestOf } from "./manifest.js";
-import { withResolvedImages } from "./sources.js";
+import { withoutLockedTags, withResolvedImages } from "./sources.js";
 
 const digest = digestOf("an image");
 const chaincode = "fabric.channels.mychannel.chaincodes.mycc.image";
@@ -173,4 +173,19 @@ test.each([
 ])("a misspelt reference does not silently select the published image: $images", ({ images, remedies }) => {
   const found = check({ images }).findings.filter(({ rule }) => rule === "reference-unused");
   expect(found.map(({ remedy }) => remedy)).toEqual(remedies);
+});
+
+test("a locked image is deployed by its digest alone, and a reference in the stack file as written", () => {
+  const reference = `m.internal:8443/image:1@${digest}`;
+  const settings = settingsWith({ images: { references: { mycc: reference } } });
+  const images = ["fabric-peer", "mycc"].map((name) => ({
+    kind: "reference" as const,
+    name,
+    reference,
+    servers: [],
+  }));
+  expect(withoutLockedTags(images, { ...settings, imageLock: lockOf({ "fabric-peer": {} }) })).toMatchObject([
+    { reference: `m.internal:8443/image@${digest}` },
+    { reference },
+  ]);
 });

@@ -4,6 +4,7 @@ import type { LoadedSettings } from "../../config/load.js";
 import { byName } from "../names.js";
 import { networkTypes } from "../networks.js";
 import { type RequiredImage, referenced } from "../rules/rule.js";
+import type { ResolvedImage } from "./catalogue.js";
 
 /** An image that is pulled from a registry. */
 export interface ImageSource {
@@ -101,4 +102,18 @@ export function withResolvedImages(settings: LoadedSettings): LoadedSettings {
   ]);
   const references = Object.setPrototypeOf(Object.fromEntries(entries), null);
   return { ...settings, images: { ...settings.images, references } };
+}
+
+/**
+ * Removes the tags from locked references. Two tags of one digest are the same image to Docker, which would refuse to
+ * remove the old one while containers use the new one.
+ */
+export function withoutLockedTags(
+  images: readonly ResolvedImage[],
+  written: LoadedSettings,
+): ResolvedImage[] {
+  const locked = pulledSources(written).flatMap((source) => (source.locked ? [source.name] : []));
+  return images.map((image) =>
+    locked.includes(image.name) ? { ...image, reference: image.reference.replace(/:[^:/@]+@/, "@") } : image,
+  );
 }
