@@ -80,7 +80,7 @@ export const defaultLogins: Rule<WefeStack> = {
 };
 
 /** The vendor's services have the SDK of FISCO BCOS 2.x. */
-export const chainKind: Rule<WefeStack> = {
+const chainKind: Rule<WefeStack> = {
   id: "wefe-chain-kind",
   invalidates: true,
   severity: "error",
