@@ -48,6 +48,15 @@ const bounds: readonly Bound[] = [
   ["dev", `${chaincode}.collections[0].maxPeerCount`, int32, int32 + 1, collection],
   ["dev", `${chaincode}.collections[0].blockToLive`, 0, -1, collection],
   ["dev", `${chaincode}.sequence`, 1, 0],
+  // TCP
+  ["dev", "fabric.organizations.Org1.peers.peer0.port", 65_535, 65_536],
+  [
+    "dev",
+    "fabric.organizations.Org1.peers.peer0.externalEndpoint",
+    "peer.bank.example:65535",
+    "peer.bank.example:65536",
+  ],
+  ["dev", `${chaincode}.port`, 65_534, 65_535],
   // ZooKeeper's myid
   ["kafka", `${ordering}.zookeeper.zookeeper1.id`, 255, 256],
   ["kafka", `${ordering}.zookeeper.zookeeper1.id`, 1, 0],

@@ -70,8 +70,12 @@ const organization = z.strictObject({
     description: "Domain of the peers. The host name of peer0 is peer0.<domain>.",
     // One example for all organisations would give them the same domain.
     remedy(map: unknown) {
-      const label = /^[a-z0-9]([a-z0-9-]{0,40}[a-z0-9])?$/.exec(Object(map).domain ?? "")?.[0];
-      return `use a value such as "${label ?? "bank"}.example.com"`;
+      const { domain: written } = Object(map);
+      const label =
+        typeof written === "string" && /^[a-z0-9]([a-z0-9-]{0,40}[a-z0-9])?$/.test(written)
+          ? written
+          : "bank";
+      return `use a value such as "${label}.example.com"`;
     },
   }),
   peers: z.record(name, placedNodeSchema).default({}).meta({ description: "Peers by name." }),
