@@ -161,3 +161,8 @@ test("a package without its build says how to get one", () => {
   onTestFinished(() => renameSync(`${dist}.away`, dist));
   expect(run(".", cli, "--version")).toEqual(fails("npm run package"));
 });
+
+test("the package names the libraries that it bundles, with their licences", () =>
+  expect(readFileSync(join(project, "node_modules/consortium/dist/THIRD-PARTY-NOTICES"), "utf8")).toMatch(
+    /^===== zod [\d.]+ \(MIT\)\n\nMIT License/m,
+  ));

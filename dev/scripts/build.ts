@@ -1,6 +1,6 @@
 /** `npm run build` builds dist/, the code of the installed package. To check types, run `npm run types`. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { checkoutPath, root } from "../../src/cli/checkout.js";
 import { bundlePrograms } from "./setup/programs-bundle.js";
 
@@ -10,7 +10,17 @@ execFileSync("node", ["node_modules/typescript7/bin/tsc", "-p", "tsconfig.build.
   cwd: root,
   stdio: "inherit",
 });
-await bundlePrograms(dist, { public: "components/public.ts" });
+const inputs = await bundlePrograms(dist, { public: "components/public.ts" });
+const bundled = new Set(inputs.flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
+writeFileSync(checkoutPath("dist/THIRD-PARTY-NOTICES"), [...bundled].sort().map(noticeOf).join("\n"));
 // Older states store this path in their command lines.
 mkdirSync(checkoutPath("dist/steps"));
 writeFileSync(checkoutPath("dist/steps/run.mjs"), 'import "../../src/steps/run.mjs";\n');
+
+/** Returns a bundled package's version and licence files. The licences require that they accompany the code. */
+function noticeOf(folder: string): string {
+  const read = (file: string) => readFileSync(checkoutPath(folder, file), "utf8");
+  const { name, version, license = "see below" } = JSON.parse(read("package.json"));
+  const texts = readdirSync(checkoutPath(folder)).filter((file) => /^(licen[cs]e|notice|copying)/i.test(file));
+  return [`===== ${name} ${version} (${license})`, ...texts.map(read)].join("\n\n");
+}

@@ -41,7 +41,7 @@ const messagesOnly: Plugin = {
 /**
  * Bundles the Pulumi program, the CLI and the steps for bundle.mjs. Each entry point loads only the code that it uses.
  * @param others further entry points, by output name
- * @returns the source files, without those of packages
+ * @returns the input files, relative to the checkout
  */
 export async function bundlePrograms(
   outdir: string,
@@ -65,7 +65,7 @@ export async function bundlePrograms(
     plugins: [besideSources(outdir), messagesOnly],
     metafile: true,
   });
-  return Object.keys(metafile.inputs).filter((path) => !path.startsWith("node_modules/"));
+  return Object.keys(metafile.inputs);
 }
 
 /** Builds the checkout's bundle in `.cache/bundle/`, unless it is current. */
@@ -89,7 +89,7 @@ export async function ensureProgramsBundle(): Promise<{
   }
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  const own = await bundlePrograms(folder, {});
+  const own = (await bundlePrograms(folder, {})).filter((path) => !path.startsWith("node_modules/"));
   await recordInputs([...own, "package-lock.json"]);
   await writeCacheKey("bundle", checksum);
   return { outcome: "created", detail: "" };
