@@ -1,5 +1,5 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { homedir, tmpdir } from "node:os";
+import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { stringify } from "yaml";
@@ -67,7 +67,7 @@ test.each([
 });
 
 test.each([
-  { keyFile: () => join(homedir(), ".ssh/prod"), line: 'ssh: { keyFile: "~/.ssh/prod" }' },
+  { keyFile: () => join(userInfo().homedir, ".ssh/prod"), line: 'ssh: { keyFile: "~/.ssh/prod" }' },
   { keyFile: () => "${KEY_FILE}", line: 'ssh: { keyFile: "${KEY_FILE}" }' },
   { keyFile: () => join(out, "../keys/prod"), line: 'ssh: { keyFile: "keys/prod" }' },
 ])("--key-file is written without this machine's directories: $line", async ({ keyFile, line }) => {

@@ -1,5 +1,5 @@
 import { existsSync, statSync } from "node:fs";
-import { homedir } from "node:os";
+import { userInfo } from "node:os";
 import { dirname, relative, resolve } from "node:path";
 import { renderFindings } from "../../config/findings.js";
 import { mirror } from "../../config/images-schema.js";
@@ -121,9 +121,10 @@ function readKeyFile({ keyFile: given }: InitOptions, out: string): Pick<CommonA
     const path = relative(folder, resolve(given));
     return path.startsWith("../") ? undefined : prefix + path;
   };
+  // OpenSSH expands `~` from /etc/passwd, not from $HOME.
   const keyFile = /^[~$]/.test(given)
     ? given
-    : (below(readStackFile(out).directory, "") ?? below(homedir(), "~/") ?? resolve(given));
+    : (below(readStackFile(out).directory, "") ?? below(userInfo().homedir, "~/") ?? resolve(given));
   if (!localSshSettings.keyFile.safeParse(keyFile).success)
     throw new UsageError(
       "--key-file: pass the path of a private key, without quotes, % or \\, e.g. ~/.ssh/prod",
