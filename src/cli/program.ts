@@ -18,7 +18,9 @@ always to verify and sdk, which validate the stack file only if they need it.
 Exit status:
   0  success
   1  the command found a problem, a service is not ready, or a precondition failed
-  2  the command could not run or could not write its output`;
+  2  the command could not run or could not write its output
+
+The pages that messages refer to are in node_modules/consortium/docs.`;
 
 /** Creates the CLI with all commands. @param finish receives the exit status of a command that did not throw */
 export function createProgram(finish: (status: number) => void): Command {
@@ -29,7 +31,7 @@ export function createProgram(finish: (status: number) => void): Command {
     .helpCommand(false)
     .showHelpAfterError("(consortium --help lists the commands)")
     .showSuggestionAfterError()
-    .addHelpText("after", `${exits}\n\nThe pages that messages refer to are in ${checkoutPath("docs")}`)
+    .addHelpText("after", exits)
     .exitOverride();
   const audited = auditedCommands(Object.values(commandGroups).flat());
   for (const [heading, commands] of Object.entries(commandGroups)) {

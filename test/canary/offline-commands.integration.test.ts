@@ -51,7 +51,7 @@ test("plan, validate and firewall show no password", async () => {
   const plans = readdirSync(join(folder, "plans/dev")).map((name) =>
     readFileSync(join(folder, "plans/dev", name), "utf8"),
   );
-  expect(plans).toHaveLength(3);
+  expect(plans).toHaveLength(4);
   expect(plans.filter(shows)).toEqual([]);
 }, 120_000);
 

@@ -1,11 +1,16 @@
 import { z } from "zod";
+import { environment } from "../../src/config/overrides.js";
 import { assumeValid } from "../../src/config/parse.js";
 import { metaOf, type Schema, unwrap } from "../../src/config/schema-walk.js";
 import { newCanaryValue } from "./canary.js";
 
-/** Returns the paths of all secret fields of a schema, in every union variant. `*` matches any key or index. */
+/**
+ * Returns the paths of all secret fields of a schema, in every union variant. `*` matches any key or index. Environment
+ * variables are omitted: one is secret only if the user encrypts it, so they have their own entry in `secretInputs`.
+ */
 export function secretPaths(schema: Schema, path: readonly string[] = []): string[] {
   const inner = unwrap(schema);
+  if (inner === environment) return [];
   const below = () => {
     if (inner instanceof z.ZodObject)
       return Object.entries(inner.shape).flatMap(([key, field]) => secretPaths(field, [...path, key]));

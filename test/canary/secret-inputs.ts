@@ -32,6 +32,12 @@ const configured: readonly SecretInput[] = secretPaths(stackSchema).map((path) =
 export const secretInputs: readonly SecretInput[] = [
   ...configured,
   {
+    id: "environment",
+    what: "encrypted values in a service's env",
+    from: { configuration: "overrides.*.env.*" },
+    lab: { not: "Docker stores it with the container; test/resources/secret-env.test.ts searches for it" },
+  },
+  {
     id: "exec-argument",
     what: "the arguments of ./consortium exec",
     from: { operator: "the command line" },

@@ -55,9 +55,9 @@ describe("the list of secret inputs", () => {
     );
   });
 
-  test("contains only entries that the lab run or this test covers", () => {
+  test("contains only entries that the lab run, this test or secret-env.test.ts covers", () => {
     const offline = secretInputs.filter(({ lab }) => typeof lab !== "string").map(({ id }) => id);
-    expect(offline).toEqual(["couchdb-password"]);
+    expect(offline).toEqual(["environment", "couchdb-password"]);
   });
 });
 
