@@ -2,7 +2,7 @@
 # A FISCO BCOS 3.x Air chain for production: 4 agencies in 4 zones, each with a sealer and an observer. The chain
 # tolerates the loss of any one zone.
 # Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
-#   ./consortium validate Pulumi.fisco3-prod.yaml
+#   npx consortium validate Pulumi.fisco3-prod.yaml
 # All keys, defaults and allowed values: docs/reference/configuration.md.
 config:
   # Each node gets 8 CPUs, 28 GiB RAM and 500 GiB of disk space. The server's system needs additional capacity.
@@ -71,7 +71,7 @@ config:
       disk: 600GiB
 
   # Servers pull the published image that `version` selects. Pin it by digest before the first pulumi up:
-  #   ./consortium images pin --stack fisco3-prod
+  #   npx consortium images pin --stack fisco3-prod
   # Mirrors, your own images and air-gapped sites: docs/guides/images.md.
   # consortium:images: { mirror: HOST/PATH }
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./consortium.schema.json
 # A Fabric network on Kafka on 13 servers: 3 ZooKeeper, 4 Kafka, 3 orderers, 3 peers of two organisations.
 # Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
-#   ./consortium validate Pulumi.prod.yaml
+#   npx consortium validate Pulumi.prod.yaml
 # All keys, defaults and allowed values: docs/reference/configuration.md.
 config:
   # Sets the default CPU reservation, memory limit and disk space of each role: trial, economy or production.
@@ -116,7 +116,7 @@ config:
   #   bastion: { host: bastion.example.com, user: deploy, hostKey: ssh-ed25519 AAAA… }
 
   # (*) Servers pull the published images that `version` selects. Pin them by digest before the first pulumi up:
-  #   ./consortium images pin --stack prod
+  #   npx consortium images pin --stack prod
   # Mirrors, your own images and air-gapped sites: docs/guides/images.md.
   consortium:images:
     # Docker Hub. Replace it with your mirror, as host[:port][/path].

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=./consortium.schema.json
 # A WeFe federation for production: a union, three members, and a chain of 4 FISCO BCOS nodes in 4 zones.
 # Copy this file to Pulumi.<your stack>.yaml and change the values marked with (*). Validate it with:
-#   ./consortium validate Pulumi.wefe-prod.yaml
+#   npx consortium validate Pulumi.wefe-prod.yaml
 # All keys, defaults and allowed values: docs/reference/configuration.md. Package handling: docs/networks/wefe.md.
 config:
   # The union needs 16 CPUs, 32 GiB RAM and a 500 GiB disk; a member needs 64, 128 GiB and 500 GiB. Each needs 100 Mbit/s.
@@ -70,7 +70,7 @@ config:
       disk: 500GiB
 
   # (*) Servers pull the published images of the nodes and the registry. Pin them by digest before the first pulumi up:
-  #   ./consortium images pin --stack wefe-prod
+  #   npx consortium images pin --stack wefe-prod
   consortium:images:
     # Docker Hub. Replace it with your mirror, as host[:port][/path].
     mirror: docker.io
@@ -94,7 +94,7 @@ config:
     # (*) The vendor's package and image archives, which you provide. This example and plans/wefe-prod use the lab's
     # fixture (npm run lab -- wefe-package). Pin the files you reviewed with a checksum file in sha256sum format, or
     # with a `sha256` beside each `path`. To print the checksums in both forms, run:
-    #   ./consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --images vendor/x86_64/allImages.tar
+    #   npx consortium wefe-package vendor/wefe-deploy-v3.8.6.tar --images vendor/x86_64/allImages.tar
     package:
       path: .cache/wefe-package/wefe-deploy-v3.8.6-fixture.tar
       checksums: .cache/wefe-package/SHA256SUMS

@@ -1,5 +1,5 @@
 # Servers to plan with: what `npm run lab -- up --names f1,f2,f3,f4 --promise disk=60GiB` would write, without a machine's own keys and size.
-# ./consortium plan reads it in place of .cache/lab/inventory.yaml, which no fresh clone has.
+# npx consortium plan reads it in place of .cache/lab/inventory.yaml, which no fresh clone has.
 f1:
   address: 10.231.0.11
   hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexamf1AA

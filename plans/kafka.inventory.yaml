@@ -1,5 +1,5 @@
 # Servers to plan with: what `npm run lab -- up` would write, without a machine's own keys and size.
-# ./consortium plan reads it in place of .cache/lab/inventory.yaml, which no fresh clone has.
+# npx consortium plan reads it in place of .cache/lab/inventory.yaml, which no fresh clone has.
 b1:
   address: 10.231.0.11
   hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexampb1A

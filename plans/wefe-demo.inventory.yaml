@@ -1,5 +1,5 @@
 # Servers to plan with: what `npm run lab -- up --names u1,m1 --promise cpus=9,memory=36GiB,disk=300GiB` would write, without
-# a machine's own keys. ./consortium plan reads it in place of .cache/lab/inventory.yaml, which no fresh clone has.
+# a machine's own keys. npx consortium plan reads it in place of .cache/lab/inventory.yaml, which no fresh clone has.
 u1:
   address: 10.231.0.11
   hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINOTaKEYexampleNOTaKEYexampleNOTaKEYexamu1AA

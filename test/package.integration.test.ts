@@ -108,7 +108,7 @@ describe("init", () => {
   });
 
   test("is the remedy outside a project", () =>
-    expect(run("nowhere", cli, "status")).toEqual(fails("or create one: ./consortium init")));
+    expect(run("nowhere", cli, "status")).toEqual(fails("or create one: npx consortium init")));
 });
 
 describe("for a network that is a component of the user's program", () => {

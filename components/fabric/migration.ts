@@ -17,7 +17,7 @@ import {
 import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
 
-/** Returns the possible consensus migrations. `./consortium migrate` performs them before the update. */
+/** Returns the possible consensus migrations. `npx consortium migrate` performs them before the update. */
 export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenesisSettings>[] {
   const { stack, servers } = plan;
   const ways = { "to raft": kafkaToRaft, "to bft": raftToBft } satisfies Record<ForwardDirection, unknown>;

@@ -86,7 +86,7 @@ async function up(name: string): Promise<void> {
   });
   await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
   report();
-  console.log(`\nInspect the network: eval "$(./consortium env)" && ./consortium status`);
+  console.log(`\nInspect the network: eval "$(./consortium env)" && npx consortium status`);
   console.log(`Remove the network:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
 }
 

@@ -17,7 +17,7 @@ export interface Demo {
   readonly images: "published" | "stubs" | "vendor package";
   /** Prerequisites beyond those of every demo. */
   readonly purposes: readonly Purpose[];
-  /** The final check: a title, and arguments for `./consortium`. */
+  /** The final check: a title, and arguments for `npx consortium`. */
   readonly proof: { readonly title: string; readonly args: readonly string[] };
 }
 

@@ -99,7 +99,7 @@ export interface BundleExporter<Options = never> extends CommandExtension {
 
 /** Returns a command's help: its introduction, each type's paragraphs, all examples and the exit statuses. */
 export function extendedHelp(introduction: string, all: readonly CommandExtension[], exits: string): string {
-  const examples = all.flatMap((one) => one.examples.map((example) => `  ./consortium ${example}`));
+  const examples = all.flatMap((one) => one.examples.map((example) => `  npx consortium ${example}`));
   return [
     introduction,
     ...all.map(({ title, help }) => `${title}:${help.replaceAll(/\n(?=.)/g, "\n  ")}`),

@@ -54,7 +54,7 @@ export function currentProject(): Project {
   const project = findProject(".");
   if (project) return project;
   throw new UsageError(
-    `no Pulumi.yaml in ${process.cwd()} or its parents. Change to your project, or create one: ./consortium init`,
+    `no Pulumi.yaml in ${process.cwd()} or its parents. Change to your project, or create one: npx consortium init`,
   );
 }
 

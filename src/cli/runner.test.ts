@@ -405,7 +405,7 @@ describe("the help", () => {
   test("for generic commands mentions network types only in its examples", () => {
     for (const [name, command] of commands)
       if (!specific.includes(name))
-        expect(helpOf(command).replace(/^ {2}\.\/consortium .*$/gm, ""), name).not.toMatch(
+        expect(helpOf(command).replace(/^ {2}npx consortium .*$/gm, ""), name).not.toMatch(
           /fabric|kafka|zookeeper|\braft|couchdb|fisco|wefe/i,
         );
   });

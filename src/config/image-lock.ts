@@ -48,8 +48,8 @@ export function readImageLock(
     found:
       problem?.message ??
       `an unexpected value at ${parsed.error.issues[0]?.path.join(".") || "the top level"}`,
-    allowed: "a file that ./consortium images pin wrote",
-    remedy: "restore the file from version control, or delete it and run ./consortium images pin",
+    allowed: "a file that npx consortium images pin wrote",
+    remedy: "restore the file from version control, or delete it and run npx consortium images pin",
   };
   return { lock, findings: [invalid] };
 }
@@ -57,5 +57,5 @@ export function readImageLock(
 /** Renders a lock file, with the entries sorted by name. */
 export function imageLockText(images: ReadonlyMap<string, LockedImage>): string {
   const text = stringify({ images }, { sortMapEntries: true, lineWidth: 0, aliasDuplicateObjects: false });
-  return `# Written by ./consortium images pin. Commit this file.\n${text}`;
+  return `# Written by npx consortium images pin. Commit this file.\n${text}`;
 }

@@ -41,7 +41,7 @@ export const images = z
     }),
     lock: z.string().min(1).optional().meta({
       description:
-        "Lock file that `./consortium images pin` writes, relative to the project directory. Default: `Pulumi.<stack>.images.lock`.",
+        "Lock file that `npx consortium images pin` writes, relative to the project directory. Default: `Pulumi.<stack>.images.lock`.",
     }),
     archives: z.string().min(1).optional().meta({
       description:

@@ -5,7 +5,7 @@ import { serverDrift } from "../../src/topology/drift/compare.js";
 import type { ActualServer, ContainerSettings, Desired } from "../../src/topology/drift/types.js";
 import { isSecret, type Registration, revealed } from "../resources/program.js";
 
-/** Returns the text and JSON output of `./consortium drift` when every setting of every container differs. */
+/** Returns the text and JSON output of `npx consortium drift` when every setting of every container differs. */
 export function fullDriftReport(stack: string, registered: readonly Registration[]): string {
   const desired = desiredFromState(stack, stateOf(registered));
   const drift = serverDrift(

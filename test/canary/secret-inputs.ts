@@ -39,7 +39,7 @@ export const secretInputs: readonly SecretInput[] = [
   },
   {
     id: "exec-argument",
-    what: "the arguments of ./consortium exec",
+    what: "the arguments of npx consortium exec",
     from: { operator: "the command line" },
     lab: "planted by the test",
   },

@@ -28,7 +28,7 @@ let stack: LabStack;
 
 type ChainReport = StatusReport & { readonly chain?: ChainHealth };
 
-/** Returns the report and exit status of `./consortium status`. */
+/** Returns the report and exit status of `npx consortium status`. */
 async function status(): Promise<{ readonly code: number; readonly report: ChainReport }> {
   const { code, stdout } = await stack.tryConsortium("status");
   return { code, report: JSON.parse(stdout) as ChainReport };
@@ -118,7 +118,7 @@ describe("with four sealers", () => {
       );
     const refusal = await stack.up("--refresh", "--suppress-outputs").then(() => "", String);
     for (const [node] of lost) {
-      expect(refusal).toContain(`./consortium replace ${node}`);
+      expect(refusal).toContain(`npx consortium replace ${node}`);
       await stack.consortium("replace", node, "--yes");
     }
     expect((await status()).report.chain?.state).toBe("healthy");

@@ -39,7 +39,7 @@ let leader = "";
 
 type RaftReport = StatusReport & { readonly raft?: RaftStatus };
 
-/** Returns the report and exit status of `./consortium status`. */
+/** Returns the report and exit status of `npx consortium status`. */
 async function status(): Promise<{ readonly code: number; readonly report: RaftReport }> {
   const { code, stdout } = await stack.tryConsortium("status");
   return { code, report: JSON.parse(stdout) as RaftReport };

@@ -47,7 +47,7 @@ export function interruptUp(
   return interruptProcess(stack.spawnPulumi(...up), interruption, stack.log);
 }
 
-/** Runs `./consortium ARGS` and interrupts it. */
+/** Runs `npx consortium ARGS` and interrupts it. */
 export function interruptCommand(
   stack: LabStack,
   interruption: InterruptOptions,

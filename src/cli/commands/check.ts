@@ -27,9 +27,9 @@ All checks are described in docs/reference/checks.md.
 ${selectionHelp}
 
 Examples:
-  ./consortium check --stack prod
-  ./consortium check --file Pulumi.prod.yaml 'server:k*'
-  ./consortium check --stack prod --json | jq '.servers[].rows[] | select(.verdict != "pass")'
+  npx consortium check --stack prod
+  npx consortium check --file Pulumi.prod.yaml 'server:k*'
+  npx consortium check --stack prod --json | jq '.servers[].rows[] | select(.verdict != "pass")'
 
 Exit status:
   0  all checks passed, possibly with warnings

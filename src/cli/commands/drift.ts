@@ -37,8 +37,8 @@ non-secret files and volumes. The report lists each skipped check with the reaso
 queries that failed and notShown lists the skipped checks.
 
 Examples:
-  ./consortium drift --stack prod
-  ./consortium drift --stack prod --json | jq -r '.drift[] | [.server, .kind, .name] | @tsv'
+  npx consortium drift --stack prod
+  npx consortium drift --stack prod --json | jq -r '.drift[] | [.server, .kind, .name] | @tsv'
 
 Exit status:
   0  no drift was found

@@ -23,10 +23,10 @@ entry shows the user, the command and the affected quorums. The log includes pul
 other workstations.
 
 Examples:
-  ./consortium events --stack prod
-  ./consortium events --stack prod --since 24h
-  ./consortium events --stack prod --json | jq 'select(.verb == "exec")'
-  ./consortium events --stack prod --servers
+  npx consortium events --stack prod
+  npx consortium events --stack prod --since 24h
+  npx consortium events --stack prod --json | jq 'select(.verb == "exec")'
+  npx consortium events --stack prod --servers
 
 Exit status:
   0  success

@@ -41,9 +41,9 @@ These rules do not apply to ports that Docker publishes from a bridge network. T
 warning on stderr. Restrict them in the DOCKER-USER chain or in an upstream firewall.
 
 Examples:
-  ./consortium firewall --file Pulumi.prod.yaml
-  ./consortium firewall --stack prod --server k1 --format nftables | ssh root@198.51.100.14 nft -c -f -
-  ./consortium firewall --stack prod --format nftables --policy drop --operator 203.0.113.0/28 --out firewalls
+  npx consortium firewall --file Pulumi.prod.yaml
+  npx consortium firewall --stack prod --server k1 --format nftables | ssh root@198.51.100.14 nft -c -f -
+  npx consortium firewall --stack prod --format nftables --policy drop --operator 203.0.113.0/28 --out firewalls
 
 Exit status:
   0  success
@@ -104,7 +104,7 @@ export async function selectFirewalls(
 ): Promise<ServerFirewall[]> {
   const plan = requireServerTarget(
     await loadPlan(place),
-    "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run ./consortium plan",
+    "On a cluster, pulumi up creates NetworkPolicies instead. To see them, run npx consortium plan",
   );
   const patterns = server.map((glob) => `server:${glob}`);
   const names = new Set(selectServices(plan, patterns).map((service) => service.server));

@@ -33,7 +33,7 @@ describe("forget refusal", () => {
       title: "forget refuses a reachable server",
       question: { answering: { kind: "the server" } },
       reasons: [
-        "k4 is reachable: remove its services from the stack file and run pulumi up to delete them. To delete their data, see ./consortium volumes",
+        "k4 is reachable: remove its services from the stack file and run pulumi up to delete them. To delete their data, see npx consortium volumes",
       ],
     },
     {

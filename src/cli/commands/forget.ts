@@ -32,9 +32,9 @@ Afterwards, run pulumi up. If an existing quorum member would start with an empt
 prints a command that you can run to accept the data loss. See docs/guides/teardown.md.
 
 Examples:
-  ./consortium forget k4 --stack prod --dry-run
-  ./consortium forget k4 --stack prod
-  ./consortium forget k4 --stack prod --with-volumes --yes --json
+  npx consortium forget k4 --stack prod --dry-run
+  npx consortium forget k4 --stack prod
+  npx consortium forget k4 --stack prod --with-volumes --yes --json
 
 Exit status:
   0  the server was removed from the state
@@ -42,7 +42,7 @@ Exit status:
   2  the state could not be read or written`;
 
 const lostNode =
-  "If a Kubernetes node is lost, run kubectl delete node NAME, then ./consortium replace SERVICE --with-data";
+  "If a Kubernetes node is lost, run kubectl delete node NAME, then npx consortium replace SERVICE --with-data";
 
 /** The removed resources, or the reasons for a refusal. */
 export interface ForgetReport {
@@ -228,7 +228,7 @@ export function forgetRefusals(question: ForgetRequest): string[] {
   const reasons: string[] = [];
   if (answering.kind === "the server")
     reasons.push(
-      `${server} is reachable: remove its services from the stack file and run pulumi up to delete them. To delete their data, see ./consortium volumes`,
+      `${server} is reachable: remove its services from the stack file and run pulumi up to delete them. To delete their data, see npx consortium volumes`,
     );
   if (answering.kind === "unknown")
     reasons.push(`cannot determine whether ${server} is lost: ${answering.reason}`);

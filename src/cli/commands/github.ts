@@ -34,7 +34,7 @@ const preview: CliCommand<Captured & { readonly pullRequest?: number }> = {
   summary: "Post a preview as a pull request comment or a job summary",
   details: `
 Examples:
-  ./consortium github preview --stack prod --status 0 --output preview.txt --pull-request 12
+  npx consortium github preview --stack prod --status 0 --output preview.txt --pull-request 12
 ${reportExits}`,
   needs: "nothing",
   configure: (command) =>
@@ -75,7 +75,7 @@ const drift: CliCommand<Captured> = {
   summary: "Open, edit or close the GitHub issue about a stack's drift",
   details: `
 Examples:
-  ./consortium github drift --stack prod --status 1 --output drift.json
+  npx consortium github drift --stack prod --status 1 --output drift.json
 ${reportExits}`,
   needs: "nothing",
   configure: (command) => addCapturedOptions(command, "drift --json"),
@@ -108,7 +108,7 @@ const mayTearDown: CliCommand = {
   summary: "Check that a stack file sets data: delete",
   details: `
 Examples:
-  ./consortium github may-tear-down --stack demo
+  npx consortium github may-tear-down --stack demo
 
 Exit status:
   0  a workflow may destroy the stack

@@ -17,7 +17,7 @@ import { operationsOf } from "../target.js";
 const details = `
 Reads each node's block heights and saves a copy of the result on every server. Then stops all containers in reverse
 start order. Data is retained, and the containers stay stopped even if a server reboots. To start them again and verify
-the heights, run ./consortium wake.
+the heights, run npx consortium wake.
 
 While the network is hibernated, pulumi up fails if it would replace a quorum member.
 
@@ -32,9 +32,9 @@ The --json output has these fields:
   failed     the error message, if a service could not be stopped
 
 Examples:
-  ./consortium hibernate --stack prod --dry-run
-  ./consortium hibernate --stack prod
-  ./consortium hibernate --stack prod --yes --json
+  npx consortium hibernate --stack prod --dry-run
+  npx consortium hibernate --stack prod
+  npx consortium hibernate --stack prod --yes --json
 
 Exit status:
   0  the network is hibernated
@@ -99,7 +99,7 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
           await writeHibernationRecord(context, { network, since, by: `${user}@${host}`, heights });
           await stopWaves(waves, context, (done) => stopped.push(done));
         });
-        show(`stack ${stack} is hibernated; wake it with: ./consortium wake --stack ${stack}\n`);
+        show(`stack ${stack} is hibernated; wake it with: npx consortium wake --stack ${stack}\n`);
         return { report };
       },
       onError: (failed) => ({

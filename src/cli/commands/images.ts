@@ -17,8 +17,8 @@ can exceed the disk usage, because services share images and images share layers
 ${selectionHelp}
 
 Examples:
-  ./consortium images --stack prod
-  ./consortium images --stack prod 'role:peer' --json | jq '.[] | {service, id}'
+  npx consortium images --stack prod
+  npx consortium images --stack prod 'role:peer' --json | jq '.[] | {service, id}'
 
 Exit status:
   0  success
@@ -61,9 +61,9 @@ export const images: ParentCommand = {
 Without a subcommand, the command lists the images that run.
 
 Examples:
-  ./consortium images --stack prod
-  ./consortium images pin --stack prod
-  ./consortium images export --stack prod archives`,
+  npx consortium images --stack prod
+  npx consortium images pin --stack prod
+  npx consortium images export --stack prod archives`,
   subcommands: [list, pin, exportImages],
 };
 

@@ -185,10 +185,10 @@ export function buildInitReport(
       keys === "not asked" &&
       `Add the host keys of ${missing.length} servers and replace any placeholder addresses`,
     unpinned.length > 0 &&
-      `Pin the images by digest (required outside the trial tier): ./consortium images pin --file ${out}`,
+      `Pin the images by digest (required outside the trial tier): npx consortium images pin --file ${out}`,
     starter.todo ?? [],
     "Next:",
-    `  ./consortium validate ${out}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,
+    `  npx consortium validate ${out}${hasErrors(findings) ? "" : `   # currently ${countFindings(findings)}`}`,
     `  pulumi stack init ${stack}`,
     "  pulumi up",
   );

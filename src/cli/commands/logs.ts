@@ -29,9 +29,9 @@ files.
 ${selectionHelp}
 
 Examples:
-  ./consortium logs --stack prod --since 10m 'node*'
-  ./consortium logs --stack prod -f --grep 'ERRO|PANI' 'server:o?' 'org:Org5'
-  ./consortium logs --stack prod --tail 1000 --json peer0.org1.example.com | jq -r .text
+  npx consortium logs --stack prod --since 10m 'node*'
+  npx consortium logs --stack prod -f --grep 'ERRO|PANI' 'server:o?' 'org:Org5'
+  npx consortium logs --stack prod --tail 1000 --json peer0.org1.example.com | jq -r .text
 
 Exit status:
   0  success
@@ -96,7 +96,7 @@ export function logFilesNotice(
       if (logFiles === undefined) return [];
       return [
         `${names.join(", ")}: the full log is in ${logFiles}. To read the latest file, run:`,
-        `  ./consortium exec --stack ${stack} ${names[0]} -- sh -c 'tail -n ${defaultTail} "$(ls -t ${logFiles} | head -n 1)"'`,
+        `  npx consortium exec --stack ${stack} ${names[0]} -- sh -c 'tail -n ${defaultTail} "$(ls -t ${logFiles} | head -n 1)"'`,
       ];
     }),
   );

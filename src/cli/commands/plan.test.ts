@@ -54,7 +54,7 @@ test("the committed plans are up to date, and none belongs to a removed stack", 
   const differences = reports.flatMap(({ files }) => files.map(({ diff }) => diff)).join("");
   expect(
     differences,
-    "run ./consortium plan, and ./consortium plan test/snapshots/stacks/{lab13,raft-orgs,bft}.yaml",
+    "run npx consortium plan, and npx consortium plan test/snapshots/stacks/{lab13,raft-orgs,bft}.yaml",
   ).toBe("");
   const folders = readdirSync(join(project, "plans"), { withFileTypes: true }).filter((e) => e.isDirectory());
   expect(folders.map(({ name }) => name).sort()).toEqual(reports.map(({ stack }) => stack).sort());
@@ -75,7 +75,7 @@ test("--check prints the diff of outdated plans, writes nothing and exits with 1
     '-      broker.id: "7"',
     '+      broker.id: "2"',
   ]);
-  expect(printed).toContain("1 of 15 files differ; if this is intended, run ./consortium plan and commit");
+  expect(printed).toContain("1 of 15 files differ; if this is intended, run npx consortium plan and commit");
   expect(readFileSync(file, "utf8")).toBe(edited);
 });
 

@@ -35,9 +35,9 @@ is running with the previous plan, for example before the first pulumi up or aft
 If a stack file has errors, nothing is written. With --json, the errors use the format of validate --json.
 
 Examples:
-  ./consortium plan
-  ./consortium plan Pulumi.prod.yaml --check
-  ./consortium plan Pulumi.dev.yaml --inventory hosts.yaml --out /tmp/plans
+  npx consortium plan
+  npx consortium plan Pulumi.prod.yaml --check
+  npx consortium plan Pulumi.dev.yaml --inventory hosts.yaml --out /tmp/plans
 
 Exit status:
   0  the plans were written or, with --check, are up to date
@@ -146,7 +146,7 @@ function planReportText(reports: readonly PlanReport[], check: true | undefined)
 function verdict(report: PlanReport): string {
   const [total, changed] = [report.files.length, changedFiles(report).length];
   if (changed === 0) return `${total} files, up to date`;
-  return `${changed} of ${total} files differ; if this is intended, run ./consortium plan and commit`;
+  return `${changed} of ${total} files differ; if this is intended, run npx consortium plan and commit`;
 }
 
 function written(report: PlanReport): string {

@@ -13,12 +13,12 @@ import { operationsOf } from "../target.js";
 
 const details = `
 Lists the container of each service in the stack file, and any other containers that have the stack's label. To check
-their health, run ./consortium status.
+their health, run npx consortium status.
 ${selectionHelp}
 
 Examples:
-  ./consortium ps --stack prod
-  ./consortium ps --stack prod 'org:Org5' --json
+  npx consortium ps --stack prod
+  npx consortium ps --stack prod 'org:Org5' --json
 
 Exit status:
   0  success

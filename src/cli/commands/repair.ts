@@ -40,8 +40,8 @@ The command fails if the state predates the network's last update. See "Stale st
 Before you run this command, make sure that no other Pulumi process is using the stack. Afterwards, run pulumi up.
 
 Examples:
-  ./consortium repair --stack dev
-  ./consortium repair --file Pulumi.prod.yaml --stack prod --yes --json
+  npx consortium repair --stack dev
+  npx consortium repair --file Pulumi.prod.yaml --stack prod --yes --json
 
 Exit status:
   0  success

@@ -37,12 +37,12 @@ replicates its data from the other members. This command does the following:
 Step 5 also applies any other pending changes in the stack file. Use --dry-run to preview them. Existing data is
 deleted only if you pass --with-data.
 
-If the command is interrupted, run it again. If it was killed, run ./consortium repair first.
+If the command is interrupted, run it again. If it was killed, run npx consortium repair first.
 
 Examples:
-  ./consortium replace node1.example.com --stack prod --dry-run
-  ./consortium replace node1.example.com --stack prod
-  ./consortium replace node2 --stack prod --yes --json
+  npx consortium replace node1.example.com --stack prod --dry-run
+  npx consortium replace node1.example.com --stack prod
+  npx consortium replace node2 --stack prod --yes --json
 
 Exit status:
   0  the member was rebuilt
@@ -150,7 +150,7 @@ async function assessMember(
   const own = kept.kept.get(service.server);
   if (!own)
     throw new UsageError(
-      `${service.server} does not respond; if it is permanently lost, see ./consortium forget`,
+      `${service.server} does not respond; if it is permanently lost, see npx consortium forget`,
     );
   const volumes = quorum.members.find(({ name }) => name === service.name)?.volumes ?? [];
   const replacement = planReplacement({
@@ -256,5 +256,5 @@ function intentText(stack: string, found: ReplaceAssessment): string {
 function resultText(stack: string, { service, alsoLost: [next] }: ReplaceAssessment): string {
   return next === undefined
     ? `${service} is rebuilt\n`
-    : `${service} will be rebuilt together with ${next}, which has also lost its data.\nNext: ./consortium replace ${next} --stack ${stack}\n`;
+    : `${service} will be rebuilt together with ${next}, which has also lost its data.\nNext: npx consortium replace ${next} --stack ${stack}\n`;
 }

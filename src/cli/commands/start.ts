@@ -8,16 +8,16 @@ import { joinLines } from "../output/output.js";
 
 const details = `
 Starts stopped containers in the same order and with the same readiness checks as pulumi up. Running containers are
-skipped. To start a hibernated network, use ./consortium wake, which also verifies block heights.
+skipped. To start a hibernated network, use npx consortium wake, which also verifies block heights.
 
 The command does not apply configuration changes. To apply them, run pulumi up. To recreate a missing container, run
 pulumi up --refresh.
 ${selectionHelp}
 
 Examples:
-  ./consortium start --stack prod
-  ./consortium start --stack prod node4
-  ./consortium start --stack prod --dry-run
+  npx consortium start --stack prod
+  npx consortium start --stack prod node4
+  npx consortium start --stack prod --dry-run
 
 Exit status:
   0  all selected services are ready
@@ -59,7 +59,7 @@ export const start: CliCommand = {
       confirm: false,
       audit: { services: names },
       async apply(withLease) {
-        const again = "run ./consortium start again to resume";
+        const again = "run npx consortium start again to resume";
         const waves = wavesOf(context.plan, stopped);
         await withLease(waves, () => startWaves(waves, context, (done) => started.push(done), { again }));
         return outcome();

@@ -50,9 +50,9 @@ Problems are reported with an alarm name. For the causes and remedies of each al
 ${selectionHelp}
 
 Examples:
-  ./consortium status --stack prod
-  ./consortium status --stack prod 'role:peer' 'server:o?'
-  ./consortium status --stack prod --json | jq '.findings'
+  npx consortium status --stack prod
+  npx consortium status --stack prod 'role:peer' 'server:o?'
+  npx consortium status --stack prod --json | jq '.findings'
 
 Exit status:
   0  the network is healthy

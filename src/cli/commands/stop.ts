@@ -15,21 +15,21 @@ import { operationsOf } from "../target.js";
 
 const details = `
 Stops containers in reverse start order, using each service's stop timeout. A sidecar stops together with its service.
-Containers and data are retained. The containers stay stopped until you run ./consortium start, even after a reboot.
+Containers and data are retained. The containers stay stopped until you run npx consortium start, even after a reboot.
 
 Unless you pass --force, the command fails if stopping the services would leave:
 
   - a quorum in which too few members are running or in sync
   - an organisation with no running instance of a smart contract
 
-To stop the whole network, use ./consortium hibernate. It saves the block heights so that ./consortium wake can verify
+To stop the whole network, use npx consortium hibernate. It saves the block heights so that npx consortium wake can verify
 them.
 ${selectionHelp}
 
 Examples:
-  ./consortium stop --stack prod node4 --dry-run
-  ./consortium stop --stack prod node4
-  ./consortium stop --stack prod 'server:p1' --force --yes
+  npx consortium stop --stack prod node4 --dry-run
+  npx consortium stop --stack prod node4
+  npx consortium stop --stack prod 'server:p1' --force --yes
 
 Exit status:
   0  all selected services are stopped

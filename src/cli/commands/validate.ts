@@ -21,7 +21,7 @@ const details = `
 The command does not contact any server, read secrets or run Pulumi. If the stack file references a vendor package,
 the package must be on this machine. Its image archives are not read until you run pulumi preview or pulumi up.
 
-If plans/<stack>/ exists (see ./consortium plan), the command also reports the changes to genesis settings, names and
+If plans/<stack>/ exists (see npx consortium plan), the command also reports the changes to genesis settings, names and
 endpoints that a network deployed from that plan would refuse.
 
 All errors and warnings are reported together, each with its path, actual value, allowed values and remedy. A rule
@@ -29,8 +29,8 @@ that depends on an invalid value is skipped until you correct the value. Warning
 To suppress a warning, add its ID to consortium:accept.
 
 Examples:
-  ./consortium validate Pulumi.prod.yaml
-  ./consortium validate Pulumi.prod.yaml --json | jq -r '.[] | select(.severity == "error") | .path'
+  npx consortium validate Pulumi.prod.yaml
+  npx consortium validate Pulumi.prod.yaml --json | jq -r '.[] | select(.severity == "error") | .path'
 
 Exit status:
   0  the stack file is valid

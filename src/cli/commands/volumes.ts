@@ -20,8 +20,8 @@ of these statuses:
   other network   created from another Pulumi state with the same stack name
 
 Examples:
-  ./consortium volumes list --stack prod
-  ./consortium volumes list --stack prod --json | jq -r '.volumes[] | select(.status == "unused") | .name'
+  npx consortium volumes list --stack prod
+  npx consortium volumes list --stack prod --json | jq -r '.volumes[] | select(.status == "unused") | .name'
 
 Exit status:
   0  success
@@ -29,7 +29,7 @@ Exit status:
   2  the Pulumi state, the cluster or a server in use could not be queried`;
 
 const deleteDetails = `
-Deletes the named volumes, which must be listed as unused by ./consortium volumes list. Their data cannot be recovered.
+Deletes the named volumes, which must be listed as unused by npx consortium volumes list. Their data cannot be recovered.
 If the same name exists on several servers, write SERVER/NAME.
 
 The command fails while a service with data is not running or a migration is in progress, because an unused volume may
@@ -37,8 +37,8 @@ then hold the last copy of that data. After the last volume on a server that the
 stack's ownership record and other files on that server are deleted too.
 
 Examples:
-  ./consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod --dry-run
-  ./consortium volumes delete s4/prod-node3-data --stack prod
+  npx consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod --dry-run
+  npx consortium volumes delete s4/prod-node3-data --stack prod
 
 Exit status:
   0  the volumes were deleted
@@ -133,8 +133,8 @@ export const volumes: ParentCommand = {
 pulumi up never deletes a volume. When you remove or move a service, its data stays until you delete it here.
 
 Examples:
-  ./consortium volumes list --stack prod
-  ./consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod
+  npx consortium volumes list --stack prod
+  npx consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod
 
 Exit status:
   0  success

@@ -13,7 +13,7 @@ import { type Paint, plain, table } from "../output/table.js";
 
 const details = `
 Starts all containers in the same order and with the same readiness checks as pulumi up. Then compares each ledger's
-block height with the height that ./consortium hibernate recorded. If every ledger has reached its recorded height,
+block height with the height that npx consortium hibernate recorded. If every ledger has reached its recorded height,
 hibernation ends. Otherwise, the command lists the ledgers that are behind, and the network stays marked as hibernated
 unless you pass --force.
 
@@ -31,8 +31,8 @@ The --json output has these fields:
   services   the services that would be started (only with --dry-run)
 
 Examples:
-  ./consortium wake --stack prod
-  ./consortium wake --stack prod --json
+  npx consortium wake --stack prod
+  npx consortium wake --stack prod --json
 
 Exit status:
   0  the network is running
@@ -72,14 +72,14 @@ export const wake: CliCommand<WakeOptions> = {
     const { record } = await readHibernationState(context);
     const baseReport: WakeReport = { stack, started: [], heights: [], awake: false };
     if (!record) {
-      const failed = `stack ${stack} is not hibernated: no server has a hibernation record. To start stopped services, run ./consortium start`;
+      const failed = `stack ${stack} is not hibernated: no server has a hibernation record. To start stopped services, run npx consortium start`;
       return { report: { ...baseReport, failed }, notice: `${failed}\n`, status: 1 };
     }
     const { absent } = await queryContainerStates(context.plan.services, context);
     const existing = context.plan.services.filter((service) => !absent.includes(service));
     if (absent.length > 0)
       logProgress(
-        `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. The other services will be started. Afterwards, run ./consortium wake --force ` +
+        `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. The other services will be started. Afterwards, run npx consortium wake --force ` +
           "to end hibernation, then pulumi up --refresh to recreate the missing containers with their existing data",
       );
     const { since } = record;
@@ -114,7 +114,7 @@ async function wakeUp(
 ): Promise<WakeReport> {
   const about = { stack: context.plan.stack, since };
   const waves = wavesOf(context.plan, services);
-  const again = "run ./consortium wake again to resume";
+  const again = "run npx consortium wake again to resume";
   const started: ServiceResult[] = [];
   try {
     const options = { heights: force ? {} : heights, again };
@@ -136,7 +136,7 @@ async function wakeUp(
     }).catch((error: unknown) => {
       if (!(error instanceof WaitError)) throw error;
       throw new Error(
-        `Heights are lower than at hibernation and are not increasing. If you restored a backup and accept losing the later blocks, run ./consortium wake --force --stack ${about.stack}`,
+        `Heights are lower than at hibernation and are not increasing. If you restored a backup and accept losing the later blocks, run npx consortium wake --force --stack ${about.stack}`,
       );
     });
     return { ...about, started, heights: comparisons, awake: true };

@@ -90,7 +90,7 @@ export function planRevocation(
     const names = identities.map(({ name }) => name);
     const near = suggestion(names.find((name) => name.split(/[@.]/)[0] === identity) ?? identity, names);
     return refuse(
-      `the state has no such user, admin, peer or orderer; ${near ?? "see ./consortium certs list"}`,
+      `the state has no such user, admin, peer or orderer; ${near ?? "see npx consortium certs list"}`,
     );
   }
   const keys = [...new Set(own.map(({ key }) => key))];

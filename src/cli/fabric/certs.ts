@@ -16,8 +16,8 @@ Reads the certificates from the Pulumi state, without contacting any server. Eac
   revoked      listed in the certificate revocation list (CRL) of every channel and local MSP
 
 Examples:
-  ./consortium certs list --stack prod
-  ./consortium certs list --stack prod --json
+  npx consortium certs list --stack prod
+  npx consortium certs list --stack prod --json
 
 Exit status:
   0  success
@@ -33,9 +33,9 @@ If the identity remains in the stack file, it gets a new key. To remove a user i
 organisation's users in the stack file before you run pulumi up.
 
 Examples:
-  ./consortium certs revoke Eve@org1.example.com --stack prod --dry-run
-  ./consortium certs revoke peer0.org1.example.com --stack prod --yes
-  ./consortium certs revoke Eve@org1.example.com --stack prod --from old-cert.pem
+  npx consortium certs revoke Eve@org1.example.com --stack prod --dry-run
+  npx consortium certs revoke peer0.org1.example.com --stack prod --yes
+  npx consortium certs revoke Eve@org1.example.com --stack prod --from old-cert.pem
 
 Exit status:
   0  the revocation was recorded in the stack file
@@ -95,7 +95,7 @@ export const certs: ParentCommand = {
   summary: "List and revoke certificates",
   description: "List and revoke the certificates of a Fabric network.",
   details:
-    "\nExamples:\n  ./consortium certs list\n  ./consortium certs revoke Eve@org1.example.com\n\nExit status:\n  0  success\n  1  a precondition failed\n  2  the Pulumi state could not be read",
+    "\nExamples:\n  npx consortium certs list\n  npx consortium certs revoke Eve@org1.example.com\n\nExit status:\n  0  success\n  1  a precondition failed\n  2  the Pulumi state could not be read",
   subcommands: [list, revoke],
 };
 

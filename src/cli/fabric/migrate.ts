@@ -53,10 +53,10 @@ The --json output has these fields:
   next        the changes that you must make to the stack file afterwards
 
 Examples:
-  ./consortium migrate raft --stack prod --dry-run
-  ./consortium migrate raft --stack prod
-  ./consortium migrate raft --stack prod --back
-  ./consortium migrate bft --stack prod
+  npx consortium migrate raft --stack prod --dry-run
+  npx consortium migrate raft --stack prod
+  npx consortium migrate raft --stack prod --back
+  npx consortium migrate bft --stack prod
 
 Exit status:
   0  success

@@ -18,12 +18,12 @@ Use this command when a majority of the Raft orderers have lost their data. It d
 
 If you replaced a failed server, never start the old server again. It has the same orderer keys as its replacement.
 
-If the command is interrupted, run it again. If Pulumi was killed, run ./consortium repair first.
+If the command is interrupted, run it again. If Pulumi was killed, run npx consortium repair first.
 See docs/guides/recover-quorum.md.
 
 Examples:
-  ./consortium recover-quorum --from orderer0.example.com --stack prod --dry-run
-  ./consortium recover-quorum --from orderer0.example.com --stack prod
+  npx consortium recover-quorum --from orderer0.example.com --stack prod --dry-run
+  npx consortium recover-quorum --from orderer0.example.com --stack prod
 
 Exit status:
   0  the quorum was recovered

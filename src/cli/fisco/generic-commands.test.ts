@@ -122,7 +122,7 @@ test("logs prints a command that reads the latest log file", () => {
     utimesSync(join(disk, "log", name), time, time);
   }
   const inContainer = command
-    .replace("  ./consortium exec --stack prod node0 -- ", "")
+    .replace("  npx consortium exec --stack prod node0 -- ", "")
     .replace("/data", disk);
   expect(execFileSync("sh", ["-c", inContainer], { encoding: "utf8" })).toBe("log_a\n");
 });

@@ -126,7 +126,7 @@ async function read({ rpc, ...node }: VerifiedNode, block = Infinity): Promise<R
 /** Commits the test transaction and returns the number of its block. */
 async function commit(sender: VerifiedNode, chain: ChainIdentity): Promise<number> {
   const failure = (reason: string) =>
-    new Error(`the transaction sent to ${sender.name} failed: ${reason}\nNext: run ./consortium status`);
+    new Error(`the transaction sent to ${sender.name} failed: ${reason}\nNext: run npx consortium status`);
   const { block, status } = await submit(
     await sender.rpc(),
     chain,
@@ -163,7 +163,7 @@ export function chainVerdict(stack: string, chain: ChainReport): Verdict {
     ]),
     status === 0
       ? `all ${nodes.length} nodes agree`
-      : `${problems.join("; ")}. For details, run: ./consortium status --stack ${stack}`,
+      : `${problems.join("; ")}. For details, run: npx consortium status --stack ${stack}`,
   );
   return { report: { stack, chain }, text, status };
 }

@@ -66,7 +66,7 @@ test("the issue lists each difference with its remedy, and the skipped compariso
     notShown: ["channels: no answer"],
   };
   expect(driftReport("prod", found, run)).toBe(`<!-- consortium drift prod -->
-The servers of \`prod\` differ from the last applied state (\`./consortium drift --stack prod\`):
+The servers of \`prod\` differ from the last applied state (\`npx consortium drift --stack prod\`):
 
 \`\`\`
 k1 container prod-kafka1

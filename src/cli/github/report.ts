@@ -31,7 +31,7 @@ export function previewReport(stack: string, exitStatus: number, text: string, r
   ].join("\n");
 }
 
-/** The fields of `./consortium drift --json` that a report uses. */
+/** The fields of `npx consortium drift --json` that a report uses. */
 export interface DriftFound {
   readonly drift: readonly {
     readonly server: string;
@@ -58,7 +58,7 @@ export function driftReport(stack: string, { drift, notShown }: DriftFound, run:
   ];
   return [
     markerOf("drift", stack),
-    `The servers of \`${stack}\` differ from the last applied state (\`./consortium drift --stack ${stack}\`):`,
+    `The servers of \`${stack}\` differ from the last applied state (\`npx consortium drift --stack ${stack}\`):`,
     "",
     fenced(lines.join("\n"), ""),
     "",

@@ -25,8 +25,8 @@ Images are downloaded by the digests in the lock file; images without an entry a
 to date are skipped, so you can rerun the command after a failure. It accesses registries like images pin.
 
 Examples:
-  ./consortium images export --stack prod archives
-  ./consortium images export --stack prod --arch arm64 archives-arm64
+  npx consortium images export --stack prod archives
+  npx consortium images export --stack prod --arch arm64 archives-arm64
 
 Exit status:
   0  every image was exported

@@ -15,9 +15,9 @@ The command connects to the registries, not to the servers, and needs no Docker 
 NO_PROXY, and logs in with images.credentials or with the login that docker login stored.
 
 Examples:
-  ./consortium images pin --stack prod
-  ./consortium images pin --stack prod --update --dry-run
-  ./consortium images pin --stack prod --update mycc
+  npx consortium images pin --stack prod
+  npx consortium images pin --stack prod --update --dry-run
+  npx consortium images pin --stack prod --update mycc
 
 Exit status:
   0  every image is pinned

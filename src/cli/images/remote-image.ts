@@ -186,7 +186,7 @@ export class RemoteImage {
     const { statusCode, code = "", name, headers } = error as RequestFailure;
     if (statusCode === 404)
       return this.#version.startsWith("sha256:")
-        ? `${host} does not have this digest. Copy the image with all its architectures, or accept the registry's image with ./consortium images pin --update`
+        ? `${host} does not have this digest. Copy the image with all its architectures, or accept the registry's image with npx consortium images pin --update`
         : `${host} has no such image. Check the name and version, or copy the image to this registry (docs/guides/images.md)`;
     // A proxy's refusal of a tunnel arrives as if it were the registry's response.
     const refusal = statusCode === 403 || statusCode === 407;

@@ -170,7 +170,7 @@ async function resolveAnswer<T>(
   }
   if (!query) {
     if (assumed === undefined)
-      throw new UsageError(`${option} is required in non-interactive mode; see ./consortium init --help`);
+      throw new UsageError(`${option} is required in non-interactive mode; see npx consortium init --help`);
     return resolveAnswer(option, assumed, { text, read }, query);
   }
   for (;;) {

@@ -55,7 +55,7 @@ export async function waitUntilRebuilt(
           condition: `has not joined ${health.rules.ledger ?? ""}${ledger}`,
         })),
       ],
-      again: `./consortium replace ${service.name} --stack ${context.plan.stack} --with-data`,
+      again: `npx consortium replace ${service.name} --stack ${context.plan.stack} --with-data`,
     },
     context.runtime,
   );

@@ -39,7 +39,7 @@ export interface RestartPlan {
   readonly refused: readonly string[];
 }
 
-const again = "run ./consortium restart again";
+const again = "run npx consortium restart again";
 
 /** Plans a rolling restart. Observes every affected quorum once and changes nothing. */
 export async function planRestart(waves: readonly Wave[], context: CommandContext): Promise<RestartPlan> {

@@ -93,7 +93,7 @@ export async function loadPlanAndSettings(place: StackRef, edit = (written: RawS
     await readDeployed(place, loaded, directory),
   );
   throwOnErrors(label, all);
-  if (!good) throw new UsageError(`${file}: cannot be planned; run ./consortium validate ${file}`);
+  if (!good) throw new UsageError(`${file}: cannot be planned; run npx consortium validate ${file}`);
   return good;
 }
 

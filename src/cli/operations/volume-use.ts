@@ -39,7 +39,7 @@ export function selectUnused(
   const refused = names.flatMap((name) => {
     const matches = volumes.filter((one) => [one.name, qualifiedName(one)].includes(name));
     const [volume] = matches;
-    if (!volume) return `${name} was not found. Run ./consortium volumes list to see the names`;
+    if (!volume) return `${name} was not found. Run npx consortium volumes list to see the names`;
     if (matches.length > 1)
       return `${name} is ambiguous. Name one of ${matches.map(qualifiedName).join(", ")}`;
     const use = volumeUse(volume, network);
@@ -61,13 +61,13 @@ export function reasonsToKeepVolumes(
   { servers }: Pick<Observation, "servers">,
 ): string[] {
   if (Object.values(servers).some(({ migration }) => migration && migration.phase !== "done"))
-    return ["a migration is in progress, and a rollback needs its backups. Run ./consortium status"];
+    return ["a migration is in progress, and a rollback needs its backups. Run npx consortium status"];
   const down = services.filter(
     ({ server, container }) =>
       servers[server]?.containers.find(({ name }) => name === container)?.status !== "running",
   );
   if (down.length === 0) return [];
   return [
-    `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use ./consortium purge`,
+    `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use npx consortium purge`,
   ];
 }

@@ -33,7 +33,7 @@ test.each([0, 1, 2])("a closed pipe preserves exit status %d", (status) => {
   expect(exitAfterWriteError(status, noReader)).toEqual({ status });
 });
 
-/** Runs `./consortium` as `"$@"` in a shell line. Returns the status that the line prints, and stderr. */
+/** Runs `npx consortium` as `"$@"` in a shell line. Returns the status that the line prints, and stderr. */
 async function call(line: string, args: readonly string[], env = {}) {
   const { stdout, stderr } = await tryRun(
     ["/bin/sh", "-c", line, "sh", join(project, "consortium"), ...args],

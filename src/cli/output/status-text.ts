@@ -94,7 +94,7 @@ function verdict(
   if (hibernated)
     return paint(
       bad > 0 ? "bad" : "warn",
-      `${stack} is hibernated since ${sanitize(hibernated.since)} by ${sanitize(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${output}; wake it with: ./consortium wake --stack ${stack}`,
+      `${stack} is hibernated since ${sanitize(hibernated.since)} by ${sanitize(hibernated.by)}${bad > 0 ? `, and unhealthy: ${counted(bad, "finding")}` : ""}${output}; wake it with: npx consortium wake --stack ${stack}`,
     );
   if (!good && bad === 0)
     return paint(

@@ -38,7 +38,7 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
     .filter((name) => !known.has(name))
     .map((name) => ({
       what: `server ${name}`,
-      reason: `the server is no longer in the stack file; run pulumi up to remove it, or ./consortium forget ${name} if it is permanently lost`,
+      reason: `the server is no longer in the stack file; run pulumi up to remove it, or npx consortium forget ${name} if it is permanently lost`,
     }));
   return {
     drift: serverDrift(desired, seen),
@@ -53,8 +53,8 @@ export async function detectServerDrift(plan: Plan, state: StateExport | undefin
 /** Returns the reasons why stopped containers are not reported as drift. */
 function intentionalStops(observed: ActualServers): string[] {
   const reasons = {
-    hibernated: "the network is hibernated; run ./consortium wake to start it",
-    migrating: "a migration is in progress; ./consortium status shows the command that resumes it",
+    hibernated: "the network is hibernated; run npx consortium wake to start it",
+    migrating: "a migration is in progress; npx consortium status shows the command that resumes it",
   };
   return (["hibernated", "migrating"] as const).flatMap((power) => {
     const servers = Object.keys(observed).filter((name) => observed[name]?.power === power);

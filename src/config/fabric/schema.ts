@@ -239,7 +239,7 @@ export const fabric = z.strictObject({
   }),
   revoked: z.array(revocation).default([]).meta({
     description:
-      "Revoked keys, written by `./consortium certs revoke`. Deleting an entry after `pulumi up` has applied it does not undo the revocation.",
+      "Revoked keys, written by `npx consortium certs revoke`. Deleting an entry after `pulumi up` has applied it does not undo the revocation.",
   }),
   chaincodeSubnet: z
     .cidrv4()

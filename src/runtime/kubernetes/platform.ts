@@ -12,7 +12,7 @@ export function podPlatform({ name, workload, cluster }: Pod): Platform {
     unit: "pod",
     logCommand: (container) =>
       kubectl("logs", "--tail", "200", `${workload.toLowerCase()}/${name}`, "-c", container),
-    logHint: (stack, service) => `see: ./consortium logs --stack ${stack} ${service.name}`,
+    logHint: (stack, service) => `see: npx consortium logs --stack ${stack} ${service.name}`,
     removalCommand: (_container, volume) =>
       `run: ${kubectl("delete", `statefulset/${name}`, `pvc/${objectName(volume)}`)}`,
     volumeName: objectName,

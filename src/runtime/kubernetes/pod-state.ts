@@ -83,7 +83,7 @@ function containerWaitingReason({ name, state, lastState }: V1ContainerStatus): 
   return ended.exitCode === emptiedStatus
     ? {
         kind: "volume-emptied",
-        says: "the data volume previously held data and is now empty; see ./consortium replace",
+        says: "the data volume previously held data and is now empty; see npx consortium replace",
       }
     : { kind: "create-failed", says: `${name} exited with status ${ended.exitCode}` };
 }

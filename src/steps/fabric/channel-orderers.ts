@@ -288,7 +288,7 @@ export function ordererJoin({
   if (listed && (channel === "founded" || highest > 1))
     return {
       action: "refuse",
-      reason: `${name} is a consenter and has lost the channel's blocks. It must not rejoin with its existing keys: run ./consortium replace ${name} --with-data`,
+      reason: `${name} is a consenter and has lost the channel's blocks. It must not rejoin with its existing keys: run npx consortium replace ${name} --with-data`,
     };
   return { action: "join" };
 }

@@ -27,7 +27,7 @@ export const migrated: Step<MigratedSpec> = {
       if (record?.way === way && record.phase === "done") return { ...transition, at: record.since };
       throw new Error(
         `${stack} has not been migrated ${way} yet${record ? ` (the migration is in phase ${record.phase})` : ""}; nothing was changed.\n` +
-          `Next: revert your change to the stack file and run ./consortium ${targets[way].command}. That command prints the changes to make afterwards.`,
+          `Next: revert your change to the stack file and run npx consortium ${targets[way].command}. That command prints the changes to make afterwards.`,
       );
     }),
 };

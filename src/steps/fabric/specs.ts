@@ -161,7 +161,7 @@ export interface ConfigureChannelSecrets {
   readonly clients: Readonly<Record<string, TlsClient>>;
 }
 
-/** `migrated`: verifies that `./consortium migrate` has completed. Result: the transition. */
+/** `migrated`: verifies that `npx consortium migrate` has completed. Result: the transition. */
 export interface MigratedSpec {
   readonly stack: string;
   readonly servers: readonly Host[];

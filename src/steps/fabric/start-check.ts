@@ -58,7 +58,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
       return refusal(
         `the ledger copy into ${orderer.name} is incomplete`,
         [],
-        "run the same ./consortium recover-quorum command again.",
+        "run the same npx consortium recover-quorum command again.",
       );
   const unreadable = orderers.filter(({ problem }) => problem);
   if (unreadable.length >= raftQuorum(orderers.length) && unreadable.some(starts))
@@ -82,7 +82,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
         ...unreadable.map(({ name, problem }) => `${name} cannot be read: ${problem}`),
       ],
       survivor && stale.every(hasRaftLog)
-        ? `./consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
+        ? `npx consortium recover-quorum --from ${survivor.name} --stack ${spec.stack}`
         : 'restore a newer backup of the ordering service, or see "A peer is ahead" in docs/guides/recover-quorum.md.',
     );
   }
@@ -100,7 +100,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
   return refusal(
     "their data is older than the hibernation",
     lower,
-    `if you restored a backup and accept losing the later blocks, run: ./consortium wake --force --stack ${spec.stack}`,
+    `if you restored a backup and accept losing the later blocks, run: npx consortium wake --force --stack ${spec.stack}`,
   );
 }
 

@@ -77,7 +77,7 @@ async function requireChain(contract: string, console: ConsoleCommand): Promise<
   if (/^\s*\d+\s*$/m.test(output)) return;
   throw new Error(
     `contract ${contract}: cannot determine whether it exists, so nothing was deployed. The console cannot reach ` +
-      `the chain: ${lastLines(output)}\nRun ./consortium status to find the cause, then run pulumi up again.`,
+      `the chain: ${lastLines(output)}\nRun npx consortium status to find the cause, then run pulumi up again.`,
   );
 }
 
@@ -91,7 +91,7 @@ export function readNames(output: string): NamedContract[] {
 function deploymentFailureReason(output: string): string {
   const text = output.trim();
   if (/receipt timeout/i.test(text))
-    return "Transaction receipt timeout. Too few sealers take part in consensus; run ./consortium status";
+    return "Transaction receipt timeout. Too few sealers take part in consensus; run npx consortium status";
   return lastLines(text);
 }
 

@@ -95,7 +95,7 @@ export const fiscoSimulation: Step<SimulationSpec> = {
       throw new Error(
         `fisco.agencies: the membership cannot change now: ${result.obstacle}. No node was changed.\n` +
           `Inactive nodes: ${result.inactive.join(", ") || "sealers outside this stack"}\n` +
-          `Next: restore them, e.g. with ./consortium start --stack ${quorum.stack}, then run pulumi up again.`,
+          `Next: restore them, e.g. with npx consortium start --stack ${quorum.stack}, then run pulumi up again.`,
       );
     }, failFast),
 };

@@ -49,7 +49,7 @@ export async function moveNode(
   const old = await source.inspect().catch((error: unknown) => {
     throw new Error(
       `${from.name} was not moved, because it may still be running on ${from.server.name}: ${messageOf(error)}\n` +
-        `Next: restore that server or, if it is permanently lost, run ./consortium forget ${from.server.name} ${stack}`,
+        `Next: restore that server or, if it is permanently lost, run npx consortium forget ${from.server.name} ${stack}`,
     );
   });
   const now = await target.inspect();

@@ -145,6 +145,6 @@ async function refuseHaltedUpgrade(
   if (stopped.length <= 1) return;
   throw new Error(
     `fisco.version: the nodes are upgraded one at a time, but ${stopped.join(", ")} are not running. No node was changed.\n` +
-      `Next: run ./consortium start --stack ${spec.quorum.stack}. If containers are missing, run pulumi up --refresh with version ${version} and its image first.`,
+      `Next: run npx consortium start --stack ${spec.quorum.stack}. If containers are missing, run pulumi up --refresh with version ${version} and its image first.`,
   );
 }

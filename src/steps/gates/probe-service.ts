@@ -31,7 +31,7 @@ export async function probeService(
         ...timeoutForObstacles([obstacle]),
       };
     if (status === "exited" && isPod(server)) {
-      const remedy = `run ./consortium start ${name}, or ./consortium wake if the network is hibernated`;
+      const remedy = `run npx consortium start ${name}, or npx consortium wake if the network is hibernated`;
       return { ...notReady(`it was stopped: ${remedy}`, observed), deadlineSeconds: 0 };
     }
     const memory = outOfMemory ? " (its memory limit was reached)" : "";

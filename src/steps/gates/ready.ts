@@ -171,7 +171,7 @@ export function refuseMigrating(quorum: GateQuorum, { kept }: StoredStateByServe
   if (servers.length === 0) return;
   throw new Error(
     `${quorum.name}: a migration of the network is not finished (${migrationFile(quorum.stack)} on ${servers.join(", ")}); nothing was changed.\n` +
-      "Next: ./consortium status shows the command that resumes the migration or rolls it back (--back). Then run pulumi up again.",
+      "Next: npx consortium status shows the command that resumes the migration or rolls it back (--back). Then run pulumi up again.",
   );
 }
 
@@ -184,7 +184,7 @@ export function refuseConcurrentChanges(empty: readonly string[], changing: read
   if (empty.length === 0 || others.length === 0) return;
   throw new Error(
     `${empty.join(", ")} starts with an empty volume and cannot vote until this run ends, so no other member may change. This update would also change ${others.join(", ")}.\n` +
-      `Next: ./consortium replace ${empty[0]}   This command rebuilds that member first, then applies the other changes.`,
+      `Next: npx consortium replace ${empty[0]}   This command rebuilds that member first, then applies the other changes.`,
   );
 }
 
@@ -265,7 +265,7 @@ export function refuseDataLoss(
       `${afterLoss === undefined && lost.length === 1 ? `${backup} ` : ""}If the data is lost, start the member with an empty volume: ${refill}`,
       ...refused.map(
         ({ member }) =>
-          `To accept the data loss, run: ./consortium replace ${member.name} --stack ${quorum.stack}`,
+          `To accept the data loss, run: npx consortium replace ${member.name} --stack ${quorum.stack}`,
       ),
     ];
   };

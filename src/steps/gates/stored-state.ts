@@ -48,6 +48,6 @@ export function refuseHibernated(quorum: GateQuorum, { kept, hibernationFile }: 
   const where = hibernationFile ? ` (${hibernationFile} on ${servers.join(", ")})` : "";
   throw new Error(
     `${quorum.name}: the network is hibernated${where}; nothing was changed.\n` +
-      "Next: ./consortium wake   then run pulumi up again.",
+      "Next: npx consortium wake   then run pulumi up again.",
   );
 }

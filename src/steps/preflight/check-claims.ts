@@ -138,7 +138,7 @@ function checkReachability({ dials }: PreflightSpec, { reachability }: Facts): P
     const blocked = ports.filter(({ port }) => !["open", "refused"].includes(resultOf(port)));
     if (blocked.length === 0) return [];
     const found = blocked.map(({ port }) => `${port}: ${resultOf(port)}`).join(", ");
-    const open = `open these ports on ${name} (see ./consortium firewall) and in any security group`;
+    const open = `open these ports on ${name} (see npx consortium firewall) and in any security group`;
     const remedy =
       blocked.length < ports.length ? open : `${open}, and check servers.${name}.address and the routes`;
     // Once its container runs, a port that Docker publishes bypasses the server's input rules.

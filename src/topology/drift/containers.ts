@@ -49,7 +49,7 @@ function stateOf(
   const start =
     status === "dead"
       ? "run pulumi up --refresh"
-      : `run ./consortium start ${service ?? name.slice(stack.length + 1)} --stack ${stack}`;
+      : `run npx consortium start ${service ?? name.slice(stack.length + 1)} --stack ${stack}`;
   const found = status === "exited" ? `exited, status ${exitCode}` : status;
   return [notRunning(desired, found, remedies[status] ?? start)];
 }
@@ -177,6 +177,6 @@ export function leftover(
   stack: string,
   { server, kind, name, found }: Omit<Drift, "expected" | "remedy">,
 ): Drift {
-  const remedy = `run ./consortium repair --stack ${stack} to remove leftovers from an interrupted run`;
+  const remedy = `run npx consortium repair --stack ${stack} to remove leftovers from an interrupted run`;
   return { server, kind, name, expected: "none", found, remedy };
 }

@@ -118,5 +118,5 @@ const inherited: Finding = {
   found: "nothing",
   allowed: "names or addresses",
   remedy:
-    "set `names` to switch, or `addresses` to keep them; until then, ./consortium plan shows names (docs/guides/addresses.md)",
+    "set `names` to switch, or `addresses` to keep them; until then, npx consortium plan shows names (docs/guides/addresses.md)",
 };

@@ -48,7 +48,7 @@ const memberTypes: Record<"zookeeper" | "kafka" | "orderers" | "organizations" |
     what: "broker",
     grows: true,
     instead:
-      "partitions reference a broker by its id; to replace the broker's machine, use ./consortium forget",
+      "partitions reference a broker by its id; to replace the broker's machine, use npx consortium forget",
   },
   orderers: {
     path: "fabric.ordering.orderers",
@@ -108,7 +108,7 @@ export function compareGenesisSettings(
       "the consensus type of a running network changes only through a migration",
       runs,
       ran,
-      `restore type: ${ran}; use ./consortium migrate raft for Kafka to Raft, and ./consortium migrate bft for Raft to BFT`,
+      `restore type: ${ran}; use npx consortium migrate raft for Kafka to Raft, and npx consortium migrate bft for Raft to BFT`,
     );
     return findings;
   }
@@ -180,7 +180,7 @@ export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
     const toRaft = kafkaToRaft(firstDay, desired, "");
     const toBft = raftToBft({ ...firstDay, ...toRaft?.to }, desired, "");
     const transitions = [toRaft, toBft].filter((one) => one !== undefined);
-    const commands = [toRaft && "./consortium migrate raft", toBft && "./consortium migrate bft"];
+    const commands = [toRaft && "npx consortium migrate raft", toBft && "npx consortium migrate bft"];
     const warning: Finding = {
       path: "fabric.ordering.type",
       rule: migrationRequiredRule.id,
@@ -188,7 +188,7 @@ export const fabricGenesisSettings: GenesisRules<FabricGenesisSettings> = {
       message:
         "the consensus type differs from the committed plan; pulumi up accepts this only after a migration",
       found: desired.consensus ?? "kafka",
-      remedy: `make sure that ${commands.filter(Boolean).join(" and then ")} has finished (docs/guides/migrate-raft.md), then run ./consortium plan`,
+      remedy: `make sure that ${commands.filter(Boolean).join(" and then ")} has finished (docs/guides/migrate-raft.md), then run npx consortium plan`,
     };
     return { transitions, findings: transitions.length > 0 ? [warning] : [] };
   },

@@ -22,7 +22,7 @@ const genesisReason =
 /** Returns the conflicts between the desired and the recorded genesis settings. */
 export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: DesiredFiscoGenesis): Finding[] {
   const inConsole = (key: string) =>
-    `to change it on a running chain, run ${recorded.genesis.permissionControl ? "setSysConfigProposal" : "setSystemConfigByKey"} ${key} VALUE in the console${isAir(recorded) && recorded.genesis.permissionControl ? ", with the account from ./consortium sdk --admin" : ""}`;
+    `to change it on a running chain, run ${recorded.genesis.permissionControl ? "setSysConfigProposal" : "setSystemConfigByKey"} ${key} VALUE in the console${isAir(recorded) && recorded.genesis.permissionControl ? ", with the account from npx consortium sdk --admin" : ""}`;
   const compare = (
     key: string,
     read: (of: DesiredFiscoGenesis) => unknown,

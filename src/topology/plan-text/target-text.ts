@@ -86,7 +86,7 @@ function firewalls(plan: Plan): string {
       ]),
   );
   return [
-    "Each server must allow the following inbound TCP traffic. `./consortium firewall` generates the rules.\n\n",
+    "Each server must allow the following inbound TCP traffic. `npx consortium firewall` generates the rules.\n\n",
     markdownTable(["server", "address", "port", "service", "from"], rows),
   ].join("");
 }

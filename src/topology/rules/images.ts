@@ -89,7 +89,7 @@ export const imagePlaceholder: Rule<LoadedSettings> = {
             allowed: "an existing image",
             remedy: requiredImages(stack).some((one) => one.name === name && one.published)
               ? "remove the entry to use the published image, or write your own image as REGISTRY/NAME:TAG"
-              : "write your own image as REGISTRY/NAME:TAG; ./consortium images pin looks up its digest",
+              : "write your own image as REGISTRY/NAME:TAG; npx consortium images pin looks up its digest",
           }),
         ),
     ];
@@ -116,7 +116,7 @@ export const imageUnpinned: Rule<LoadedSettings> = {
       message: `${stale ? `images have changed since they were pinned in ${file}` : "images are not pinned by digest"}, ${effect}`,
       found: unpinned.map((source) => pullReference(source, stack.images.mirror)).join(", "),
       allowed: `an entry for each image in ${file}`,
-      remedy: `run ./consortium images pin, and commit ${file}`,
+      remedy: `run npx consortium images pin, and commit ${file}`,
     });
   },
 };

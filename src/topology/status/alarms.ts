@@ -12,7 +12,7 @@ export const commonAlarms = {
   unreachable: {
     cause:
       "the server or cluster API is down or unreachable, or authentication failed; the network may still be working",
-    action: "run ./consortium check to find the cause",
+    action: "run npx consortium check to find the cause",
   },
   "server-slow": {
     cause:
@@ -29,7 +29,7 @@ export const commonAlarms = {
   },
   "node-memory": {
     cause: "memory usage exceeds 80 %; above 90 % the kernel may start killing processes",
-    action: "check the stack's usage with ./consortium stats; move other workloads or add memory",
+    action: "check the stack's usage with npx consortium stats; move other workloads or add memory",
   },
   "disk-full": {
     cause: "the disk is almost full, usually because of ledger growth; services stop when no space is left",
@@ -54,7 +54,7 @@ export const commonAlarms = {
   "volume-emptied": {
     cause:
       "the service's data is lost; starting the service with an empty volume and its existing identity can harm the quorum",
-    action: "run ./consortium replace SERVICE",
+    action: "run npx consortium replace SERVICE",
   },
   "claim-terminating": {
     cause:
@@ -71,23 +71,23 @@ export const commonAlarms = {
     cause:
       "the container is in a crash loop: wrong settings or version, corrupt data, or insufficient memory",
     action:
-      "run ./consortium logs SERVICE; if a change caused the crash, revert the change and run pulumi up",
+      "run npx consortium logs SERVICE; if a change caused the crash, revert the change and run pulumi up",
   },
-  stopped: { cause: "the container was stopped manually", action: "run ./consortium start SERVICE" },
+  stopped: { cause: "the container was stopped manually", action: "run npx consortium start SERVICE" },
   restarted: {
     cause: "the container exited and was restarted in the last 10 minutes",
     action:
-      "if the restarts continue, run ./consortium stats and compare the container's memory usage with its limit",
+      "if the restarts continue, run npx consortium stats and compare the container's memory usage with its limit",
   },
   unhealthy: {
     cause: "the service is not ready because it is starting, is overloaded, or is missing a dependency",
-    action: "run ./consortium logs SERVICE; if the service hangs, run ./consortium restart SERVICE",
+    action: "run npx consortium logs SERVICE; if the service hangs, run npx consortium restart SERVICE",
   },
   "outside-address": {
     cause:
       "the external address is missing, points to a different service, or is unreachable from this machine",
     action:
-      "check cluster.outside and run pulumi up --refresh; then run ./consortium sdk and give the new files to the applications",
+      "check cluster.outside and run pulumi up --refresh; then run npx consortium sdk and give the new files to the applications",
   },
 } as const satisfies Alarms;
 

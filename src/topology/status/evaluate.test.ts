@@ -81,7 +81,7 @@ describe("containers", () => {
     },
     {
       as: { status: "exited", exitCode: 2, startProblem: "no space left on device" },
-      says: "bad kafka1 on k1: exited, exit status 2; Docker cannot start the container: no space left on device; fix the cause, then run ./consortium start",
+      says: "bad kafka1 on k1: exited, exit status 2; Docker cannot start the container: no space left on device; fix the cause, then run npx consortium start",
     },
     { as: { status: "restarting", exitCode: 1 }, says: "bad kafka1 on k1: restarting, exit status 1" },
     { as: { health: "unhealthy" }, says: "bad kafka1 on k1: Docker's health check fails" },
@@ -109,7 +109,7 @@ describe("containers", () => {
       ],
     });
     expect(findings({ servers })).toEqual([
-      "warn dev-kafka9 on k1: has the stack's label but is not in the plan; see ./consortium drift",
+      "warn dev-kafka9 on k1: has the stack's label but is not in the plan; see npx consortium drift",
     ]);
   });
 });

@@ -175,7 +175,7 @@ function expiryFindings(certificates: readonly CertificateStatus[]): StatusFindi
 /** Reports containers with the stack's label that are not in the plan. Ignores temporary admin containers. */
 function unplannedContainerFindings({ services }: Plan, { servers }: Observation): StatusFinding[] {
   const planned = new Set(services.map(({ server, container }) => `${server} ${container}`));
-  const says = "has the stack's label but is not in the plan; see ./consortium drift";
+  const says = "has the stack's label but is not in the plan; see npx consortium drift";
   return Object.entries(servers).flatMap(([server, { containers }]) =>
     containers
       .filter(({ name, role }) => role !== "admin" && !planned.has(`${server} ${name}`))

@@ -23,7 +23,7 @@ export interface ObservedCertificate {
   readonly notAfter: string;
 }
 
-/** The hibernation record (`./consortium hibernate`), stored on every server. */
+/** The hibernation record (`npx consortium hibernate`), stored on every server. */
 export interface ObservedHibernation {
   /** ISO 8601. */
   readonly since: string;
@@ -31,7 +31,7 @@ export interface ObservedHibernation {
   readonly by: string;
 }
 
-/** The migration record (`./consortium migrate`), stored on every server. */
+/** The migration record (`npx consortium migrate`), stored on every server. */
 export interface ObservedMigration extends ObservedHibernation {
   /** The direction, e.g. `to raft` or `back`. */
   readonly way: string;

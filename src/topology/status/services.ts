@@ -47,7 +47,7 @@ function evaluateService(
   const isHibernated = hibernationOf(observed) !== undefined;
   if (isHibernated && !runs(container)) return { level: "good", says: "hibernated" };
   if (isHibernated)
-    return { level: "bad", says: "is running although the network is hibernated; run ./consortium wake" };
+    return { level: "bad", says: "is running although the network is hibernated; run npx consortium wake" };
   if (container.obstacle)
     return { level: "bad", says: container.obstacle.says, alarm: container.obstacle.kind };
   if (container.status === "waiting")
@@ -64,7 +64,7 @@ function evaluateService(
     const next =
       problem === undefined
         ? ""
-        : `; Docker cannot start the container: ${problem}; fix the cause, then run ./consortium start`;
+        : `; Docker cannot start the container: ${problem}; fix the cause, then run npx consortium start`;
     return {
       level: "bad",
       says: `${container.status}, exit status ${container.exitCode ?? 0}${why}${next}`,

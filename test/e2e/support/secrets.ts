@@ -34,7 +34,7 @@ export interface Run {
 }
 
 /**
- * Searches for every secret input of a stack in the state, the output of `pulumi` and `./consortium`, the audit file,
+ * Searches for every secret input of a stack in the state, the output of `pulumi` and `npx consortium`, the audit file,
  * plans, temporary files, process lists, and each server's logs, container configuration and files.
  */
 export async function searchForSecrets({ stack, registryLogin, processes }: Run): Promise<SearchReport> {
@@ -112,11 +112,11 @@ async function writeEvidence(
     () => Promise<{ readonly stdout: string; readonly stderr: string }>,
   ])[] = [
     ...["status", "ps", "stats", "check", "drift", "events"].map(
-      (command) => [`./consortium ${command} --json`, () => stack.tryConsortium(command)] as const,
+      (command) => [`npx consortium ${command} --json`, () => stack.tryConsortium(command)] as const,
     ),
-    ["./consortium logs --json", () => stack.tryConsortium("logs", "--tail", "500")],
+    ["npx consortium logs --json", () => stack.tryConsortium("logs", "--tail", "500")],
     [
-      "./consortium plan",
+      "npx consortium plan",
       () =>
         stack.consortiumRaw("plan", stack.file, "--inventory", inventoryFile, "--out", join(folder, "plans")),
     ],

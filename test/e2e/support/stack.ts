@@ -120,7 +120,7 @@ export class LabStack {
     return this.#spawnPulumi("pulumi", ["-C", this.#folder, ...args]);
   }
 
-  /** Starts `./consortium ARGS --file FILE` without waiting, like {@link spawnPulumi}. */
+  /** Starts `npx consortium ARGS --file FILE` without waiting, like {@link spawnPulumi}. */
   spawnConsortium(...args: string[]): ChildProcessByStdio<null, Readable, Readable> {
     return this.#spawnPulumi("./consortium", [...args, ...this.stackOptions]);
   }
@@ -153,24 +153,24 @@ export class LabStack {
     return { text, summary: parseUpdateSummary(text) };
   }
 
-  /** Runs `./consortium ARGS --file FILE --json` and parses the output. @throws Error on a non-zero exit status */
+  /** Runs `npx consortium ARGS --file FILE --json` and parses the output. @throws Error on a non-zero exit status */
   async consortium<T>(...args: string[]): Promise<T> {
     const { code, stdout, stderr } = await this.tryConsortium(...args);
     if (code !== 0) throw new Error(`consortium ${args.join(" ")}: exit status ${code}\n${stdout}${stderr}`);
     return JSON.parse(stdout) as T;
   }
 
-  /** Runs `./consortium ARGS --file FILE --json`. Does not throw on a non-zero exit status. */
+  /** Runs `npx consortium ARGS --file FILE --json`. Does not throw on a non-zero exit status. */
   tryConsortium(...args: string[]): Promise<ProcessResult> {
     return this.consortiumRaw(...args, ...this.stackOptions, "--json");
   }
 
-  /** Runs `./consortium ARGS` without added options. Does not throw on a non-zero exit status. */
+  /** Runs `npx consortium ARGS` without added options. Does not throw on a non-zero exit status. */
   consortiumRaw(...args: string[]): Promise<ProcessResult> {
     return this.#run(["./consortium", ...args]);
   }
 
-  /** Runs `./consortium ARGS` without logging the arguments or output. Use it for secret arguments. */
+  /** Runs `npx consortium ARGS` without logging the arguments or output. Use it for secret arguments. */
   consortiumUnlogged(...args: string[]): Promise<ProcessResult> {
     return tryRun(["./consortium", ...args], { cwd: checkoutPath(), env: this.#env });
   }

@@ -93,7 +93,7 @@ async function leaveOneSealer({ testEnv }: ScenarioContext): Promise<void> {
   for (const name of ["node1", "node3"]) await keepDown(testEnv, name);
 }
 
-const remedy = "can adopt; run ./consortium restart node0";
+const remedy = "can adopt; run npx consortium restart node0";
 
 const twoReturn: Episode = {
   title: "three sealers are killed, two start at view 0, and the remaining one is restarted as advised",

@@ -48,7 +48,7 @@ function upgradeTo(archive: string): Episode[] {
       const { testEnv, findings } = stage;
       for (const name of ["node2", "node3"]) await keepDown(testEnv, name);
       await testEnv.configure(await upgrade(stage));
-      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "Next: run ./consortium start");
+      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "Next: run npx consortium start");
       await testEnv.stack.consortium("start");
     },
   };

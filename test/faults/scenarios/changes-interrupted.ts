@@ -37,7 +37,7 @@ export const raftChangesInterrupted: Scenario = {
   name: "raft-changes-cut",
   title: `configuration changes are interrupted with \`kill -9\` or Ctrl-C at ${interruptionCount} points under load`,
   holds:
-    "the next update resumes the change (after a kill, `./consortium repair --yes` runs first); nothing is lost",
+    "the next update resumes the change (after a kill, `npx consortium repair --yes` runs first); nothing is lost",
   starts: "network",
   testEnv: "raft",
   async run(stage) {

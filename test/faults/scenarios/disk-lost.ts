@@ -25,7 +25,7 @@ export const raftDisksLost: Scenario = {
         if (index === 0)
           findings.expectOutput(
             await testEnv.pulumiError("up", "--skip-preview", "--refresh"),
-            `./consortium replace ${name}`,
+            `npx consortium replace ${name}`,
           );
         const begun = Date.now();
         const { done } = await testEnv.stack.consortium<ReplaceReport>("replace", name, "--yes");
@@ -56,7 +56,7 @@ export const brokerDisksLost: Scenario = episodeScenario(
         await Promise.all(brokers.map((name) => testEnv.loseDisk(name)));
         const refusal = await testEnv.pulumiError("up", "--skip-preview", "--refresh");
         for (const name of brokers) {
-          findings.expectOutput(refusal, `./consortium replace ${name}`);
+          findings.expectOutput(refusal, `npx consortium replace ${name}`);
           await testEnv.stack.consortium("replace", name, "--yes");
         }
       },
@@ -69,7 +69,7 @@ export const raftMachineLost: Scenario = episodeScenario(
   {
     name: "raft-machine-lost",
     title: "a Raft orderer's machine is lost permanently under load, and a new machine replaces it",
-    holds: "`./consortium forget` and `replace` restore the orderer; nothing is lost",
+    holds: "`npx consortium forget` and `replace` restore the orderer; nothing is lost",
     testEnv: "raft",
   },
   [
@@ -93,7 +93,7 @@ export const raftMachineLost: Scenario = episodeScenario(
         await testEnv.stack.consortium("forget", "s3", "--yes");
         findings.expectOutput(
           await testEnv.pulumiError("up", "--skip-preview"),
-          "./consortium replace orderer2.example.com",
+          "npx consortium replace orderer2.example.com",
         );
         await testEnv.stack.consortium("replace", "orderer2.example.com", "--yes");
       },

@@ -20,7 +20,7 @@ const noticeMs = 1_000;
  */
 export const killFirstUp: Scenario = {
   name: "kill-first-up",
-  title: `pulumi is killed (\`kill -9\`) at ${kills} points of the initial deployment, and each kill is followed by \`./consortium repair --yes\` and a re-run`,
+  title: `pulumi is killed (\`kill -9\`) at ${kills} points of the initial deployment, and each kill is followed by \`npx consortium repair --yes\` and a re-run`,
   holds: "every repair succeeds; the last run completes the network; no resource is duplicated or orphaned",
   starts: "nothing",
   testEnv: "kafka",

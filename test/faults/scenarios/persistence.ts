@@ -73,7 +73,7 @@ export const persistence: Scenario = {
   name: "persistence",
   title:
     "a network with `data: keep` is stopped, is restarted, loses its containers and is destroyed under load",
-  holds: "nothing is lost until `./consortium purge`, which leaves nothing",
+  holds: "nothing is lost until `npx consortium purge`, which leaves nothing",
   starts: "nothing",
   testEnv: "couchdb",
   async run(stage) {

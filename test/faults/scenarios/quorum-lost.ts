@@ -53,7 +53,7 @@ export async function expectFailure(
 
 /** Returns the arguments of the command that an error recommends. */
 function recommended(output: string, command: string): string[] {
-  const [, line] = new RegExp(`\\./consortium (${command}[\\w .-]*)`).exec(output) ?? [];
+  const [, line] = new RegExp(`npx consortium (${command}[\\w .-]*)`).exec(output) ?? [];
   if (!line) throw new Error(`${command} is not recommended in: ${output.slice(-2500)}`);
   return line.trim().split(" ");
 }

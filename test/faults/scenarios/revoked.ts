@@ -35,7 +35,7 @@ export const revoked: Scenario = {
     const stolen = await steal(testEnv, [eve, admin, `${peer}-identity`]);
 
     await testEnv.configure(withoutEve);
-    const remedy = /\.\/consortium (certs revoke .*)/.exec(await testEnv.pulumiError("preview"))?.[1];
+    const remedy = /npx consortium (certs revoke .*)/.exec(await testEnv.pulumiError("preview"))?.[1];
     if (remedy === undefined) throw new Error("the preview allowed the removal of a user who is not revoked");
     const recorded = await testEnv.stack.consortium<{ revoked: Revocation[] }>(
       ...remedy.trim().split(" "),

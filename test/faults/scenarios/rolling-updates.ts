@@ -77,7 +77,7 @@ export const raftOrderersRolled: Scenario = rollingUpdateScenario(
 
 export const restartedByCommand: Scenario = {
   name: "restarted-by-verb",
-  title: "`./consortium restart` restarts every service under load",
+  title: "`npx consortium restart` restarts every service under load",
   holds: "nothing is lost, each quorum's leader restarts last, and the next update has no changes",
   starts: "network",
   testEnv: "kafka13",

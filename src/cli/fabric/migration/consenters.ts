@@ -86,7 +86,7 @@ async function readOrdererIdentity(migration: Migration, orderer: ChannelOrderer
   // The issuer is verified against the organisation's CA before the update is signed.
   if (commonName(stdout) !== orderer.name)
     throw new Error(
-      `the signing certificate on ${orderer.name} was issued to ${commonName(stdout)}; run ./consortium drift to find modified files`,
+      `the signing certificate on ${orderer.name} was issued to ${commonName(stdout)}; run npx consortium drift to find modified files`,
     );
   return stdout;
 }

@@ -105,7 +105,7 @@ export function checkGateway(
     );
   if (gateway === "hidden")
     return [
-      warn("gateway", `no permission to read ${name}`, desired, "run ./consortium status after the update"),
+      warn("gateway", `no permission to read ${name}`, desired, "run npx consortium status after the update"),
     ];
   if (!gateway) return refuse(`no gateway ${name}`, "correct cluster.outside.gateway");
   const fits = gateway.spec.listeners.some(

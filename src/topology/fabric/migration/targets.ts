@@ -11,7 +11,7 @@ export interface Target {
   readonly to: string;
 }
 
-/** The targets of `./consortium migrate`. */
+/** The targets of `npx consortium migrate`. */
 export const targets: Readonly<Record<ForwardDirection, Target>> = {
   "to raft": { command: "migrate raft", type: "kafka", from: "Kafka", to: "Raft" },
   "to bft": { command: "migrate bft", type: "etcdraft", from: "Raft", to: "BFT" },

@@ -114,7 +114,7 @@ const userNotRevoked: Rule<Subject> = {
         message: `${user} was removed or renamed, but is not revoked and could still submit transactions`,
         found: `[${organization.users.join(", ")}]`,
         allowed: "a list with every user that is not revoked",
-        remedy: `restore the user, or revoke it permanently: ./consortium certs revoke ${user} --stack ${stack}`,
+        remedy: `restore the user, or revoke it permanently: npx consortium certs revoke ${user} --stack ${stack}`,
       });
     });
   },
@@ -135,7 +135,7 @@ const revocationMismatch: Rule<Subject> = {
         message: `the entry does not match certificate ${other.serial}, which it would revoke`,
         found: `${identity} with key ${key}`,
         allowed: `${other.name} with key ${other.key}`,
-        remedy: "delete the entry, and let ./consortium certs revoke write it",
+        remedy: "delete the entry, and let npx consortium certs revoke write it",
       });
     }),
 };

@@ -188,7 +188,7 @@ function chaincodeLoss(unreachable: readonly string[], walk: RestartSimulation<P
       if (expected.length > 0)
         return {
           ...refusal(`no other peer serves chaincode ${name}`),
-          remedy: `make sure that ${expected.join(" or ")} has caught up and that its state database and this chaincode are running (./consortium start 'role:chaincode'). To accept the outage instead: ./consortium stop ${peer} --force`,
+          remedy: `make sure that ${expected.join(" or ")} has caught up and that its state database and this chaincode are running (npx consortium start 'role:chaincode'). To accept the outage instead: npx consortium stop ${peer} --force`,
         };
       warnings.push(`only ${peer} has chaincode ${name}, which is interrupted while that peer is down`);
     }
@@ -240,6 +240,6 @@ function missingChaincodes(
     .filter(({ chaincode }) => !containers.some((one) => one.ready && one.chaincode === chaincode))
     .map(({ peer, chaincode }) => ({
       member: peer,
-      condition: `must serve chaincode ${chaincode} before ${removed} is removed (./consortium start 'role:chaincode'). If this update repairs the chaincode, remove the peer in a later one`,
+      condition: `must serve chaincode ${chaincode} before ${removed} is removed (npx consortium start 'role:chaincode'). If this update repairs the chaincode, remove the peer in a later one`,
     }));
 }

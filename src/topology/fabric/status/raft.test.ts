@@ -69,6 +69,6 @@ test("a lagging orderer is reported as behind, and one without the channel as a 
   const without = { ...quorum.health.members.orderer2, heights: {}, consents: {} } as RaftResponse;
   const health = { ...quorum.health, members: { ...quorum.health.members, orderer2: without } };
   expect(evaluateStatus({ ...quorum, health }).says).toEqual([
-    "warn orderer2: is not a consenter of channel mychannel; ./consortium replace orderer2 adds it",
+    "warn orderer2: is not a consenter of channel mychannel; npx consortium replace orderer2 adds it",
   ]);
 });

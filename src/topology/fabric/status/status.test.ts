@@ -75,17 +75,17 @@ describe("migration", () => {
   test("a migration is reported until it is done and the stack file is updated", () => {
     expect(statusMessages("kafka", "to raft")).toEqual([]);
     expect(statusMessages("kafka", "to raft", "done", "open")).toEqual([
-      "migrating from Kafka to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase open; resume with ./consortium migrate raft",
+      "migrating from Kafka to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase open; resume with npx consortium migrate raft",
     ]);
     expect(statusMessages("kafka", "to raft", "done", "done")).toEqual([
-      "the network runs on Raft, but the stack file specifies Kafka; ./consortium migrate raft prints the required changes",
+      "the network runs on Raft, but the stack file specifies Kafka; npx consortium migrate raft prints the required changes",
     ]);
     expect(statusMessages("etcdraft", "to raft", "done", "done")).toEqual([]);
     expect(statusMessages("etcdraft", "back", "start")).toEqual([
-      "rolling back from BFT to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; resume with ./consortium migrate bft --back",
+      "rolling back from BFT to Raft since 2026-01-02T03:04:05.000Z by anna@desk, in phase start; resume with npx consortium migrate bft --back",
     ]);
     expect(statusMessages("etcdraft", "to bft", "done")).toEqual([
-      "the network runs on BFT, but the stack file specifies Raft; ./consortium migrate bft prints the required changes",
+      "the network runs on BFT, but the stack file specifies Raft; npx consortium migrate bft prints the required changes",
     ]);
   });
 });

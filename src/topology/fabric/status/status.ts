@@ -71,18 +71,18 @@ const fabricAlarms = {
   "orderer-unreachable": {
     cause: "the orderers are down, or a firewall or policy blocks them; the peer receives no new blocks",
     action:
-      "start the orderers or restore connectivity. If their disks are lost, follow docs/guides/recover-quorum.md. Do not restore a backup, because that can fork the chain. After a long outage, run ./consortium restart PEER to reconnect immediately",
+      "start the orderers or restore connectivity. If their disks are lost, follow docs/guides/recover-quorum.md. Do not restore a backup, because that can fork the chain. After a long outage, run npx consortium restart PEER to reconnect immediately",
   },
   "state-database": {
     cause: "the peer's CouchDB is down, or its state database is corrupt",
     action:
-      "run ./consortium restart 'couchdb-PEER'; if the state database is corrupt, run ./consortium restart PEER --rebuild-state",
+      "run npx consortium restart 'couchdb-PEER'; if the state database is corrupt, run npx consortium restart PEER --rebuild-state",
   },
   "ledger-behind": {
     cause:
       "the node is catching up, or is not receiving blocks from the orderers (peers do not use gossip to distribute blocks)",
     action:
-      "check the status again; if the node's block height does not increase, run ./consortium restart SERVICE",
+      "check the status again; if the node's block height does not increase, run npx consortium restart SERVICE",
   },
 } as const satisfies Alarms;
 
@@ -199,10 +199,10 @@ export function migrationFindings(
       begun.way === "back"
         ? [`rolling back from ${to} to ${from}`, `${command} --back`]
         : [`migrating from ${from} to ${to}`, command];
-    const says = `${action} since ${since} by ${by}, in phase ${phase}; resume with ./consortium ${resume}`;
+    const says = `${action} since ${since} by ${by}, in phase ${phase}; resume with npx consortium ${resume}`;
     return [{ level: "bad", subject, says }];
   }
   if (!records.some((record) => record.way === way)) return [];
-  const says = `the network runs on ${to}, but the stack file specifies ${from}; ./consortium ${command} prints the required changes`;
+  const says = `the network runs on ${to}, but the stack file specifies ${from}; npx consortium ${command} prints the required changes`;
   return [{ level: "bad", subject, says }];
 }

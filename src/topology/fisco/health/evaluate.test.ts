@@ -197,7 +197,7 @@ describe("a node", () => {
     expect(health.tolerance).toEqual({ sealers: 4, weight: 4, mayFail: 1, needed: 3 });
     expect([health.state, health.working]).toEqual(["degraded", 4]);
     expect(health.nodes.node4?.problems).toEqual([
-      "has the role free, but the stack file specifies sealer; run pulumi up if you changed the file, or else ./consortium drift",
+      "has the role free, but the stack file specifies sealer; run pulumi up if you changed the file, or else npx consortium drift",
     ]);
   });
 

@@ -110,7 +110,7 @@ function minorProblems(
   const problems: string[] = [];
   if (role !== desired.role || weight !== desired.weight)
     problems.push(
-      `has the role ${standingText(node)}, but the stack file specifies ${standingText(desired)}; run pulumi up if you changed the file, or else ./consortium drift`,
+      `has the role ${standingText(node)}, but the stack file specifies ${standingText(desired)}; run pulumi up if you changed the file, or else npx consortium drift`,
     );
   const unconnected =
     role === "free" || consensus.idle.has(node.name) ? [] : unconnectedSealers(node, consensus);

@@ -72,7 +72,7 @@ export function planStart(
     return refusal(
       "their data is older than the hibernation",
       [`the current height is ${newest}, but the height at hibernation was ${before}`, ...problems],
-      `if you restored a backup and accept losing the later blocks: ./consortium wake --force --stack ${stack}`,
+      `if you restored a backup and accept losing the later blocks: npx consortium wake --force --stack ${stack}`,
     );
 
   const runningFirst = nodes.toSorted((a, b) => Number(b.running) - Number(a.running));

@@ -65,7 +65,7 @@ export const releaseSettings: Rule<FiscoStack> = {
         fisco.console?.server,
         "the console is not deployed for 3.x",
         "no console",
-        "remove it, and run the console with the files from ./consortium sdk",
+        "remove it, and run the console with the files from npx consortium sdk",
       );
       const { maxFileSize } = fisco.logs;
       const tooSmall = maxFileSize < minLogFileBytes ? `${maxFileSize / 1024 ** 2}MiB` : undefined;

@@ -193,7 +193,7 @@ export const alarmsRaised: Scenario = {
   name: "kubernetes-alarms",
   title: "faults are injected in sequence, without load",
   holds:
-    "./consortium status raises each alarm with a cause and an action, and clears the alarm once the fault is repaired",
+    "npx consortium status raises each alarm with a cause and an action, and clears the alarm once the fault is repaired",
   testEnv: "kubernetes",
   starts: "network",
   async run({ testEnv, findings }) {

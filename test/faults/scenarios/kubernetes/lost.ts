@@ -98,7 +98,7 @@ export const nodeLost: Scenario = episodeScenario(
 );
 
 const emptied: Episode = {
-  title: "an orderer's volume is emptied, and its pod does not start until ./consortium replace runs",
+  title: "an orderer's volume is emptied, and its pod does not start until npx consortium replace runs",
   interrupts: true,
   async run({ testEnv }) {
     const member = "orderer1.example.com";
@@ -113,7 +113,7 @@ const emptied: Episode = {
 };
 
 const claimDeleted: Episode = {
-  title: "a peer's PVC is deleted, and pulumi up fails until ./consortium replace runs",
+  title: "a peer's PVC is deleted, and pulumi up fails until npx consortium replace runs",
   interrupts: true,
   async run({ testEnv, findings }) {
     const member = "foo27.org5.example.com";
@@ -134,7 +134,7 @@ export const volumesLost: Scenario = episodeScenario(
   {
     name: "kubernetes-volumes-lost",
     title: "a volume is emptied; a PVC is deleted",
-    holds: "no member starts with an empty volume until ./consortium replace runs, and nothing is lost",
+    holds: "no member starts with an empty volume until npx consortium replace runs, and nothing is lost",
     testEnv: "kubernetes",
   },
   [emptied, claimDeleted],

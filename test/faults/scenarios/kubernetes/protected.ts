@@ -17,7 +17,7 @@ const chaincodeStopped: Episode = {
   async run(stage) {
     const { stack } = stage.testEnv;
     await stack.consortium("stop", "mycc-*-bar.org5.example.com", "--yes");
-    await expectFailure(stage, `restart ${peer} --yes`, "./consortium start 'role:chaincode'");
+    await expectFailure(stage, `restart ${peer} --yes`, "npx consortium start 'role:chaincode'");
     await expectFailure(stage, `stop mycc-*-${peer} --yes`, "no other peer serves chaincode mycc");
     await stack.consortium("start", "role:chaincode");
     await stack.consortium("restart", peer, "--dry-run");

@@ -2,7 +2,7 @@ import { Deadline, pollUntil } from "../../../../src/runtime/poll.js";
 import type { StatusReport } from "../../../../src/topology/status/report.js";
 import type { TestEnvironment } from "../../test-environment.js";
 
-/** Polls `./consortium status` until a condition holds. @throws Error with the last findings after 6 minutes */
+/** Polls `npx consortium status` until a condition holds. @throws Error with the last findings after 6 minutes */
 export function waitForStatus(
   testEnv: TestEnvironment,
   what: string,
