@@ -21,6 +21,8 @@ writeFileSync(checkoutPath("dist/steps/run.mjs"), 'import "../../src/steps/run.m
 function noticeOf(folder: string): string {
   const read = (file: string) => readFileSync(checkoutPath(folder, file), "utf8");
   const { name, version, license = "see below" } = JSON.parse(read("package.json"));
-  const texts = readdirSync(checkoutPath(folder)).filter((file) => /^(licen[cs]e|notice|copying)/i.test(file));
+  const texts = readdirSync(checkoutPath(folder)).filter((file) =>
+    /^(licen[cs]e|notice|copying)/i.test(file),
+  );
   return [`===== ${name} ${version} (${license})`, ...texts.map(read)].join("\n\n");
 }

@@ -32,7 +32,7 @@ beforeAll(async () => {
           record: { digest: "", identities: [], imageIds: {} },
         },
         secretEnv: new Map(),
- founded: (id) => id,
+        founded: (id) => id,
         revision: () => new pulumi.ComponentResource("test:Revision", "revision", {}, { parent }),
       },
       { name: "network" },

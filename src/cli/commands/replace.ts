@@ -165,7 +165,8 @@ async function assessMember(
   });
   // Evaluate the gates as if every loss were already accepted.
   const othersOnServer = Object.entries(own.volumes).filter(([volume]) => !volumes.includes(volume));
-  const emptying = replacement.way === "delete and begin" ? { volumes: Object.fromEntries(othersOnServer) } : {};
+  const emptying =
+    replacement.way === "delete and begin" ? { volumes: Object.fromEntries(othersOnServer) } : {};
   const servers = new Map([...kept.kept, [service.server, { ...own, ...emptying }]]);
   const lost = membersWithDataLoss(quorum, { ...kept, kept: servers });
   const accepted = new Map([...servers].map(([name, one]) => [name, { ...one, accepted: lost }]));

@@ -82,7 +82,9 @@ export function objectsOf(plan: ClusterPlan, images: PodImages, network: string 
       ),
       object("NetworkPolicy", metadata, { spec: policySpec(plan.cluster, pod) }),
       object("Service", metadata, { spec: serviceSpec(pod) }),
-      ...(services.some(({ files, secrets }) => files.length + Object.keys(secrets?.env ?? {}).length > 0) ? [object("Secret", metadata)] : []),
+      ...(services.some(({ files, secrets }) => files.length + Object.keys(secrets?.env ?? {}).length > 0)
+        ? [object("Secret", metadata)]
+        : []),
       object(pod.workload, metadata, { spec }),
       {
         ...{ apiVersion: "v1", kind: "Pod", spec: spec.template.spec },

@@ -51,7 +51,8 @@ export async function planRecovery({ recovery, quorum, context, place }: Recover
     .map((channel) => responses.flatMap(({ consents }) => consents?.[channel] ?? []))
     .every((views) => views.some(({ leads, size }) => leads && views.length >= raftQuorum(size)));
   if (!works || found.stale || Object.keys(found.heights).length === 0) return found;
-  const refusal = "the orderers have a quorum. To rebuild a single orderer, run npx consortium replace ORDERER";
+  const refusal =
+    "the orderers have a quorum. To rebuild a single orderer, run npx consortium replace ORDERER";
   return { ...found, rebuilt: [], refused: found.interrupted ? [] : [refusal] };
 }
 

@@ -34,7 +34,10 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/service ?account/i, "set cluster.serviceAccount"],
   [/^PersistentVolumeClaim:/, "change cluster.disks or cluster.storageClass"],
   [/^(Service|TLSRoute):/, "change cluster.outside"],
-  [/must specify limits\.cpu|cpu.*no limit is specified/i, "set cpuLimit for each role in overrides; see docs/guides/resources.md"],
+  [
+    /must specify limits\.cpu|cpu.*no limit is specified/i,
+    "set cpuLimit for each role in overrides; see docs/guides/resources.md",
+  ],
   [/\b(cpu|memory)\b/i, "change the tier, or override the role's resources; see docs/guides/resources.md"],
 ];
 
