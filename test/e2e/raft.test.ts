@@ -2,11 +2,15 @@
  * The demo network, Fabric on Raft on four lab hosts: deploy with one `pulumi up`, use, recover from losing the leader
  * and then a leader's disk, and destroy. No two hosts are alike. The tests depend on each other and run in order.
  */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
+import { stringify } from "yaml";
 import { downHosts } from "../../dev/lab/down.js";
 import type { HostSettings } from "../../dev/lab/host-settings.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
-import { currentLab } from "../../dev/lab/lab.js";
+import { currentLab, labFolder } from "../../dev/lab/lab.js";
+import { privateAddressOf } from "../../dev/lab/subnet.js";
 import type { ReplaceReport } from "../../src/cli/commands/replace.js";
 import type { RaftStatus } from "../../src/topology/fabric/status/raft.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
@@ -27,13 +31,15 @@ const hosts = ["s1", "s2", "s3", "s4"] as const;
 /** s1 runs the registry. The defaults in `daemon` must not cause a diff in any update below. */
 const settings: Record<string, HostSettings> = {
   s1: { engine: "current", daemon, user: "deploy" },
-  s2: {},
+  s2: { nat: "plain" },
   s3: { engine: "current", daemon, user: "deploy", jump: "bastion" },
   s4: { jump: "bastion" },
   bastion: { user: "deploy" },
 };
 const cleanHosts = Object.fromEntries(hosts.map((host) => [host, ""]));
 let stack: LabStack;
+/** The public address of s2. */
+let publicAddress = "";
 /** The orderer that leads the channel. */
 let leader = "";
 
@@ -57,9 +63,21 @@ const three = (a: number, b: number) => Array(3).fill({ A: String(a), B: String(
 beforeAll(async () => {
   const logProgress = (line: string) => console.log(line);
   const names = Object.keys(settings);
-  await labUp(currentLab(), { names, settings, disk: undefined, promise: undefined, logProgress });
+  const servers = await labUp(currentLab(), {
+    names,
+    settings,
+    disk: undefined,
+    promise: undefined,
+    logProgress,
+  });
+  publicAddress = servers.s2?.address ?? "";
+  const inventory = join(labFolder, "nat.inventory.yaml");
+  const s2 = { ...servers.s2, listenAddress: privateAddressOf(publicAddress) };
+  await writeFile(inventory, stringify({ ...servers, s2 }));
   stack = await LabStack.create("raft", "Pulumi.dev.yaml");
-  await stack.configure();
+  await stack.configure((config) => {
+    config["consortium:inventory"] = inventory;
+  });
   // Other tests expect default hosts.
   return () => downHosts(currentLab(), names, logProgress);
 });
@@ -148,8 +166,9 @@ describe("the leader's disk is lost", () => {
   });
 });
 
-test("a client that has only the SDK bundle commits a transaction", async () => {
-  expect(await callWithBundle(stack)).toMatch(/^grpcs:\/\/[\d.]+:7051$/);
+test("a client that has only the SDK bundle commits a transaction through a peer behind NAT", async () => {
+  expect(await onHost("s2", "ip -4 address")).not.toContain(`inet ${publicAddress}/`);
+  expect(await callWithBundle(stack)).toBe(`grpcs://${publicAddress}:7051`);
 });
 
 describe("destroy", () => {
