@@ -53,28 +53,24 @@ identities:
   - id: node orderer0.example.com
     fixed:
       server: s1
-      address: 10.231.0.11
       port: "7050"
     traits:
       - BFT on s1
   - id: node orderer1.example.com
     fixed:
       server: s2
-      address: 10.231.0.12
       port: "7050"
     traits:
       - BFT on s2
   - id: node orderer2.example.com
     fixed:
       server: s3
-      address: 10.231.0.13
       port: "7050"
     traits:
       - BFT on s3
   - id: node orderer3.example.com
     fixed:
       server: s4
-      address: 10.231.0.14
       port: "7050"
     traits:
       - BFT on s4
@@ -89,7 +85,6 @@ identities:
   - id: node peer0.org1.example.com
     fixed:
       server: s1
-      address: 10.231.0.11
       port: "7051"
     traits:
       - peer on s1
@@ -104,14 +99,12 @@ identities:
   - id: node bar.org5.example.com
     fixed:
       server: s4
-      address: 10.231.0.14
       port: "7051"
     traits:
       - peer on s4
   - id: node foo27.org5.example.com
     fixed:
       server: s3
-      address: 10.231.0.13
       port: "7051"
     traits:
       - peer on s3

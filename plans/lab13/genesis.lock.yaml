@@ -126,7 +126,6 @@ identities:
   - id: node peer0.org1.example.com
     fixed:
       server: p1
-      address: 10.231.0.21
       port: "7051"
     traits:
       - peer on p1
@@ -141,14 +140,12 @@ identities:
   - id: node bar.org5.example.com
     fixed:
       server: p3
-      address: 10.231.0.23
       port: "7051"
     traits:
       - peer on p3
   - id: node foo27.org5.example.com
     fixed:
       server: p2
-      address: 10.231.0.22
       port: "7051"
     traits:
       - peer on p2

@@ -81,7 +81,6 @@ identities:
   - id: node peer0.org1.example.com
     fixed:
       server: s1
-      address: 10.231.0.11
       port: "7051"
     traits:
       - peer on s1
@@ -96,14 +95,12 @@ identities:
   - id: node bar.org5.example.com
     fixed:
       server: s4
-      address: 10.231.0.14
       port: "7051"
     traits:
       - peer on s4
   - id: node foo27.org5.example.com
     fixed:
       server: s3
-      address: 10.231.0.13
       port: "7051"
     traits:
       - peer on s3

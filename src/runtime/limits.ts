@@ -15,7 +15,7 @@ function readFactor(text: string): number {
 
 /** Multiplies a timeout by the operator's `CONSORTIUM_TIMEOUT_FACTOR` (default 1). */
 export function scaled(seconds: number): number {
-  return Math.max(seconds, Math.round(seconds * factor));
+  return factor === 1 ? seconds : Math.ceil(seconds * factor);
 }
 
 /** The remedy for a server that was reached, but did not finish in time. */

@@ -43,11 +43,10 @@ test("a step exits when its shell is killed, has time to clean up, and closes it
 
 test("a step records its parent shell even if the shell is killed while the step is loading", async () => {
   const folder = await mkdtemp(join(tmpdir(), "consortium-steps-"));
-  const bundle = join(folder, ".cache", "bundle");
+  const bundle = join(folder, "dist");
   await mkdir(join(folder, "src", "steps"), { recursive: true });
   await mkdir(bundle, { recursive: true });
   for (const program of ["bundle.mjs", "src/steps/run.mjs"]) await copyFile(program, join(folder, program));
-  await writeFile(join(bundle, "inputs.json"), "[]");
   await writeFile(
     join(bundle, "steps-main.mjs"),
     `process.stdout.write("loading\\n");

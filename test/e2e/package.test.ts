@@ -165,7 +165,7 @@ test("commands operate a component, and leave the program's other resources alon
   await succeed("platform", "pulumi destroy --yes --skip-preview --exclude-protected");
   await succeed("platform", "npx consortium purge --stack prod --yes");
   const state = JSON.parse(await succeed("platform", "pulumi stack export")).deployment.resources;
-  expect(state.filter(({ type }: { type: string }) => !type.startsWith("pulumi:"))).toEqual([
+  expect(state.filter(({ type }: { type: string }) => !/^pulumi:(pulumi|providers):/.test(type))).toEqual([
     expect.objectContaining({ urn: expect.stringMatching(/::database$/), protect: true }),
   ]);
   expect((await findLeftovers([host]))[host]).not.toContain("ledger-");

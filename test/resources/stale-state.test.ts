@@ -15,6 +15,7 @@ vi.mock("../../components/previous-state.js", async (original) => ({
     { urn: "::fabric-id", type: "random:index/randomId:RandomId", outputs: { hex: "0011223344556677" } },
     {
       urn: "::revision",
+      type: "command:local:Command",
       outputs: {
         create: "node steps/run.mjs revision",
         environment: { CONSORTIUM_STEP: '{"digest":"0000000000000000","identities":[]}' },

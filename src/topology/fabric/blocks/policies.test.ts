@@ -34,7 +34,7 @@ test.each([
   { text: "", wrong: "unexpected end of input" },
   { text: "OR('A.peer'))", wrong: "unexpected text after the end" },
   { text: "OR(A.peer)", wrong: "unexpected text at character 4" },
-  { text: `OR("A.peer")`, wrong: "unexpected text at character 4" },
+  { text: "OR(`A.peer`)", wrong: "unexpected text at character 4" },
   { text: "OR('Apeer')", wrong: `"Apeer" is not MSPID.role` },
   { text: "OutOf(0, 'A.peer')", wrong: "OutOf needs at least one signature" },
 ])("the policy $text is rejected with the error $wrong", ({ text, wrong }) => {
