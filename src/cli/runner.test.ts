@@ -22,6 +22,8 @@ const { writes, stubs } = vi.hoisted(() => ({
     /** The JSON that read-only Pulumi commands print, by one of their arguments. */
     pulumi: {} as Record<string, unknown>,
     volumes: [] as string[],
+    /** Additional resources in the state. */
+    resources: [] as object[],
     open: undefined as OpenVolume | undefined,
   },
 }));
@@ -53,7 +55,9 @@ vi.mock("./operations/current-state.js", () => {
     { urn: "::network-id", type: "random:index/randomId:RandomId", outputs: { hex: "3f9a" } },
     { urn: "::teardown", type: "command:local:Command", inputs },
   ];
-  return { readCurrentState: async () => ({ deployment: { resources } }) };
+  return {
+    readCurrentState: async () => ({ deployment: { resources: [...resources, ...stubs.resources] } }),
+  };
 });
 vi.mock("../runtime/ssh/index.js", async (original) => {
   const ssh = await original<typeof import("../runtime/ssh/index.js")>();
@@ -87,6 +91,7 @@ beforeEach(async () => {
   writeStack(referenceStack());
   stubs.pulumi = { operations, export: {}, preview: {}, whoami: { url: "https://api.example.com" } };
   stubs.volumes = ["dev-kafka1-data"];
+  stubs.resources = [];
   servers = new FakeServers();
   servers.containers.set("kafka1", { status: "exited" });
   servers.record = JSON.stringify({
@@ -347,6 +352,30 @@ test("volumes delete removes nothing if one of the named volumes is in use", asy
 test("sdk --dry-run rejects a directory that is not empty, as the export would", async () => {
   exportCredentials();
   await expect(run("sdk Org1 --dry-run --out $FOLDER")).rejects.toThrow("is not empty");
+});
+
+describe("purge in a program that passes the stack file's settings to the component", () => {
+  const own = "consortium:index:Consortium";
+  const id = { urn: `${own}$x::fabric-id`, type: "random:index/randomId:RandomId", outputs: { hex: "3f9a" } };
+
+  test("unprotects and destroys only the component", async () => {
+    stubs.resources = [
+      { ...id, protect: true },
+      { urn: "::database", type: "aws:rds:Instance", protect: true },
+    ];
+    await run("purge --yes");
+    expect(writes.filter((line) => line.startsWith("pulumi"))).toEqual([
+      expect.stringContaining(`pulumi state unprotect ${id.urn} --yes`),
+      expect.stringContaining(`--target **${own}**`),
+    ]);
+  });
+
+  test("recommends a command that removes only the component's containers", async () => {
+    stubs.resources = [id, { urn: `${own}$x::dev-kafka1`, type: "docker:index/container:Container" }];
+    expect((await run("purge --yes")).stderr).toContain(
+      `pulumi destroy --target '**${own}**:Container::**' --target-dependents --stack dev`,
+    );
+  });
 });
 
 test("init --dry-run does not require --out", async () => {

@@ -1,10 +1,10 @@
-import { componentType } from "../../topology/model/component.js";
+import { componentType, inComponent } from "../../topology/model/component.js";
 import type { Change, CliCommand } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { runPulumi } from "../operations/pulumi.js";
 import type { PurgeDecision } from "../operations/purge-decision.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { resourcesOf, type StateExport } from "../operations/state.js";
+import { limitedTo, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -40,11 +40,14 @@ export const purge: CliCommand = {
   requiresStackName: true,
   dryRun: "list the data without deleting it",
   json: "print the result as JSON {stack, removed, refused, done}; progress goes to stderr",
-  async run({ place }) {
-    const plan = await loadPlan(place);
-    const state = await readCurrentState(place, plan);
+  async run({ place: given }) {
+    const plan = await loadPlan(given);
+    const state = await readCurrentState(given, plan);
+    const place = limitedTo(state, given);
     const { decision, remove } = await operationsOf(plan).findRetained(place, state);
-    process.stderr.write(intentText(place, decision));
+    process.stderr.write(
+      intentText(place, decision, plan.cluster ? ["StatefulSet", "Deployment"] : ["Container"]),
+    );
     const report = { stack: place.stack, removed: [], refused: [], done: false };
     if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
     const removed = [...decision.volumes, ...decision.bridges].map(({ server, name }) => `${server}/${name}`);
@@ -61,12 +64,16 @@ export const purge: CliCommand = {
   },
 };
 
-/** Formats the planned changes, or the reasons for a refusal. */
-function intentText({ stack, label }: Pick<StackRef, "stack" | "label">, decision: PurgeDecision): string {
+/** Formats the planned changes, or the reasons for a refusal. @param workloads their resource types, unqualified */
+function intentText({ stack, component }: StackRef, decision: PurgeDecision, workloads: string[]): string {
+  // --exclude-protected accepts no target, so it would also destroy the other resources of a user's program.
+  const selection = component
+    ? [...workloads.map((type) => `--target '**${componentType}**:${type}::**'`), "--target-dependents"]
+    : ["--exclude-protected"];
   if (decision.kind === "refuse")
     return joinLines(
       listText(`cannot purge stack ${stack}:`, decision.reasons),
-      `Remove the workloads first: pulumi destroy --exclude-protected --stack ${label}`,
+      `Remove the workloads first: pulumi destroy ${selection.join(" ")} --stack ${stack}`,
     );
   const { volumes, bridges, others } = decision;
   return joinLines(
@@ -85,7 +92,7 @@ function intentText({ stack, label }: Pick<StackRef, "stack" | "label">, decisio
 async function destroyProtectedResources(place: StackRef, state: StateExport): Promise<void> {
   const onLine = (line: string) => process.stderr.write(`  ${line}\n`);
   // The other resources of a user's own program keep their protection.
-  const own = resourcesOf(state).filter(({ urn, protect }) => protect && urn.includes(componentType));
+  const own = resourcesOf(state).filter((one) => one.protect && inComponent(one));
   const selected = place.component ? own.map(({ urn }) => urn) : ["--all"];
   if (selected.length > 0)
     await runPulumi(["state", "unprotect", ...selected, "--yes", "--non-interactive"], place);

@@ -12,6 +12,7 @@ import { type Orphans, orphans, stuckImageDeletes } from "../operations/orphans.
 import { callBackend, runPulumi } from "../operations/pulumi.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import {
+  limitedTo,
   networkOf,
   preparationsIn,
   resourcesOf,
@@ -88,7 +89,7 @@ export const repair: CliCommand<{ readonly acceptStaleState?: true }> = {
         await removeLabelled("container", found.container.remove, servers);
         await removeLabelled("network", found.network.remove, servers);
         await rerunPreparation(state, servers);
-        await refresh(place);
+        await refresh(limitedTo(state, place));
         if (stuckImageDeletes(state).length > 0) await retainImagesInUse(place);
         if (accepted) await acceptStaleState(plan, state);
         return { report, text: `${place.stack} is repaired; run: pulumi up\n` };

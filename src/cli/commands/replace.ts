@@ -18,8 +18,8 @@ import { streamPulumi } from "../operations/pulumi.js";
 import { prepareRebuild, waitUntilRebuilt } from "../operations/rebuild-member.js";
 import { planReplacement, type Replacement } from "../operations/replacement.js";
 import { selectService } from "../operations/selection.js";
-import type { StackRef } from "../operations/stack-ref.js";
-import { networkOf } from "../operations/state.js";
+import { exportState, type StackRef } from "../operations/stack-ref.js";
+import { limitedTo, networkOf } from "../operations/state.js";
 import { joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -83,7 +83,8 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
     const report: ReplaceReport = { stack: place.stack, ...found, done: false };
     process.stderr.write(intentText(place.stack, found));
     if (found.refused.length > 0) return { report, status: 1 };
-    if (options.dryRun) await streamPulumi(place, ["preview", "--refresh"]);
+    const updated = limitedTo(await exportState(place), place);
+    if (options.dryRun) await streamPulumi(updated, ["preview", "--refresh"]);
     const change: Change = {
       audit: { service: service.name, way: found.way },
       async apply(withLease) {
@@ -97,11 +98,11 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
         const notice = resultText(place.stack, found);
         if (found.alsoLost.length > 0) return { report, notice };
         const held = await otherVoters(service, quorum, context);
-        await streamPulumi(place, ["up", "--yes", "--skip-preview", "--refresh"], {
+        await streamPulumi(updated, ["up", "--yes", "--skip-preview", "--refresh"], {
           [heldVariable]: held.join(","),
         });
         await waitUntilRebuilt(service, quorum, context);
-        if (held.length > 0) await streamPulumi(place, ["up", "--yes", "--skip-preview"]);
+        if (held.length > 0) await streamPulumi(updated, ["up", "--yes", "--skip-preview"]);
         return { report: { ...report, done: true }, notice };
       },
     };

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { Argument } from "commander";
 import { caller } from "../../runtime/caller.js";
 import { type MigrationRecord, migrationRecord } from "../../steps/fabric/migration-record.js";
+import { unappliedNames } from "../../topology/fabric/endpoint-history.js";
 import {
   agreedRecord,
   type ForwardDirection,
@@ -92,7 +93,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
       context.plan,
       "Rollback requires backups of the orderers' volumes, which are not implemented for PersistentVolumeClaims",
     );
-    await readCurrentState(place, context.plan);
+    const deployed = resourcesOf(await readCurrentState(place, context.plan));
     const forward = `to ${consensus}` as const;
     const target = targets[forward];
     const way = options.back ? "back" : forward;
@@ -108,6 +109,7 @@ export const migrate: CliCommand<{ readonly back?: true }> = {
     const phases = "phases" in left ? left.phases : [];
     const blockers =
       "refused" in left ? [left.refused] : record ? [] : await findMigrationObstacles(migration);
+    if (!record && way !== "back") blockers.push(...unappliedNames(known.target, deployed));
     if (phases.includes("restore")) blockers.push(...(await restoreObstacles(migration)));
     const report: MigrateReport = {
       stack: place.stack,

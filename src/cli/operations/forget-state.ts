@@ -44,7 +44,7 @@ export function forgetServer(state: StateExport, server: string): ForgetResult {
       removed.add(resource.urn);
 
   const { pending_operations: pending, ...deployment } = state.deployment ?? {};
-  const left = resources
+  const left = (deployment.resources ?? [])
     .filter(({ urn }) => !removed.has(urn))
     .map((one) => pruned(isTeardown(one) ? withoutTeardownServer(server, one) : one, removed));
   const stillPending = pending && {

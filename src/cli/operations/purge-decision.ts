@@ -1,5 +1,5 @@
 import type { Labelled } from "./labelled.js";
-import { nameIn, type StateExport } from "./state.js";
+import { nameIn, resourcesOf, type StateExport } from "./state.js";
 
 /** The decision about a stack's data. */
 export type PurgeDecision =
@@ -41,8 +41,8 @@ export function decidePurge(
 }
 
 /** Returns the names of the containers and workloads in a state. */
-export function workloadsIn({ deployment }: StateExport): string[] {
-  return (deployment?.resources ?? [])
+export function workloadsIn(state: StateExport): string[] {
+  return resourcesOf(state)
     .filter(({ type }) => /^(docker:.*:Container|kubernetes:.*:(StatefulSet|Deployment))$/.test(type))
     .map(({ urn }) => nameIn(urn));
 }

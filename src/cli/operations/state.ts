@@ -1,4 +1,4 @@
-import { componentType } from "../../topology/model/component.js";
+import { componentType, inComponent, ownResources } from "../../topology/model/component.js";
 import { networkIdIn } from "../../topology/model/state.js";
 
 /** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
@@ -38,9 +38,17 @@ export interface StateResource {
   readonly outputs?: Readonly<Record<string, unknown>>;
 }
 
-/** Returns the resources of a state. */
+/** Returns the network's resources in a state, without the other resources of a user's program. */
 export function resourcesOf({ deployment }: StateExport): readonly StateResource[] {
-  return deployment?.resources ?? [];
+  return ownResources(deployment?.resources ?? []);
+}
+
+/** Limits updates to the `Consortium` component if the state has one, even if its settings are in the stack file. */
+export function limitedTo<Place extends { readonly component?: true }>(
+  state: StateExport,
+  place: Place,
+): Place {
+  return resourcesOf(state).some(inComponent) ? { ...place, component: true } : place;
 }
 
 /** A network's outputs, by name. */
@@ -60,7 +68,9 @@ export function withChanges(
   selected: readonly StateResource[],
   changes: Partial<StateResource>,
 ): StateExport {
-  const resources = resourcesOf(state).map((one) => (selected.includes(one) ? { ...one, ...changes } : one));
+  const resources = (state.deployment?.resources ?? []).map((one) =>
+    selected.includes(one) ? { ...one, ...changes } : one,
+  );
   return { ...state, deployment: { ...state.deployment, resources } };
 }
 

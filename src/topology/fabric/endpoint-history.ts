@@ -15,6 +15,9 @@ import type { Endpoint, EndpointHistory, EndpointRecord, PlanWithFabric } from "
 
 type State = readonly Partial<StoredResource>[];
 
+/** The input of a channel's last successful update. */
+type Update = { readonly wanted: Genesis; readonly orderers: readonly (Endpoint & { name: string })[] };
+
 /** Name of the resource that stores the {@link EndpointRecord}. */
 export const endpointRecordName = "fabric-orderer-endpoints";
 
@@ -64,7 +67,6 @@ export function nextEndpointRecord(
  */
 export function endpointChanges(plan: PlanWithFabric, state: readonly StoredResource[]): Finding[] {
   const { endpoints, inheritsAddresses } = plan.networks.fabric.ordering;
-  type Update = { readonly wanted: Genesis; readonly orderers: readonly (Endpoint & { name: string })[] };
   const findings = new Map<string, Finding>();
   const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
     findings.set(path, { path, rule: identityRule.id, severity: "error", message, found, allowed, remedy });
@@ -102,7 +104,51 @@ export function endpointChanges(plan: PlanWithFabric, state: readonly StoredReso
         );
     }
   }
+  if (isSwitchReverted(plan, state))
+    refuse(setting, "channels cannot switch back to addresses", "addresses", "names", "set endpoints: names");
   return [...findings.values(), ...(inheritsAddresses ? [inherited] : [])];
+}
+
+/**
+ * Checks whether the plan removes the hosts file after all nodes of a channel got it. The channel may then list names
+ * although the state does not say so, because its update can fail after the change is committed.
+ */
+function isSwitchReverted(
+  { networks: { fabric }, servers, services }: PlanWithFabric,
+  state: readonly StoredResource[],
+) {
+  if (servers.some(({ hosts }) => hosts)) return false;
+  const orderers = Object.keys(fabric.ordering.endpoints);
+  return fabric.channels.some(({ peers }) => {
+    const mounted = services
+      .filter(({ name }) => orderers.includes(name) || peers.includes(name))
+      .flatMap(({ container }) =>
+        state.filter(({ type, name }) => type.endsWith(":Container") && name === container),
+      )
+      .map(({ outputs }) => JSON.stringify(outputs.volumes ?? []).includes('"/etc/hosts"'));
+    return mounted.length > 0 && mounted.every(Boolean);
+  });
+}
+
+/**
+ * Returns a reason if a migration would write names into channels whose orderers may not resolve them yet.
+ * @param target the plan after the migration
+ */
+export function unappliedNames({ servers, networks }: PlanWithFabric, state: State): string[] {
+  if (!servers.some(({ hosts }) => hosts)) return [];
+  const { endpoints } = networks.fabric.ordering;
+  const isUnapplied = storedSteps<Update>(state, "configure-channel").some(
+    ({ spec: { wanted, orderers } }) => {
+      const { consensus } = wanted.ordering;
+      const listed = usesBrokers(consensus) ? [] : consensus.consenters.map(({ host }) => host);
+      return orderers.some(({ name }) => endpoints[name]?.host === name && !listed.includes(name));
+    },
+  );
+  return isUnapplied
+    ? [
+        `the migration would list the orderers by name, but the channels have not switched to names. If you set ${setting}, run pulumi up first. Otherwise the state could not be read: run the command again`,
+      ]
+    : [];
 }
 
 const setting = "fabric.ordering.endpoints";

@@ -6,7 +6,7 @@ import { deployedIdentities, networkHistory, plannedIdentities } from "../deploy
 import { identityChanges } from "../identities.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { stackWith } from "../rules/testing/stack.js";
-import { endpointChanges, nextEndpointRecord } from "./endpoint-history.js";
+import { endpointChanges, nextEndpointRecord, unappliedNames } from "./endpoint-history.js";
 import { endpointText, listedEndpoints } from "./endpoints.js";
 import { hasFabric } from "./types.js";
 
@@ -230,6 +230,33 @@ describe("names in channels", () => {
       ...endpointChanges(plan, state),
     ];
     expect(findings.filter(({ severity }) => severity === "error").map(({ path }) => path)).toEqual(refused);
+  });
+
+  test.each([
+    { replaced: ["orderer"], refused: [] },
+    { replaced: ["orderer", "peer"], refused: ["fabric.ordering.endpoints"] },
+  ])(
+    "reverting a switch that failed after $replaced is refused at $refused",
+    ({ replaced: roles, refused }) => {
+      const containers = planned(names).plan.services.map(({ container: name, role, binds = [] }) => ({
+        urn: name,
+        name,
+        type: "docker:index/container:Container",
+        outputs: { volumes: roles.includes(role) ? binds.map(({ path }) => ({ containerPath: path })) : [] },
+      }));
+      const state = [...deploy(addresses), ...containers];
+      expect(endpointChanges(planned(addresses, state).plan, state).map(({ path }) => path)).toEqual(refused);
+    },
+  );
+
+  test.each([
+    { deployed: "names", from: names, to: names, obstacles: 0 },
+    { deployed: "addresses", from: addresses, to: addresses, obstacles: 0 },
+    { deployed: "addresses", from: addresses, to: names, obstacles: 1 },
+    { deployed: "Kafka", from: kafka, to: addresses, obstacles: 0 },
+    { deployed: "Kafka", from: kafka, to: names, obstacles: 1 },
+  ])("a migration from $deployed to $to has $obstacles obstacles", ({ from, to, obstacles }) => {
+    expect(unappliedNames(planned(to).plan, deploy(from))).toHaveLength(obstacles);
   });
 
   test.each([

@@ -1,4 +1,5 @@
 import { networkIdUrn } from "../stored-names.js";
+import { ownResources } from "./component.js";
 import type { StoredResource } from "./stored-resource.js";
 
 /** Returns the spec and last successful output of every instance of a step (such as `formed`) in the Pulumi state. */
@@ -16,7 +17,7 @@ export function storedSteps<Spec>(
 
 /** Returns the random network ID in a state, or undefined if none was created. */
 export function networkIdIn(state: readonly Partial<StoredResource>[]): string | undefined {
-  const id = state.find(
+  const id = ownResources(state).find(
     ({ type, urn = "" }) => type === "random:index/randomId:RandomId" && networkIdUrn.test(urn),
   );
   const hex = id?.outputs?.hex;
