@@ -55,7 +55,8 @@ const configure = (changes: Cluster = {}) =>
 
 /** Starts a webhook that rejects pods without the user's label, and puts a sidecar first in all others. */
 async function injectSidecars(): Promise<void> {
-  const address = (await findSwitch())?.subnet.replace(/0\/24$/, "1");
+  // This machine's address on the cluster's network.
+  const address = (await findSwitch())?.subnet.replace(/0\/24$/, "2");
   const pem = await run([
     "openssl",
     ..."req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=webhook -keyout -".split(" "),
@@ -260,7 +261,8 @@ describe.runIf(process.env.CI || hasMicromamba())("Fabric on Kubernetes", () => 
       spec: { accessModes: spec.accessModes, resources: spec.resources },
     };
     await kubectl(["apply", "--filename=-"], { stdin: JSON.stringify(claim) });
-    const remove = (name: string) => stack.tryConsortium("volumes", "delete", name, "--yes");
+    const remove = (name: string) =>
+      stack.tryConsortium("volumes", "delete", name, "--yes", "--stack", stack.name);
     expect([(await remove(metadata.name)).code, (await remove("removed")).code]).toEqual([1, 0]);
     expect(await claims()).toBe(inUse);
   });
