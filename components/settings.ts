@@ -90,6 +90,8 @@ export function hideSecretEnv(
     found.set(secretEnvName(path), value);
     return secretPlaceholder;
   }
+  // The rule `proxy-secret` rejects the placeholder. The decrypted command would reach the state in plain text.
+  if (written === secretPlaceholder && path.at(-1) === "proxyCommand") return written;
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [

@@ -78,12 +78,18 @@ export class Server extends pulumi.ComponentResource {
       {
         host: dockerHost(server.ssh),
         sshOpts: dockerSshOptions(server.ssh),
-        ...(args.registries.length > 0
-          ? { registryAuth: args.registries.map((login) => ({ ...login })) }
-          : {}),
+        ...(args.registries.length > 0 ? { registryAuth: args.registries.flatMap(underAllNames) } : {}),
       },
       { parent: this, dependsOn: [this.prepared, ...(hostsFile ? [hostsFile] : [])] },
     );
     this.registerOutputs({});
   }
+}
+
+const dockerHubNames = ["docker.io", "index.docker.io", "registry-1.docker.io"];
+
+/** The official provider finds a login only by the host as the image reference spells it (`pullImage`). */
+function underAllNames(login: RegistryLogin): RegistryLogin[] {
+  const names = dockerHubNames.includes(login.address) ? dockerHubNames : [login.address];
+  return names.map((address) => ({ ...login, address }));
 }

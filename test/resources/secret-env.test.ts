@@ -17,7 +17,10 @@ beforeAll(async () => {
     kafka1: { cpuLimit: 2, env: { AGENT_TOKEN: "canary-broker" } },
     chaincode: { env: { API_TOKEN: "canary-chaincode" } },
   };
-  const config = Object.entries({ ...referencedStack(), overrides }).map(([key, value]) => [
+  const raw = referencedStack();
+  const credentials = { address: "index.docker.io", username: "ann", password: "hub password" };
+  const images = { ...(raw.images as object), credentials };
+  const config = Object.entries({ ...raw, images, overrides }).map(([key, value]) => [
     `consortium:${key}`,
     JSON.stringify(value),
   ]);
@@ -56,6 +59,13 @@ test("no secret variable appears in the plan or in a plain input", () => {
   expect(JSON.stringify([plan, all.map(({ inputs }) => maskSecrets(inputs))])).not.toContain("canary");
 });
 
+test("a login for Docker Hub applies to each of its host names, as a secret", () => {
+  const { registryAuth } = all.find(({ name }) => name === "k1-docker")?.inputs ?? {};
+  expect(isSecret(registryAuth)).toBe(true);
+  for (const host of ["docker.io", "index.docker.io", "registry-1.docker.io"])
+    expect(String(revealed(registryAuth))).toContain(`"address":"${host}"`);
+});
+
 test("the digest of a secret variable depends on its value and on the salt", () => {
   expect(new Set(digests).size).toBe(3);
 });
@@ -74,6 +84,12 @@ test("in a secret configuration key, only the variables that the stack file show
     peer: { memory: "1GiB", env: { A: "plain", B: "[secret]", C: "[secret]" } },
   });
   expect([...found.values()]).toEqual(["secure", "from elsewhere"]);
+});
+
+test("a proxy command that is a Pulumi secret is not passed on", () => {
+  const serversWith = (proxyCommand: string) => ({ k1: { ssh: { proxyCommand } } });
+  const masked = serversWith("[secret]");
+  expect(hideSecretEnv(serversWith("connect canary"), masked, ["servers"], new Map())).toEqual(masked);
 });
 
 test("a program may pass an Output or a Promise as a variable", () => {

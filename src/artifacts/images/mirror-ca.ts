@@ -5,6 +5,9 @@ import type { Finding } from "../../config/findings.js";
 import type { ImageSettings } from "../../config/schema.js";
 import type { Packages } from "../../topology/context.js";
 
+/** The certificates reach a step in an environment variable, which Linux limits to 128 KiB. */
+const maxBytes = 64 * 1024;
+
 /** Reads `images.mirrorCaFile`. Only the certificates are kept, because the content is sent to every server. */
 export async function readMirrorCa(
   { mirror, mirrorCaFile }: ImageSettings,
@@ -13,7 +16,7 @@ export async function readMirrorCa(
   if (mirror === undefined || mirrorCaFile === undefined) return { packages: {}, findings: [] };
   const text = await readFile(resolve(directory, mirrorCaFile), "utf8").catch(() => undefined);
   const pem = certificatesIn(text ?? "");
-  if (pem !== "")
+  if (pem !== "" && pem.length <= maxBytes)
     return { packages: { mirrorCa: { address: mirror.replace(/\/.*/, ""), pem } }, findings: [] };
   const finding: Finding = {
     path: "images.mirrorCaFile",
@@ -25,7 +28,11 @@ export async function readMirrorCa(
     remedy:
       "correct the path, which is relative to the project directory; convert a DER file with openssl x509 -inform DER",
   };
-  return { packages: {}, findings: [finding] };
+  const tooLarge = {
+    message: `the file has more than ${maxBytes / 1024} KiB of certificates`,
+    remedy: "use a file with only the mirror's CA, instead of a system's CA bundle",
+  };
+  return { packages: {}, findings: [pem === "" ? finding : { ...finding, ...tooLarge }] };
 }
 
 function certificatesIn(text: string): string {

@@ -157,6 +157,13 @@ test.each([
     images: () => ({ mirror: secure.address, mirrorCaFile: "Pulumi.yaml" }),
     says: "contains no valid PEM certificate",
   },
+  {
+    images() {
+      writeFileSync(join(folder, "bundle.pem"), readFileSync(secure.caFile, "utf8").repeat(200));
+      return { mirror: secure.address, mirrorCaFile: "bundle.pem" };
+    },
+    says: "has more than 64 KiB of certificates",
+  },
 ])("pin writes nothing and reports: $says", async ({ images, says }) => {
   await expect(run("pin", images())).rejects.toThrow(says);
   expect(existsSync(lockFile())).toBe(false);

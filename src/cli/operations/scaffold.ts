@@ -44,6 +44,14 @@ export function projectFiles(directory: string): NewFiles {
         : `module.exports = async () => (await import("${programExport}")).default;`,
     ],
     ...(existsSync(join(folder, ".gitignore")) ? {} : { ".gitignore": ["node_modules/", ".cache/"] }),
+    ...(manifest === join(folder, "package.json") && !existsSync(join(folder, ".npmrc"))
+      ? {
+          ".npmrc": [
+            "# Before npm ci, npx would download and run an unrelated package named consortium.",
+            "yes=false",
+          ],
+        }
+      : {}),
   };
   return Object.fromEntries(
     Object.entries(files).map(([name, lines]) => [

@@ -109,6 +109,16 @@ test.each([
 });
 
 test.each([
+  { image: "other.internal/hyperledger/fabric-peer:2.5.9", reference: undefined },
+  { image: "docker.io/other/fabric-peer:2.5.9", reference: undefined },
+  { image: "other.internal/p:1", reference: "r.internal/p:1" },
+])("a lock entry cannot select another repository: $image", ({ image, reference }) => {
+  const change = reference === undefined ? {} : { images: { references: { "fabric-peer": reference } } };
+  const lock = lockOf({ "fabric-peer": { image, requested: reference ?? "2.5" } });
+  expect(check(change, lock).peer).toBe(reference ?? "docker.io/hyperledger/fabric-peer:2.5.16");
+});
+
+test.each([
   { tier: "trial", entry: {}, says: "images are not pinned by digest, so servers pull", blocks: [] },
   { tier: "economy", entry: {}, says: "so pulumi up refuses the stack", blocks: ["error"] },
   {

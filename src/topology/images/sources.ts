@@ -20,7 +20,7 @@ export interface ImageSource {
   readonly published: boolean;
   /** The Linux architectures that the image supports, if they are known. */
   readonly architectures?: readonly string[] | undefined;
-  /** The entry of the lock file, if it matches `requested`. */
+  /** The entry of the lock file, if it matches `requested` and the repository. */
   readonly locked?: LockedImage;
 }
 
@@ -68,10 +68,16 @@ export function registrySources(settings: LoadedSettings): ImageSource[] {
     .map((source) => {
       const locked = settings.imageLock?.images.get(source.name);
       // The entry also holds the tag, so that a release with other defaults does not change a running network.
-      return locked?.requested === source.requested && !source.image.includes("@")
+      return locked?.requested === source.requested && mayPin(locked, source)
         ? { ...source, image: locked.image, architectures: locked.architectures, locked }
         : source;
     });
+}
+
+/** A lock file is rarely reviewed, so it must not select another repository than the stack file does. */
+function mayPin(locked: LockedImage, { image, published }: ImageSource): boolean {
+  const repositoryOf = (tagged: string) => tagged.replace(/:[^:/]+$/, "");
+  return published ? repositoryOf(locked.image) === repositoryOf(image) : locked.image === image;
 }
 
 /**

@@ -32,7 +32,7 @@ import { nameTwice, networkMissing, serviceTwice } from "./names.js";
 import { overrideRules } from "./overrides.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
 import { type Rule, type RuleGroup, runRules } from "./rule.js";
-import { jumpAndProxy, jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
+import { jumpAndProxy, jumpHost, loginTwice, proxySecret, serverFits, unknownServer } from "./servers.js";
 
 const stackRules: readonly Rule<LoadedSettings>[] = [
   addressTwice,
@@ -41,6 +41,7 @@ const stackRules: readonly Rule<LoadedSettings>[] = [
   loginTwice,
   jumpHost,
   jumpAndProxy,
+  proxySecret,
   networkMissing,
 ];
 

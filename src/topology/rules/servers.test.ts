@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { planNetwork } from "../plan.js";
 import { runRules } from "./rule.js";
-import { jumpAndProxy, jumpHost, loginTwice, serverFits, unknownServer } from "./servers.js";
+import { jumpAndProxy, jumpHost, loginTwice, proxySecret, serverFits, unknownServer } from "./servers.js";
 import { bigServer, pathsOf, settingsWith } from "./testing/stack.js";
 
 describe("jump host", () => {
@@ -25,6 +25,22 @@ describe("jump host", () => {
   ])("a jump host excludes a proxy command: $ssh", ({ ssh, paths }) => {
     expect(pathsOf(jumpAndProxy, settingsWith({ "servers.k1.ssh": ssh }))).toEqual(paths);
   });
+});
+
+test.each([
+  { command: "[secret]", refused: true },
+  { command: "ncat --proxy p:3128 --proxy-auth ann:hunter2 %h %p", refused: true },
+  { command: "socat - PROXY:p:%h:%p,proxyauth=ann:hunter2", refused: true },
+  { command: "tunnel http://ann:hunter2@p:3128 %h:%p", refused: true },
+  { command: 'tunnel "http://ann:$PASSWORD@p:3128" %h:%p', refused: false },
+  { command: "ssh -W %h:%p ssh://ann@bastion:22", refused: false },
+  { command: "corkscrew p 3128 %h %p ~/.proxy-auth", refused: false },
+])("a proxy command holds no secret: $command", ({ command: proxyCommand, refused }) => {
+  const bastion = { host: "bastion.example.com", hostKey: bigServer("198.51.100.1").hostKey, proxyCommand };
+  const settings = settingsWith({ "servers.k1.ssh": { proxyCommand }, "jumpHosts.bastion": bastion });
+  expect(pathsOf(proxySecret, settings)).toEqual(
+    refused ? ["servers.k1.ssh.proxyCommand", "jumpHosts.bastion.proxyCommand"] : [],
+  );
 });
 
 describe("login twice", () => {

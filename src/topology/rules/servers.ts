@@ -1,4 +1,5 @@
 import type { LoadedSettings } from "../../config/load.js";
+import { notShown, secretPlaceholder } from "../../config/redact.js";
 import { reserveFor } from "../../config/tiers.js";
 import { formatMiB } from "../../config/units.js";
 import type { Plan } from "../model/plan.js";
@@ -45,6 +46,31 @@ export const jumpAndProxy: Rule<LoadedSettings> = {
           }),
     );
   },
+};
+
+/** Matches a literal password in a URL, or in the proxy login option of ncat or socat. */
+const proxyPassword = /\/\/[^\s/:@]+:[^\s/$@][^\s/@]*@|proxy-?auth[= ]+["']?[^\s:]+:[^\s$"']/;
+
+export const proxySecret: Rule<LoadedSettings> = {
+  id: "proxy-secret",
+  severity: "error",
+  holds: "a `proxyCommand` must not be a Pulumi secret or contain a password",
+  source: "project rule: the command appears in plans, in the process list and unencrypted in the state",
+  check: ({ servers, jumpHosts }, at) =>
+    [
+      ...Object.entries(servers).map(([name, { ssh }]) => [["servers", name, "ssh"], ssh] as const),
+      ...Object.entries(jumpHosts).map(([name, host]) => [["jumpHosts", name], host] as const),
+    ].flatMap(([path, { proxyCommand = "" }]) =>
+      proxyCommand === secretPlaceholder || proxyPassword.test(proxyCommand)
+        ? at([...path, "proxyCommand"], {
+            message: "a proxy command cannot hold a secret, because it is stored and shown in plain text",
+            found: notShown,
+            allowed: "a plain command without a password",
+            remedy:
+              "write the command in plain text, and let the program read the password from a file or an environment variable, such as ncat's NCAT_PROXY_AUTH",
+          })
+        : [],
+    ),
 };
 
 export const loginTwice: Rule<LoadedSettings> = {
