@@ -107,6 +107,15 @@ test("rendering the plan again does not hide a conflict, unless the remedy's --r
   expect(await conflicts()).toEqual([]);
 });
 
+test("a node that moves off a lost server is refused with the remedy for after forget", async () => {
+  write(raft);
+  await plan();
+  write({ ...raft, "fabric.ordering.orderers.orderer0": "k1" });
+  await expect(plan()).rejects.toThrow(
+    /server of node orderer0.*forget has removed the server.* --reset-genesis/s,
+  );
+});
+
 test("a stack without a plan is not compared", async () => {
   write({});
   expect([await conflicts(), existsSync(lock())]).toEqual([[], false]);

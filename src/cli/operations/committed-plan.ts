@@ -32,7 +32,7 @@ export function compareWithPlan(
   if (!existsSync(join(folder, lockName))) return [];
   const text = readFileSync(join(folder, lockName), "utf8");
   const reset = `npx consortium plan ${shown.file} --reset-genesis`;
-  const unless = `. This compares with ${shown.folder}; if that plan is not deployed, run ${reset}`;
+  const unless = `. This compares with ${shown.folder}; if that plan is not deployed, or npx consortium forget has removed the server, run ${reset}`;
   try {
     return compareWithLock(parse(text, { logLevel: "error" }) as GenesisLock, stack).map((one) =>
       one.severity === "error" ? { ...one, remedy: one.remedy + unless } : one,
