@@ -74,6 +74,7 @@ export const images = z
         password: z.string().min(1).meta({
           secret: true,
           description: "Registry password. Set it with `pulumi config set --secret --path`.",
+          remedy: "run pulumi config set --secret --path 'consortium:images.credentials.password'",
         }),
       })
       .optional()

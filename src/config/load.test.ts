@@ -373,3 +373,10 @@ test.each([
   const fabric = { version: "2.5", ordering: { type: "etcdraft", ...change }, organizations: {} };
   expect(load({ servers: {}, fabric }).findings).toMatchObject([finding]);
 });
+
+test("the remedy for a missing registry password is the command that encrypts it", () => {
+  const credentials = { address: "registry.bank.internal", username: "reader" };
+  expect(load({ servers: {}, images: { credentials } }).findings).toMatchObject([
+    { remedy: "run pulumi config set --secret --path 'consortium:images.credentials.password'" },
+  ]);
+});

@@ -30,7 +30,7 @@ export const stackSchema = z.strictObject({
   }),
   inventory: z.string().min(1).optional().meta({
     description:
-      "YAML file that contains the `servers` map, relative to the project directory (which contains Pulumi.yaml). The lab (the local test environment) generates such a file.",
+      "YAML file that contains the `servers` map, relative to the project directory (which contains Pulumi.yaml).",
   }),
   cluster: cluster.optional().meta({
     description:

@@ -114,7 +114,7 @@ function unreadable(path: string, error: unknown): Finding {
     message: missing ? "file not found" : "the file cannot be read",
     ...(missing ? {} : { found: Object.hasOwn(reasons, code) ? reasons[code] : code }),
     remedy: missing
-      ? "create the file, or correct the path. An inventory path is relative to the project directory. To generate the lab's inventory, run: npm run lab -- up"
+      ? "create the file, or correct the path. An inventory path is relative to the project directory"
       : "specify a file that the current user can read",
   };
 }

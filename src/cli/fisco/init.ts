@@ -7,7 +7,7 @@ import type { Initializer } from "../command-extension.js";
 const help = `
 The chain has 4 sealers on 4 servers, which are divided among the agencies. Further servers get observers. Outside the
 trial tier, the file also suggests 4 zones; for an observer in each of 4 agencies, give 8 servers. Fewer than 4 servers
-are allowed only in the trial tier. The file is not valid until it contains the digest of the node image.`;
+are allowed only in the trial tier.`;
 
 interface FiscoInitOptions {
   readonly fiscoVersion?: string;

@@ -150,7 +150,7 @@ test.each([
     says: "denied access with the login from images.credentials",
   },
   { images: () => ({ mirror: plain.address }), says: "has no such image" },
-  { images: () => ({ mirror: "127.0.0.1:1" }), says: "cannot reach 127.0.0.1:1" },
+  { images: () => ({ mirror: "127.0.0.1:1" }), says: /cannot reach 127.0.0.1:1 .* needs a proxy$/m },
   { images: () => ({ mirror: "registry.example.com" }), says: "the mirror is a placeholder" },
   { images: () => ({ miror: "m.internal" }), says: "images.miror" },
   {

@@ -184,6 +184,8 @@ export class RemoteImage {
   #explain(error: unknown, login: Login | undefined): string {
     const host = this.#host;
     const { statusCode, code = "", name, headers } = error as RequestFailure;
+    // A mirror replaces only Docker Hub.
+    const orMirror = host === "docker.io" ? ", or set images.mirror" : "";
     if (statusCode === 404)
       return this.#version.startsWith("sha256:")
         ? `${host} does not have this digest. Copy the image with all its architectures, or accept the registry's image with npx consortium images pin --update`
@@ -191,12 +193,12 @@ export class RemoteImage {
     // A proxy's refusal of a tunnel arrives as if it were the registry's response.
     const refusal = statusCode === 403 || statusCode === 407;
     if (refusal && this.#proxy && headers?.["docker-distribution-api-version"] === undefined)
-      return `${host} or the proxy returned status ${statusCode}. Check HTTPS_PROXY and NO_PROXY, or set images.mirror`;
+      return `${host} or the proxy returned status ${statusCode}. Check HTTPS_PROXY and NO_PROXY${orMirror}`;
     if (statusCode === 401 || statusCode === 403)
       return login
         ? `${host} denied access with the login from ${login.source}. Check the login and the image's name`
         : `${host} denied access. Check the image's name, or set images.credentials for ${host}`;
-    if (statusCode === 429) return `${host} limits the request rate. Set images.credentials or images.mirror`;
+    if (statusCode === 429) return `${host} limits the request rate. Set images.credentials${orMirror}`;
     if (statusCode !== undefined) return `${host} returned status ${statusCode}. Run the command again later`;
     if (name === "AuthenticationError")
       return `${host} uses a token service in another domain, to which the login is not sent. Write the digest in images.references`;
@@ -204,7 +206,7 @@ export class RemoteImage {
     if (/^(UNABLE_TO|CERT_|SELF_SIGNED|DEPTH_ZERO|ERR_TLS_CERT)/.test(code))
       return `the certificate of ${host} is not trusted (${reason}). Set images.mirrorCaFile for a mirror, or NODE_EXTRA_CA_CERTS for another registry`;
     if (code === "ENOSPC") return "the disk is full. Free some space, and run the command again";
-    return `cannot reach ${host} (${reason}). Set HTTPS_PROXY if this machine needs a proxy, or set images.mirror`;
+    return `cannot reach ${host} (${reason}). Set HTTPS_PROXY if this machine needs a proxy${orMirror}`;
   }
 
   #failure(problem: string): UsageError {

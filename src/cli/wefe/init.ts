@@ -7,7 +7,7 @@ import type { Initializer } from "../command-extension.js";
 const help = `
 The first server runs the union, the next ones run one member each, and the rest run nodes of the union's FISCO BCOS
 2.9 chain. Outside the trial tier, the chain needs 3 such servers. Without any, it has WeFe's default of 2 nodes on the
-union's server. The file is not valid until it contains the images' digests and the path of the vendor's package.`;
+union's server. The file is not valid until you provide the vendor's package and its checksums.`;
 
 const defaultMembers = "member1,member2";
 

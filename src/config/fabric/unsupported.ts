@@ -63,9 +63,9 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key, build an image that runs the chaincode as a service, and set `image`",
   },
   {
-    feature: "secrets for a chaincode",
+    feature: "references to existing secrets for a chaincode",
     paths: [`${chaincode}.secrets|secretEnv|envFrom`],
-    remedy: "remove the key; clients can pass confidential input as transient data",
+    remedy: "remove the key, and set each variable in `env` with pulumi config set --secret --path",
   },
   {
     feature: "collections in a separate file",
