@@ -1,4 +1,5 @@
-import { resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { readImageById } from "../src/artifacts/images/archive.js";
@@ -29,11 +30,12 @@ import {
   type ArchitectureLookup,
   archivesToRead,
   type ResolvedImage,
+  replacedArchives,
   resolveImages,
 } from "../src/topology/images/catalogue.js";
 import { neededImages } from "../src/topology/images/needed.js";
 import { registryAddress } from "../src/topology/images/registry.js";
-import { withoutLockedTags } from "../src/topology/images/sources.js";
+import { pulledSources, withoutLockedTags } from "../src/topology/images/sources.js";
 import { type VendorImage, vendorImages } from "../src/topology/images/vendor-images.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
@@ -139,7 +141,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     if (!good) throw new Error("validation returned neither a plan nor an error finding");
     const { plan, secrets, settings } = good;
     const written = loaded.settings ?? settings;
-    throwOnErrors(stack, lockFindings(written));
+    throwOnErrors(stack, [...lockFindings(written), ...replacedArchives(ignoredArchives(written))]);
     const { images: resolved, findings: imageFindings } = await loadImageCatalogue(settings, plan, packages);
     const images = withoutLockedTags(resolved, written);
     throwOnErrors(stack, imageFindings);
@@ -196,6 +198,16 @@ async function loadImageCatalogue(settings: LoadedSettings, plan: Plan, packages
     ...(registry ? { registry: registryAddress(registry) } : {}),
   });
   return { images, findings: [...findings, ...checkArchivedImages(settings, found)] };
+}
+
+/** Returns the existing archives of images that are pulled. @param written settings without resolved references */
+function ignoredArchives(written: LoadedSettings): string[] {
+  const { archives } = written.images;
+  return pulledSources(written)
+    .flatMap(({ name, published }) =>
+      published && archives !== undefined ? join(archives, `${name}.tar`) : [],
+    )
+    .filter((path) => existsSync(path));
 }
 
 async function lookUpVendorImage(vendor: VendorImage): Promise<ArchitectureLookup> {

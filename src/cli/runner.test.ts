@@ -370,6 +370,18 @@ describe("purge in a program that passes the stack file's settings to the compon
     ]);
   });
 
+  test.each([
+    { type: "aws:s3:Bucket", protect: false },
+    { type: "tls:index/privateKey:PrivateKey", protect: true },
+  ])("without a component, refuses to destroy the program's own $type", async (other) => {
+    stubs.resources = [
+      { ...id, urn: "::fabric-id" },
+      { ...other, urn: `urn:pulumi:dev::consortium::${other.type}::mine` },
+    ];
+    await expect(run("purge --yes")).rejects.toThrow(/would also destroy .*::mine/s);
+    expect(writes).toEqual([]);
+  });
+
   test("recommends a command that removes only the component's containers", async () => {
     stubs.resources = [id, { urn: `${own}$x::dev-kafka1`, type: "docker:index/container:Container" }];
     expect((await run("purge --yes")).stderr).toContain(

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
@@ -20,6 +20,7 @@ const credentials = { address: "registry.example.com", username: "reader" };
 let all: Registration[] = [];
 let refusal: unknown;
 let unpinned: unknown;
+let ambiguous: unknown;
 let registeredWhenRejected: readonly Registration[] = [];
 let network: Consortium;
 let second: unknown;
@@ -46,6 +47,10 @@ beforeAll(async () => {
       refusal = await refusalOf(Consortium.create("network", bad, { stack: "no name" }));
       const withoutLock = { ...settings, images: { ...settings.images, lock: join(archives, "none.lock") } };
       unpinned = await refusalOf(Consortium.create("network", withoutLock));
+      const own = join(String(settings.images?.archives), "fabric-peer.tar");
+      writeFileSync(own, "");
+      ambiguous = await refusalOf(Consortium.create("network", settings));
+      rmSync(own);
       registeredWhenRejected = [...registrations];
       const parent = new pulumi.ComponentResource("test:Platform", "platform");
       network = await Consortium.create("network", settings, { parent });
@@ -71,6 +76,12 @@ test("invalid settings are rejected with all findings, before any resource is re
 
 test("a production stack without a lock file is rejected", () => {
   expect(unpinned).toMatchObject({ findings: [{ path: "images", rule: "image-lock", severity: "error" }] });
+});
+
+test("an archive that a mirror's published image would replace is rejected", () => {
+  expect(ambiguous).toMatchObject({
+    findings: [{ rule: "image-ambiguous", found: expect.stringMatching(/peer.tar$/) }],
+  });
 });
 
 test("all resources are descendants of the component, which has the given parent", () => {

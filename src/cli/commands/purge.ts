@@ -1,4 +1,6 @@
 import { componentType, inComponent } from "../../topology/model/component.js";
+import { networkIdUrn } from "../../topology/stored-names.js";
+import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { runPulumi } from "../operations/pulumi.js";
@@ -44,6 +46,7 @@ export const purge: CliCommand = {
     const plan = await loadPlan(given);
     const state = await readCurrentState(given, plan);
     const place = limitedTo(state, given);
+    if (!place.component) refuseForeignResources(state);
     const { decision, remove } = await operationsOf(plan).findRetained(place, state);
     process.stderr.write(
       intentText(place, decision, plan.cluster ? ["StatefulSet", "Deployment"] : ["Container"]),
@@ -63,6 +66,22 @@ export const purge: CliCommand = {
     return { report: { ...report, removed }, change };
   },
 };
+
+/** Without a component, the whole stack is destroyed. @throws UsageError if the program declares other resources */
+function refuseForeignResources(state: StateExport): void {
+  const foreign = resourcesOf(state).filter(({ urn, type, protect }) => {
+    const hasOwnParent = /(::|\$)consortium:\w/.test(urn);
+    const ownPackage = /^(pulumi|command|docker|kubernetes|random|tls):/.test(type);
+    return !hasOwnParent && (!ownPackage || (protect === true && !networkIdUrn.test(urn)));
+  });
+  if (foreign.length > 0)
+    throw new UsageError(
+      listText(
+        "purge would also destroy these resources of your program. Move them to another stack with pulumi state move:",
+        foreign.map(({ urn }) => urn),
+      ),
+    );
+}
 
 /** Formats the planned changes, or the reasons for a refusal. @param workloads their resource types, unqualified */
 function intentText({ stack, component }: StackRef, decision: PurgeDecision, workloads: string[]): string {

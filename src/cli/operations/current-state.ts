@@ -9,7 +9,7 @@ import {
 import type { Plan } from "../../topology/model/plan.js";
 import { storedSteps } from "../../topology/model/state.js";
 import { UsageError } from "../cli-command.js";
-import { exportState, type StackRef } from "./stack-ref.js";
+import { exportState, plannedWithoutState, type StackRef } from "./stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "./state.js";
 
 /**
@@ -18,6 +18,11 @@ import { networkOf, resourcesOf, type StateExport } from "./state.js";
  */
 export async function readCurrentState(place: StackRef, plan: Plan): Promise<StateExport> {
   const state = await exportState(place);
+  // Such a plan can differ from the network, for example in how it addresses the members.
+  if (plannedWithoutState.has(place.file))
+    throw new UsageError(
+      "the state backend did not respond in time at first; nothing was changed. Run the command again. If the backend is slow, set CONSORTIUM_TIMEOUT_FACTOR=3",
+    );
   await requireCurrentState(plan, state).catch((error: unknown) => {
     throw error instanceof StaleStateError ? error : new UsageError(messageOf(error));
   });

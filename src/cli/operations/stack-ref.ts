@@ -4,6 +4,7 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
 import { type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
+import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
 import { networkHistory, servingBuilds } from "../../topology/deployed.js";
@@ -97,12 +98,16 @@ export async function loadPlanAndSettings(place: StackRef, edit = (written: RawS
   return good;
 }
 
+/** The stack files that this command planned like new stacks, because their state could not be read. */
+export const plannedWithoutState = new Set<string>();
+
 /** Reads the planning inputs from the state. If the backend is unavailable, the stack is planned like a new one. */
 async function readDeployed(place: StackRef, loaded: LoadedStack, directory: string) {
   const { ids, unreadable } = await readImageIds(loaded, directory);
   const hasBuilds = Object.keys(ids).length + unreadable.length > 0;
   if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key])) return {};
-  const state = await exportState(place, 20).catch(() => undefined);
+  const state = await exportState(place, scaled(20)).catch(() => undefined);
+  if (!state) plannedWithoutState.add(place.file);
   const resources = state?.deployment?.resources ?? [];
   return { imageIds: hasBuilds ? servingBuilds(ids, resources) : {}, ...networkHistory(resources) };
 }

@@ -81,6 +81,12 @@ export const imageRules = [
     source: "project rule",
   },
   {
+    id: "image-ambiguous",
+    severity: "error",
+    holds: "with both `archives` and `mirror`, a published image must not also have an archive",
+    source: "project rule: adding a mirror must not silently replace an image of your own",
+  },
+  {
     id: "image-archive",
     severity: "error",
     holds: "each archive must be a complete image in `docker save` format",
@@ -106,6 +112,23 @@ type ImageFinding = Finding & { readonly rule: (typeof imageRules)[number]["id"]
 /** Returns the names of the images that have no reference and must come from archives. */
 export function archivesToRead(settings: ImageSettings, needed: readonly NeededImage[]): string[] {
   return needed.filter(({ name }) => referenceOf(settings, name) === undefined).map(({ name }) => name);
+}
+
+/** Reports archives that would be ignored in favour of the mirror's published images. */
+export function replacedArchives(paths: readonly string[]): ImageFinding[] {
+  if (paths.length === 0) return [];
+  return [
+    {
+      path: "images.mirror",
+      rule: "image-ambiguous",
+      severity: "error",
+      message: "the published images would replace these archives",
+      found: paths.join(", "),
+      allowed: "one source for each image",
+      remedy:
+        "to use the archives, remove images.mirror. To use the published images, move the archives elsewhere",
+    },
+  ];
 }
 
 /** Resolves the source of every required image. References take precedence over archives. */
