@@ -74,11 +74,18 @@ export class DockerTarget implements DeploymentTarget {
 
     // The preflight records which servers passed, so after a change to one server, only that server is checked again.
     const spec = founded(network.id).apply((known) => ({
-      servers: plan.servers.map((server) => preflightSpec(plan, server, known)),
+      servers: plan.servers.map((server) =>
+        preflightSpec(plan, server, known, stack.images, mirrorCa?.address),
+      ),
     }));
     const checked = step(
       "preflight",
-      { step: "preflight", spec, previousResult: "in PULUMI_COMMAND_STDOUT" },
+      {
+        step: "preflight",
+        spec,
+        ...(login ? { secrets: { login } } : {}),
+        previousResult: "in PULUMI_COMMAND_STDOUT",
+      },
       stackResourceOptions(stateParent, "preflight"),
     );
 

@@ -35,10 +35,13 @@ export function exchange(
 }
 
 /** Runs one request within the response timeout, and closes the connection. */
-async function useOnce<T>(socket: Duplex, send: () => Promise<T>): Promise<T> {
+async function useOnce<T>(
+  socket: Duplex,
+  send: () => Promise<T>,
+  seconds = limits.answerSeconds,
+): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {
-    const seconds = limits.answerSeconds;
     timer = setTimeout(() => reject(new Error(`no response within ${seconds} s`)), seconds * 1000);
   });
   try {
@@ -74,6 +77,16 @@ export function httpGet(
   return http(socket, { path, auth, headers: { Host: host, Accept: "*/*" } });
 }
 
+/** Sends one GET with these headers and its own timeout, like {@link httpGet}. */
+export function httpGetWithin(
+  seconds: number,
+  socket: Duplex,
+  path: string,
+  headers: Readonly<Record<string, string>>,
+): Promise<HttpResponse> {
+  return http(socket, { path, headers }, undefined, seconds);
+}
+
 /** Sends one POST, like {@link httpGet}. @param type the content type. Default: JSON */
 export function httpPost(
   socket: Duplex,
@@ -91,11 +104,17 @@ export function httpDelete(socket: Duplex, host: string, path: string): Promise<
   return http(socket, { method: "DELETE", path, headers: { Host: host } });
 }
 
-function http(socket: Duplex, options: RequestOptions, body?: string | Uint8Array): Promise<HttpResponse> {
-  return useOnce(socket, async () => {
+function http(
+  socket: Duplex,
+  options: RequestOptions,
+  body?: string | Uint8Array,
+  seconds?: number,
+): Promise<HttpResponse> {
+  const send = async () => {
     const response = await responseTo(request({ ...options, createConnection: () => socket }).end(body));
     return { status: response.statusCode ?? 0, body: await readBody(response) };
-  });
+  };
+  return useOnce(socket, send, seconds);
 }
 
 /**

@@ -200,6 +200,10 @@ export interface PreflightSpec {
   }[];
   /** The stack's own registry, from which the server's engine pulls. */
   readonly registry?: { readonly address: string; readonly port: number };
+  /** References of the images that the server pulls from other registries. */
+  readonly pulls?: readonly string[];
+  /** `host[:port]` of the mirror whose CA the stack installs. */
+  readonly mirrorCa?: string;
   /** `docker.archive`, used if the server has no Docker Engine. */
   readonly archive?: string;
   readonly engine: EngineRange;

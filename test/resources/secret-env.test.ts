@@ -66,6 +66,13 @@ test("a login for Docker Hub applies to each of its host names, as a secret", ()
     expect(String(revealed(registryAuth))).toContain(`"address":"${host}"`);
 });
 
+test("the preflight gets each server's images, and the login as a secret", () => {
+  const { environment, stdin } = all.find(({ name }) => name === "preflight")?.inputs ?? {};
+  const { servers } = JSON.parse(Object(environment).CONSORTIUM_STEP);
+  expect(servers[0]).toMatchObject({ server: { name: "k1" }, pulls: [expect.stringContaining("kafka")] });
+  expect([isSecret(stdin), revealed(stdin)]).toEqual([true, expect.stringContaining("hub password")]);
+});
+
 test("the digest of a secret variable depends on its value and on the salt", () => {
   expect(new Set(digests).size).toBe(3);
 });

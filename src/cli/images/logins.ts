@@ -5,6 +5,7 @@ import { z } from "zod";
 import { secretPlaceholder } from "../../config/redact.js";
 import type { ImageSettings } from "../../config/schema.js";
 import { tryRun } from "../../runtime/process.js";
+import { registryHost } from "../../topology/images/reference.js";
 import { runPulumi } from "../operations/pulumi.js";
 import type { StackRef } from "../operations/stack-ref.js";
 
@@ -14,12 +15,6 @@ export interface Login {
   readonly password: string;
   /** Where they are configured, for messages. */
   readonly source: string;
-}
-
-/** Returns the `host[:port]` of a registry's address or URL. Docker Hub has several names. */
-export function registryHost(address: string): string {
-  const host = address.replace(/^https?:\/\//, "").replace(/\/.*/, "");
-  return /^(index|registry-1)\.docker\.io$/.test(host) ? "docker.io" : host;
 }
 
 /** Returns a cached lookup of logins by host: from `images.credentials`, or else from the Docker client's configuration. */

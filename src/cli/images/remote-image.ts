@@ -9,9 +9,9 @@ import { sanitize } from "../../runtime/sanitize.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { MirrorCa } from "../../topology/context.js";
 import { type Descriptor, digestOf, mediaTypes } from "../../topology/images/manifest.js";
-import { imageName } from "../../topology/images/reference.js";
+import { imageName, registryHost } from "../../topology/images/reference.js";
 import { UsageError } from "../cli-command.js";
-import { type Login, registryHost } from "./logins.js";
+import type { Login } from "./logins.js";
 
 /** How the operator's machine accesses registries. */
 export interface RegistryAccess {

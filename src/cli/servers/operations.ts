@@ -1,3 +1,4 @@
+import { secretPlaceholder } from "../../config/redact.js";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
@@ -6,6 +7,9 @@ import { quote } from "../../runtime/ssh/index.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
 import { acceptScript } from "../../steps/gates/bootstrap-marker.js";
 import { serverOf } from "../../steps/gates/member.js";
+import { resolveImages } from "../../topology/images/catalogue.js";
+import { neededImages } from "../../topology/images/needed.js";
+import { registryHost } from "../../topology/images/reference.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -38,12 +42,19 @@ export function serverOperations(plan: Plan): TargetOperations {
     );
   return {
     summary: () => serverSummary(plan),
-    async preflight(services, _settings, network) {
+    async preflight(services, { images: settings }, network) {
       // These modules are loaded on demand, because only one command needs them.
       const { runPreflight } = await import("../../steps/preflight/run.js");
       const { preflightSpec } = await import("../../steps/preflight/specs.js");
+      const { images } = resolveImages({ settings, needed: neededImages(plan), archives: {} });
+      const { credentials, mirror, mirrorCaFile } = settings;
+      const login =
+        credentials?.password === secretPlaceholder ? { ...credentials, password: undefined } : credentials;
+      const mirrorCa = mirror && mirrorCaFile && registryHost(mirror);
       return Promise.all(
-        serversOf(plan, services).map((server) => runPreflight(preflightSpec(plan, server, network))),
+        serversOf(plan, services).map((server) =>
+          runPreflight(preflightSpec(plan, server, network, images, mirrorCa), login),
+        ),
       );
     },
     // Servers need no such checks: container names include the stack name, and a volume outlives its container.

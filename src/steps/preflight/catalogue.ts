@@ -60,6 +60,11 @@ export const checks = {
     passes: "if Docker Engine has an HTTP proxy, its `NO_PROXY` covers the stack's registry",
     warns: "the registry is not covered, but the server already runs the stack",
   },
+  image: {
+    passes:
+      "if Docker Engine is running, it can read the manifest of each image that it has yet to pull (on Docker Hub, of one image)",
+    warns: "the request fails for an unknown reason, or `check` needs a password that is a Pulumi secret",
+  },
   "listen address": {
     passes: "`servers.NAME.listenAddress`, which defaults to `address`, is on one of the server's interfaces",
     warns: "the server cannot reach its own `address`, as behind NAT without hairpinning",

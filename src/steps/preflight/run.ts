@@ -9,6 +9,7 @@ import type { PreflightSpec } from "../specs.js";
 import { checkAddress } from "./check-address.js";
 import { checkClaims } from "./check-claims.js";
 import { checkDocker } from "./check-docker.js";
+import { checkImages, type PullLogin } from "./check-images.js";
 import { checkMachine } from "./check-machine.js";
 import { type ConnectionFacts, parseFacts } from "./facts.js";
 import { factsScript, factsShell } from "./facts-script.js";
@@ -18,7 +19,7 @@ import { fail, type PreflightReport, type PreflightRow, pass } from "./report.js
 const clockSamples = 3;
 
 /** Checks one server, read-only. An unreachable server or a host key mismatch yields a failed row, not an error. */
-export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport> {
+export async function runPreflight(spec: PreflightSpec, login?: PullLogin): Promise<PreflightReport> {
   const server = spec.server.name;
   let connection: Connection;
   try {
@@ -48,6 +49,9 @@ export async function runPreflight(spec: PreflightSpec): Promise<PreflightReport
         pass("ssh", describeTarget(spec.server.ssh), "login with the pinned host key"),
         ...checkMachine(spec, known, facts),
         ...checkDocker(spec, known, facts),
+        ...(facts.dockerApi === undefined
+          ? await checkImages(spec, () => connection.connectUnix(dockerSocket), login)
+          : []),
         ...checkAddress(spec, known),
         ...checkClaims(spec, known),
       ],

@@ -1,5 +1,6 @@
 import { dirname } from "node:path/posix";
 import { plannedV1 } from "../../topology/container-spec.js";
+import type { ResolvedImage } from "../../topology/images/catalogue.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -9,12 +10,20 @@ import { sha256 } from "../../topology/sha256.js";
 import { stepServer } from "../gates/member.js";
 import type { PreflightSpec } from "../specs.js";
 
-/** Builds the preflight spec of one server of a plan. `networkId` is undefined before the first `up`. */
+/**
+ * Builds the preflight spec of one server of a plan. `networkId` is undefined before the first `up`.
+ * @param mirrorCa `host[:port]` of the mirror whose CA the stack installs
+ */
 export function preflightSpec(
   plan: Plan,
   server: PlannedServer,
   networkId: string | undefined,
+  images: readonly ResolvedImage[] = [],
+  mirrorCa?: string,
 ): PreflightSpec {
+  const pulls = images
+    .filter(({ kind, servers }) => kind === "reference" && servers.includes(server.name))
+    .map(({ reference }) => reference);
   const services = plan.services.filter((service) => service.server === server.name);
   const bridges = (plan.bridges ?? [])
     .filter((bridge) => bridge.server === server.name)
@@ -41,6 +50,7 @@ export function preflightSpec(
       .filter(({ ports }) => ports.length > 0),
     ...(registry ? { registry: { address: registry.address, port: registry.port } } : {}),
     ...(server.docker?.archive === undefined ? {} : { archive: server.docker.archive }),
+    ...(pulls.length === 0 ? {} : { pulls: [...new Set(pulls)], ...(mirrorCa ? { mirrorCa } : {}) }),
     engine: enginesOf(plan),
     ...(server.armLevel === undefined ? {} : { armLevel: server.armLevel }),
     ...(bridges.length === 0 ? {} : { bridges }),

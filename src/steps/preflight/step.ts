@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { PreflightSpec } from "../specs.js";
 import type { Step } from "../step.js";
+import type { PullLogin } from "./check-images.js";
 import { countReports, openReports, renderReports, worst } from "./report.js";
 import { runPreflight } from "./run.js";
 
@@ -13,21 +14,22 @@ export interface PreflightResult {
  * Checks all servers that are about to change, concurrently and before any change. Reports all findings in one table.
  * A server whose plan has not changed since its last pass is not checked again.
  */
-export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }> = {
-  async run({ servers }) {
-    const last = process.env.PULUMI_COMMAND_STDOUT;
-    const due = dueServers(servers, last ? (JSON.parse(last) as PreflightResult) : undefined);
-    const reports = await Promise.all(due.map(runPreflight));
-    const open = openReports(reports);
-    const table = open.length === 0 ? "" : `${renderReports(open)}\n`;
-    if (worst(reports) === "fail")
-      throw new Error(`${table}${countReports(reports)}. Nothing was changed on any server.`);
-    if (due.length > 0) process.stderr.write(`${table}${countReports(reports)}\n`);
-    return {
-      passed: Object.fromEntries(servers.map((spec) => [spec.server.name, digestOf(spec)])),
-    } satisfies PreflightResult;
-  },
-};
+export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }, { readonly login?: PullLogin }> =
+  {
+    async run({ servers }, { login }) {
+      const last = process.env.PULUMI_COMMAND_STDOUT;
+      const due = dueServers(servers, last ? (JSON.parse(last) as PreflightResult) : undefined);
+      const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));
+      const open = openReports(reports);
+      const table = open.length === 0 ? "" : `${renderReports(open)}\n`;
+      if (worst(reports) === "fail")
+        throw new Error(`${table}${countReports(reports)}. Nothing was changed on any server.`);
+      if (due.length > 0) process.stderr.write(`${table}${countReports(reports)}\n`);
+      return {
+        passed: Object.fromEntries(servers.map((spec) => [spec.server.name, digestOf(spec)])),
+      } satisfies PreflightResult;
+    },
+  };
 
 /** Returns the servers whose specs differ from those that passed last time. */
 export function dueServers(

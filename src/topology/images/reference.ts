@@ -42,3 +42,9 @@ export function sameImage(a: string, b: string): boolean {
   if (one.digest !== undefined || other.digest !== undefined) return one.digest === other.digest;
   return one.tag === other.tag;
 }
+
+/** Returns the `host[:port]` of a registry's address or URL. Docker Hub has several names. */
+export function registryHost(address: string): string {
+  const host = address.replace(/^https?:\/\//, "").replace(/\/.*/, "");
+  return /^(index|registry-1)\.docker\.io$/.test(host) ? "docker.io" : host;
+}

@@ -1,0 +1,97 @@
+import type { Duplex } from "node:stream";
+import { httpGetWithin } from "../../runtime/exchange.js";
+import { limits } from "../../runtime/limits.js";
+import { sanitize } from "../../runtime/sanitize.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { imageName, registryHost } from "../../topology/images/reference.js";
+import type { PreflightSpec } from "../specs.js";
+import { fail, type PreflightRow, pass, warn, withSubject } from "./report.js";
+
+/** The stack's `images.credentials`. The CLI has no password if it is a Pulumi secret. */
+export interface PullLogin {
+  readonly address: string;
+  readonly username: string;
+  readonly password?: string | undefined;
+}
+
+const desired = "the engine can pull the image";
+
+/**
+ * Checks that the engine can read the manifests of the images that it lacks. The engine sends the requests, so its
+ * proxy, CAs and registry mirrors apply. Nothing is pulled.
+ * @param connect opens a connection to the Docker API
+ */
+export async function checkImages(
+  { pulls = [], mirrorCa }: Pick<PreflightSpec, "pulls" | "mirrorCa">,
+  connect: () => Promise<Duplex>,
+  login?: PullLogin,
+): Promise<PreflightRow[]> {
+  const get = async (path: string, headers = {}) =>
+    httpGetWithin(limits.commandSeconds, await connect(), path, { Host: "docker", ...headers });
+  const present = await Promise.all(pulls.map((image) => get(`/images/${image}/json`)));
+  const missing = pulls.filter((_, index) => present[index]?.status !== 200);
+  // Docker Hub counts each manifest request against the pull limit, so only one image is checked there.
+  const onHub = missing.filter((image) => hostOf(image) === "docker.io");
+  const checked = missing.filter((image) => onHub.indexOf(image) <= 0);
+  const rows = checked.map(async (image) => {
+    const host = hostOf(image);
+    const own = login && registryHost(login.address) === host ? login : undefined;
+    const { username, password } = own ?? {};
+    // Docker needs the padding, which Node's base64url omits.
+    const auth = Buffer.from(JSON.stringify({ username, password }))
+      .toString("base64")
+      .replaceAll("+", "-")
+      .replaceAll("/", "_");
+    const { status, body } = await get(
+      `/distribution/${image}/json`,
+      password === undefined ? {} : { "X-Registry-Auth": auth },
+    ).catch((error) => ({ status: 0, body: messageOf(error) }));
+    if (status === 200) return pass("image", "available", desired);
+    // A registry could repeat the login in its error.
+    const reason = password ? reasonIn(body).replaceAll(password, "[secret]") : reasonIn(body);
+    return explain(sanitize(reason).slice(0, 200), host, own, host === mirrorCa);
+  });
+  return (await Promise.all(rows)).map((row, index) =>
+    withSubject(checked[index]?.replace(/@.*/, "") ?? "", row),
+  );
+}
+
+function hostOf(image: string): string {
+  return registryHost(imageName(image)?.registry ?? "docker.io");
+}
+
+function reasonIn(body: string): string {
+  try {
+    return String(JSON.parse(body).message);
+  } catch {
+    return body;
+  }
+}
+
+/** Only known causes fail, because an authorization plugin may deny this request and still allow the pull. */
+function explain(reason: string, host: string, login: PullLogin | undefined, hasCa: boolean): PreflightRow {
+  const failure = (remedy: string) => fail("image", reason, desired, remedy);
+  const warning = (remedy: string) => warn("image", reason, desired, remedy);
+  if (/unknown authority/.test(reason))
+    // The preparation installs the CA after the preflight.
+    return hasCa
+      ? pass("image", `${host} responds, and its CA will be installed`, desired)
+      : failure(`set images.mirrorCaFile for a mirror, or add the CA to /etc/docker/certs.d/${host}`);
+  if (/x509:|HTTP response to HTTPS/.test(reason))
+    return failure(`give ${host} a valid certificate for this name`);
+  if (
+    /dial tcp|proxyconnect|Client\.Timeout|deadline exceeded|handshake timeout|Get "\S+": Forbidden/.test(
+      reason,
+    )
+  )
+    return failure(
+      `let the server reach ${host}, if necessary through the engine's proxy, or set images.mirror or images.archives`,
+    );
+  if (/manifest unknown|name unknown|unknown: .*not found/i.test(reason))
+    return failure(`correct the name or version, or copy the image with all its architectures to ${host}`);
+  if (/unauthorized|denied: |no basic auth/.test(reason))
+    return login && login.password === undefined
+      ? warning("this command cannot read images.credentials.password; pulumi up checks the login")
+      : failure(`check the image's name, and ${login ? "" : "set "}images.credentials for ${host}`);
+  return warning("run docker pull on the server to check whether the image is available");
+}
