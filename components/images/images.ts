@@ -78,8 +78,9 @@ export class Images extends pulumi.ComponentResource {
       const owns = onServer.find(({ reference }) => reference === image.reference) === image;
       const delivered = new docker.RemoteImage(
         owns ? `${imageResourceName(image.reference)}-on-${server}` : byName,
-        // Once a tag is pinned, containers still use its image, and Docker would refuse to remove the tag.
-        { name: image.reference, keepLocally: image.kind === "reference" && !image.reference.includes("@") },
+        // Docker refuses to remove a reference while a container uses its image: through another tag or index digest of
+        // the same repository, or in another stack.
+        { name: image.reference, keepLocally: image.kind === "reference" },
         {
           parent: this,
           provider: this.#args.server(server).provider,

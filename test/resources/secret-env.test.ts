@@ -73,6 +73,11 @@ test("the preflight gets each server's images, and the login as a secret", () =>
   expect([isSecret(stdin), revealed(stdin)]).toEqual([true, expect.stringContaining("hub password")]);
 });
 
+test("images that are pulled by digest stay on the server", () => {
+  const images = all.filter(({ type }) => type.endsWith(":RemoteImage"));
+  expect(new Set(images.map(({ inputs }) => inputs.keepLocally))).toEqual(new Set([true]));
+});
+
 test("the digest of a secret variable depends on its value and on the salt", () => {
   expect(new Set(digests).size).toBe(3);
 });
