@@ -15,7 +15,8 @@ export interface AddressOverride {
 /**
  * Returns the overrides of all peers. A peer connects to the orderers of the last configuration block that it has, so a
  * new peer starts with those of block 0. Once all of them are gone, every former endpoint leads to a current orderer.
- * External endpoints lead to internal ones, so that peers do not depend on NAT or a load balancer.
+ * External endpoints lead to internal ones, so that peers do not depend on NAT or a load balancer. So do former
+ * ones: peers are replaced before the channels are updated, and a new peer replays the blocks that list them.
  * @param endpoints the internal endpoints, by orderer
  * @param external the external endpoints, by orderer
  */
@@ -32,12 +33,12 @@ export function addressOverrides(
     return { to, published, current: [to, published, endpointText(direct)], name: `${name}:${port}`, owner };
   });
   const isGone = (endpoint: string) => !targets.some(({ current }) => current.includes(endpoint));
-  const { genesis = [], listed = [] } = packages.fabric ?? {};
+  const { genesis = [], listed = [], external: everExternal = [] } = packages.fabric ?? {};
   const needed = genesis.some(
     ({ channel, endpoints: first }) =>
       (channel === undefined || Object.hasOwn(fabric.channels, channel)) && first.every(isGone),
   );
-  const former = needed ? listed.filter(isGone) : [];
+  const former = (needed ? listed : everExternal).filter(isGone);
   return [
     ...targets
       .filter(({ to, published }) => published !== to)

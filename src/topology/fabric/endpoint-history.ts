@@ -6,7 +6,7 @@ import { identityRule } from "../identities.js";
 import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import type { Genesis } from "./blocks/index.js";
-import { listedEndpoints } from "./endpoints.js";
+import { endpointText, listedEndpoints } from "./endpoints.js";
 import { formerChannels } from "./known-channels.js";
 import type { Managed } from "./managed.js";
 import { ordererQuorum } from "./ordering/orderer.js";
@@ -58,7 +58,18 @@ export function nextEndpointRecord(
   const form = servers.some(({ hosts }) => hosts) ? "names" : "addresses";
   const listed = [...before.listed, ...listedEndpoints(fabric, Object.keys(fabric.ordering.endpoints))];
   const switched = form === "names" && (before.switched || before.form === "addresses");
-  return { form, listed: [...new Set(listed)].sort(), ...(switched ? { switched } : {}) };
+  const external = [
+    ...(before.external ?? []),
+    ...Object.keys(fabric.ordering.endpoints)
+      .flatMap((name) => fabric.external?.[name] ?? [])
+      .map(endpointText),
+  ];
+  return {
+    form,
+    listed: [...new Set(listed)].sort(),
+    ...(external.length > 0 ? { external: [...new Set(external)].sort() } : {}),
+    ...(switched ? { switched } : {}),
+  };
 }
 
 /**

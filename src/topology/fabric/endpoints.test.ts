@@ -305,6 +305,11 @@ describe("address overrides", () => {
     expect(overridesOf(kafka, {})[0]).toBe("orderer0.example.com:7050 198.51.100.18:7050");
   });
 
+  test("a former external endpoint leads to an orderer, even if block 0 does not list it", () => {
+    const added = { "servers.o1.externalAddress": "203.0.113.1" };
+    expect(overridesOf({}, added, {})).toEqual(["203.0.113.1:7050 orderer0.example.com:7050"]);
+  });
+
   test("peers reach an orderer with an external endpoint at its internal one", () => {
     expect(overridesOf({ "servers.o1.externalAddress": "203.0.113.1" })).toEqual([
       "203.0.113.1:7050 orderer0.example.com:7050",

@@ -162,6 +162,8 @@ export interface EndpointRecord {
   readonly form: "names" | "addresses";
   /** Every `host:port` that a channel may ever have listed. */
   readonly listed: readonly string[];
+  /** The external endpoints among them. Omitted if there are none. */
+  readonly external?: readonly string[];
   /** Set if it has names, but once had addresses. */
   readonly switched?: true;
 }
