@@ -52,7 +52,9 @@ export async function generateGolden(file: string): Promise<Golden> {
 /** Writes the files that a stack file needs to a directory. `paths` are the names of that directory, for `pinsOf`. */
 export async function prepareExample(file: string, archives: string) {
   const { stack, raw } = readStackFile(join(project, file));
-  for (const note of archived)
+  const { settings } = loadStack(raw, { stack, directory: project });
+  const pulled = (settings ? pulledSources(settings) : []).map(({ name }) => name);
+  for (const note of archived.filter((name) => !pulled.includes(name)))
     await writeOciArchive(join(archives, `${note}.tar`), { layers: [Buffer.from(note)], note });
   const vendorPackage = raw.wefe === undefined ? undefined : await writeWefeFixture(archives);
   const files = withFiles(stack, raw, archives, vendorPackage);

@@ -29,7 +29,7 @@ command:local:Command:
   insurer1-in-sync: 888677916f02d6db
   insurer1-quorum-check: 348ee11582ed0668
   network-teardown: 07aa59142056c600
-  preflight: 40a7be9adf1ba50e
+  preflight: 22652d449b2f3841
   revision: 2d017f38087a628c
   revision-publish: e0c2db940fbffdee
 docker:index/container:Container:
@@ -42,14 +42,14 @@ docker:index/container:Container:
   fisco3-prod-insurer0: f27b0f7193330d66 spec 402c85db1f3c3239
   fisco3-prod-insurer1: 2284ed49fe5e118f spec e732bec748a5b89c
 docker:index/remoteImage:RemoteImage:
-  fiscobcos-2c188c1b-on-a1: 363eca08563801f3
-  fiscobcos-2c188c1b-on-a2: 363eca08563801f3
-  fiscobcos-2c188c1b-on-b1: 363eca08563801f3
-  fiscobcos-2c188c1b-on-b2: 363eca08563801f3
-  fiscobcos-2c188c1b-on-c1: 363eca08563801f3
-  fiscobcos-2c188c1b-on-c2: 363eca08563801f3
-  fiscobcos-2c188c1b-on-d1: 363eca08563801f3
-  fiscobcos-2c188c1b-on-d2: 363eca08563801f3
+  fiscobcos-2c188c1b-on-a1: e3231dc58bf93f5e
+  fiscobcos-2c188c1b-on-a2: e3231dc58bf93f5e
+  fiscobcos-2c188c1b-on-b1: e3231dc58bf93f5e
+  fiscobcos-2c188c1b-on-b2: e3231dc58bf93f5e
+  fiscobcos-2c188c1b-on-c1: e3231dc58bf93f5e
+  fiscobcos-2c188c1b-on-c2: e3231dc58bf93f5e
+  fiscobcos-2c188c1b-on-d1: e3231dc58bf93f5e
+  fiscobcos-2c188c1b-on-d2: e3231dc58bf93f5e
 docker:index/volume:Volume:
   fisco3-prod-auditor0-data: 0b42686cc506bae9
   fisco3-prod-auditor0-log: 4b901f90ba6938d9

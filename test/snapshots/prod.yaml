@@ -60,7 +60,7 @@ command:local:Command:
   peers-Org1-ready: 92333eb95cf3df37
   peers-Org5-formed: b22a475385d8681d
   peers-Org5-ready: 95bbfaa50f7f048e
-  preflight: 19f8b59c8f3fa095
+  preflight: c39788da5b2f2f66
   revision: 3b21c954c2862ba0
   revision-publish: f40b701a631f53da
   system-channel-config: 2d7f419ec3826da8
@@ -99,22 +99,22 @@ docker:index/network:Network:
   prod-chaincode-on-p2: a1868cb727015e4d
   prod-chaincode-on-p3: a1868cb727015e4d
 docker:index/remoteImage:RemoteImage:
-  fabric-orderer-87c31847-on-o1: a9e04ad515219de9
-  fabric-orderer-87c31847-on-o2: a9e04ad515219de9
-  fabric-orderer-87c31847-on-o3: a9e04ad515219de9
-  fabric-peer-11ceb261-on-p1: ba76d5ddd5c139db
-  fabric-peer-11ceb261-on-p2: ba76d5ddd5c139db
-  fabric-peer-11ceb261-on-p3: ba76d5ddd5c139db
-  kafka-95fec66b-on-k1: 60a89a2da48b0ab6
-  kafka-95fec66b-on-k2: 60a89a2da48b0ab6
-  kafka-95fec66b-on-k3: 60a89a2da48b0ab6
-  kafka-95fec66b-on-k4: 60a89a2da48b0ab6
+  fabric-orderer-87c31847-on-o1: 7603cf65e965ce5f
+  fabric-orderer-87c31847-on-o2: 7603cf65e965ce5f
+  fabric-orderer-87c31847-on-o3: 7603cf65e965ce5f
+  fabric-peer-11ceb261-on-p1: 4b1b02ebfbadc58a
+  fabric-peer-11ceb261-on-p2: 4b1b02ebfbadc58a
+  fabric-peer-11ceb261-on-p3: 4b1b02ebfbadc58a
+  kafka-95fec66b-on-k1: 05bc91d7b00e7155
+  kafka-95fec66b-on-k2: 05bc91d7b00e7155
+  kafka-95fec66b-on-k3: 05bc91d7b00e7155
+  kafka-95fec66b-on-k4: 05bc91d7b00e7155
   mycc-44d4969e-on-p1: 5021b8bdfef10f9a
   mycc-44d4969e-on-p2: 5021b8bdfef10f9a
   mycc-44d4969e-on-p3: 5021b8bdfef10f9a
-  zookeeper-91a3e44e-on-zk1: 9c0d7046b07f5c22
-  zookeeper-91a3e44e-on-zk2: 9c0d7046b07f5c22
-  zookeeper-91a3e44e-on-zk3: 9c0d7046b07f5c22
+  zookeeper-91a3e44e-on-zk1: 9810c05318e7fd81
+  zookeeper-91a3e44e-on-zk2: 9810c05318e7fd81
+  zookeeper-91a3e44e-on-zk3: 9810c05318e7fd81
 docker:index/volume:Volume:
   prod-bar.org5.example.com-ledger: e9636a600cc2c405
   prod-foo27.org5.example.com-ledger: 7151880f82c0f467

@@ -66,7 +66,7 @@ command:local:Command:
   node2-quorum-check: 08495b0ac8a99b95
   node3-in-sync: 15b445d7a2f63bed
   node3-quorum-check: 03f6edc1e4c69dd8
-  preflight: 7507f2636cf20b25
+  preflight: a6be01c5b969287d
   revision: a50a24c83cf04e65
   revision-publish: 777d8dab348676d4
   u1-prepare: 3376f6fead152a6a
@@ -139,10 +139,10 @@ docker:index/remoteImage:RemoteImage:
   clickhouse-stand-in-22.8-7cd88acb-on-m2: 91c33fd891793c19
   clickhouse-stand-in-22.8-7cd88acb-on-m3: 91c33fd891793c19
   fisco-console-ccafed54-on-u1: 511b33d6b7606b0e
-  fiscobcos-d603528f-on-f1: e73ca005702d534c
-  fiscobcos-d603528f-on-f2: e73ca005702d534c
-  fiscobcos-d603528f-on-f3: e73ca005702d534c
-  fiscobcos-d603528f-on-u1: e73ca005702d534c
+  fiscobcos-d603528f-on-f1: 1941d9ffe0a3a04f
+  fiscobcos-d603528f-on-f2: 1941d9ffe0a3a04f
+  fiscobcos-d603528f-on-f3: 1941d9ffe0a3a04f
+  fiscobcos-d603528f-on-u1: 1941d9ffe0a3a04f
   mariadb-10.11-86cd5ef1-on-m1: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m2: b0062ebb2b651174
   mariadb-10.11-86cd5ef1-on-m3: b0062ebb2b651174
@@ -157,7 +157,7 @@ docker:index/remoteImage:RemoteImage:
   redis-7.0-e7c055dc-on-m1: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m2: 9f4a69f1cdb702d6
   redis-7.0-e7c055dc-on-m3: 9f4a69f1cdb702d6
-  registry-e3ef446c-on-u1: 98c1919518fd0c66
+  registry-e3ef446c-on-u1: 4929ad0dde01a657
   wefe-blockchain-data-sync-stand-in-3.8.3-47094650-on-u1: 365b8e020ad01481
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m1: b7fbbd1a44ddd636
   wefe-board-service-stand-in-3.8.3-61067fd6-on-m2: b7fbbd1a44ddd636
