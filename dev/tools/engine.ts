@@ -27,7 +27,7 @@ export async function ensureEngine(): Promise<{
 }
 
 /** Checks whether a Docker engine responds to the locally configured CLI. */
-export async function engineResponds(): Promise<boolean> {
+async function engineResponds(): Promise<boolean> {
   const version = await tryRun(["docker", "version", "--format", "{{.Server.Version}}"], {
     timeoutSeconds: 20,
   });

@@ -162,7 +162,9 @@ test("commands operate a component, and leave the program's other resources alon
   // An untargeted update would now fail, because it would replace the protected resource.
   await writeFile(join(home, "platform/index.js"), program("two"));
   await succeed("platform", "npx consortium replace orderer2.example.com --with-data --yes");
-  await succeed("platform", "pulumi destroy --yes --skip-preview --exclude-protected");
+  const { text } = await attempt("platform", "npx consortium purge --stack prod --yes");
+  const [, remedy] = /Remove the workloads first: (.*)/.exec(text) ?? [];
+  await succeed("platform", `${remedy} --yes --skip-preview`);
   await succeed("platform", "npx consortium purge --stack prod --yes");
   const state = JSON.parse(await succeed("platform", "pulumi stack export")).deployment.resources;
   expect(state.filter(({ type }: { type: string }) => !/^pulumi:(pulumi|providers):/.test(type))).toEqual([

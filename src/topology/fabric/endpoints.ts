@@ -19,7 +19,7 @@ export const endpointText = ({ host, port }: Endpoint): string => `${host}:${por
  * Checks whether nodes resolve each other through the stack's hosts file. Unlike Docker's host entries, the file is not
  * part of a container's definition, so a new orderer or address replaces no other container.
  */
-export function usesHostsFile({ fabric: { ordering }, placement, packages }: FabricContext): boolean {
+function usesHostsFile({ fabric: { ordering }, placement, packages }: FabricContext): boolean {
   if (usesBrokers(ordering) || !placement.usesHostNetwork) return false;
   return (ordering.endpoints ?? packages.fabric?.form ?? "names") === "names";
 }
