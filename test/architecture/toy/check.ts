@@ -1,4 +1,5 @@
 /** Runs in a copy of the checkout with the toy network type added. Prints each layer's output for a toy stack. */
+
 import { loadStack } from "../../../src/config/load.js";
 import { loadQuorumProbe, networkSteps } from "../../../src/steps/networks.js";
 import { checkStack } from "../../../src/topology/check.js";
@@ -6,6 +7,7 @@ import { flowsOutput } from "../../../src/topology/flows.js";
 import { quorumRulesOf } from "../../../src/topology/networks.js";
 import { networkPage } from "../../../src/topology/plan-text/network-page.js";
 import { ruleGroups } from "../../../src/topology/rules/index.js";
+import { sha256 } from "../../../src/topology/sha256.js";
 import { wavesOf } from "../../../src/topology/waves.js";
 import { runProgram } from "../../resources/program.js";
 
@@ -14,7 +16,7 @@ const server = (address: string) => ({ address, hostKey, cpus: 4, memory: "4GiB"
 const raw = {
   tier: "trial",
   servers: { a: server("198.51.100.1"), b: server("198.51.100.2") },
-  images: { references: { toy: `registry.invalid/toy@sha256:${"0".repeat(64)}` } },
+  images: { references: { toy: `registry.bank.internal/toy@sha256:${sha256("toy")}` } },
   toy: { members: { one: { server: "a" }, two: { server: "b" } } },
 };
 
