@@ -22,6 +22,10 @@ export const newAddress: Fault = {
       await docker(["network", "connect", `--ip=${address}`, lab.name, container]);
       await docker(["start", container]);
       await waitReady(lab, host, 180);
+      // Docker derives the MAC address from the public address, so ARP entries for the private address are now stale.
+      for (const { name, running, settings } of await presentHosts(lab))
+        if (running && settings.nat)
+          await docker(["exec", containerOf(lab, name), "ip", "-n", "router", "neigh", "flush", "all"]);
     }
     await writeInventory(lab);
   },
