@@ -382,6 +382,12 @@ describe("purge in a program that passes the stack file's settings to the compon
     expect(writes).toEqual([]);
   });
 
+  test("deletes nothing while a resource of the program depends on the network", async () => {
+    stubs.resources = [id, { urn: "::vault", type: "vault:kv:Secret", dependencies: [id.urn] }];
+    await expect(run("purge --yes")).rejects.toThrow("pulumi destroy --target '::vault'");
+    expect(writes).toEqual([]);
+  });
+
   test("recommends a command that removes only the component's containers", async () => {
     stubs.resources = [id, { urn: `${own}$x::dev-kafka1`, type: "docker:index/container:Container" }];
     expect((await run("purge --yes")).stderr).toContain(

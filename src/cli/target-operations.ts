@@ -83,6 +83,8 @@ export interface DecryptedState {
 /** The retained data of a destroyed stack, and the function that removes it. */
 export interface RetainedData {
   readonly decision: PurgeDecision;
+  /** The unqualified Pulumi types of the workloads, which must be destroyed first. */
+  readonly workloadTypes: readonly string[];
   remove(decided: Extract<PurgeDecision, { kind: "purge" }>): Promise<unknown>;
 }
 

@@ -47,10 +47,9 @@ export const purge: CliCommand = {
     const state = await readCurrentState(given, plan);
     const place = limitedTo(state, given);
     if (!place.component) refuseForeignResources(state);
-    const { decision, remove } = await operationsOf(plan).findRetained(place, state);
-    process.stderr.write(
-      intentText(place, decision, plan.cluster ? ["StatefulSet", "Deployment"] : ["Container"]),
-    );
+    const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(place, state);
+    if (decision.kind === "purge") refuseDependents(state);
+    process.stderr.write(intentText(place, decision, workloadTypes));
     const report = { stack: place.stack, removed: [], refused: [], done: false };
     if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
     const removed = [...decision.volumes, ...decision.bridges].map(({ server, name }) => `${server}/${name}`);
@@ -83,8 +82,24 @@ function refuseForeignResources(state: StateExport): void {
     );
 }
 
+/** A targeted destroy would fail after the volumes are deleted. @throws UsageError if other resources need the network */
+function refuseDependents(state: StateExport): void {
+  const own = new Set(resourcesOf(state).map(({ urn }) => urn));
+  const dependents = (state.deployment?.resources ?? [])
+    .filter(({ urn, dependencies = [] }) => !own.has(urn) && dependencies.some((one) => own.has(one)))
+    .map(({ urn }) => `pulumi destroy --target '${urn}' --target-dependents`);
+  if (dependents.length > 0)
+    throw new UsageError(
+      listText("resources of your program depend on the network. Destroy them first:", dependents),
+    );
+}
+
 /** Formats the planned changes, or the reasons for a refusal. @param workloads their resource types, unqualified */
-function intentText({ stack, component }: StackRef, decision: PurgeDecision, workloads: string[]): string {
+function intentText(
+  { stack, component }: StackRef,
+  decision: PurgeDecision,
+  workloads: readonly string[],
+): string {
   // --exclude-protected accepts no target, so it would also destroy the other resources of a user's program.
   const selection = component
     ? [...workloads.map((type) => `--target '**${componentType}**:${type}::**'`), "--target-dependents"]

@@ -88,6 +88,7 @@ async function findRetainedInCluster(plan: ClusterPlan, state: StateExport): Pro
     process.stderr.write(`namespace ${cluster.namespace} and everything in it will also be deleted\n`);
   return {
     decision: decidePurge(network, workloads, claims, [], workloadsIn(state)),
+    workloadTypes: ["StatefulSet", "Deployment"],
     remove: async () =>
       network &&
       leaveNamespace.run({ cluster, stack: plan.stack, network, data: "delete", createNamespace }, {}),

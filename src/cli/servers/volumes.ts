@@ -28,6 +28,7 @@ export async function findRetainedOnServers(place: StackRef, state: StateExport)
   const orphaned = orphans(state, "network", bridges).remove;
   return {
     decision: decidePurge(networkOf(state), containers, volumes, orphaned, workloadsIn(state)),
+    workloadTypes: ["Container"],
     async remove(decided) {
       await removeLabelled("volume", decided.volumes, servers);
       await removeLabelled("network", decided.bridges, servers);
