@@ -11,7 +11,7 @@ import { readyChecksOf } from "../../steps/networks.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { highestOf, networkStatusRules, statusOf } from "../../topology/status/evaluate.js";
+import { highestOf, membersBelow, networkStatusRules, statusOf } from "../../topology/status/evaluate.js";
 import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
 import type { StatusReport } from "../../topology/status/report.js";
 import { settledSeconds } from "../../topology/status/services.js";
@@ -205,6 +205,15 @@ async function observeQuorums(
   if (networkStatusRules.every(({ behind }) => !behind?.(plan, observed).length)) return observed;
   await sleep(catchUpMs);
   return { quorums: await probe(), heights };
+}
+
+/** Returns the nodes that are still catching up with the ledgers of the others. */
+export async function findLaggingNodes(place: StackRef, plan: Plan, runtime: Runtime): Promise<string[]> {
+  const clients = await readQuorumClients(plan, place);
+  const { heights, quorums } = await observeQuorums(runtime, plan, plan.services, clients);
+  if (membersBelow(heights, quorums).length === 0) return [];
+  await sleep(catchUpMs);
+  return membersBelow(heights, (await observeQuorums(runtime, plan, plan.services, clients)).quorums);
 }
 
 /** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */

@@ -1,4 +1,5 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import type { Change, CliCommand, Outcome, ParentCommand } from "../command.js";
@@ -9,6 +10,7 @@ import { qualifiedName, reasonsToKeepVolumes, selectUnused, volumeUse } from "..
 import { joinLines, listText, logProgress } from "../output/output.js";
 import { table } from "../output/table.js";
 import { operationsOf } from "../target.js";
+import { findLaggingNodes } from "./status.js";
 
 const listDetails = `
 Lists the stack's Docker volumes or PersistentVolumeClaims, also on servers that the stack no longer uses. Each has one
@@ -32,9 +34,9 @@ const deleteDetails = `
 Deletes the named volumes, which must be listed as unused by npx consortium volumes list. Their data cannot be recovered.
 If the same name exists on several servers, write SERVER/NAME.
 
-The command fails while a service with data is not running or a migration is in progress, because an unused volume may
-then hold the last copy of that data. After the last volume on a server that the stack no longer uses is deleted, the
-stack's ownership record and other files on that server are deleted too.
+The command fails while a service with data is not running, a node is catching up or a migration is in progress,
+because an unused volume may then hold the last copy of that data. After the last volume on a server that the stack no
+longer uses is deleted, the stack's ownership record and other files on that server are deleted too.
 
 Examples:
   npx consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod --dry-run
@@ -115,13 +117,17 @@ async function planDeletion(place: StackRef, plan: Plan, names: readonly string[
   const found = await readVolumes(place, plan);
   const { selected, refused } = selectUnused(names, found.volumes, found.network);
   const stateful = plan.services.filter((service) => service.volumes.length > 0);
-  const observed = await ConnectionPool.during(
-    (connections) => operationsOf(plan).inspect(connections, stateful, []),
+  const [observed, lagging] = await ConnectionPool.during(
+    (connections) =>
+      Promise.all([
+        operationsOf(plan).inspect(connections, stateful, []),
+        findLaggingNodes(place, plan, createRuntime(connections)),
+      ]),
     failFast,
   );
   return {
     selected,
-    refused: [...refused, ...reasonsToKeepVolumes(stateful, observed)],
+    refused: [...refused, ...reasonsToKeepVolumes(stateful, observed, lagging)],
     run: () => found.remove(selected),
   };
 }

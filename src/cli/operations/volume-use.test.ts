@@ -61,9 +61,15 @@ test.each([
   { title: "a service is stopped", servers: { s1: server("exited") }, reason: "not running: peer0" },
   { title: "a service crashes", servers: { s1: server("restarting") }, reason: "not running: peer0" },
   { title: "a server is unreachable", servers: {}, reason: "not running: peer0" },
-])("the reason to keep unused volumes when $title is: $reason", ({ servers, reason }) => {
+  {
+    title: "a node lags",
+    servers: { s1: server("running") },
+    lagging: ["peer0"],
+    reason: "catching up: peer0",
+  },
+])("the reason to keep unused volumes when $title is: $reason", ({ servers, lagging = [], reason }) => {
   const services = [{ name: "peer0", server: "s1", container: "prod-peer0" }];
-  expect(reasonsToKeepVolumes(services, { servers })).toEqual(
+  expect(reasonsToKeepVolumes(services, { servers }, lagging)).toEqual(
     reason ? [expect.stringContaining(reason)] : [],
   );
 });

@@ -55,10 +55,14 @@ export function qualifiedName({ server, name }: Labelled): string {
   return `${server}/${name}`;
 }
 
-/** Returns the reasons why an unused volume may hold data that the network still needs. */
+/**
+ * Returns the reasons why an unused volume may hold data that the network still needs.
+ * @param lagging the nodes that are still catching up
+ */
 export function reasonsToKeepVolumes(
   services: readonly Pick<PlannedService, "name" | "server" | "container">[],
   { servers }: Pick<Observation, "servers">,
+  lagging: readonly string[],
 ): string[] {
   if (Object.values(servers).some(({ migration }) => migration && migration.phase !== "done"))
     return ["a migration is in progress, and a rollback needs its backups. Run npx consortium status"];
@@ -66,8 +70,12 @@ export function reasonsToKeepVolumes(
     ({ server, container }) =>
       servers[server]?.containers.find(({ name }) => name === container)?.status !== "running",
   );
-  if (down.length === 0) return [];
+  if (down.length > 0)
+    return [
+      `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use npx consortium purge`,
+    ];
+  if (lagging.length === 0) return [];
   return [
-    `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use npx consortium purge`,
+    `catching up: ${lagging.join(", ")}. An unused volume may hold data that they lack, so wait until npx consortium status passes`,
   ];
 }
