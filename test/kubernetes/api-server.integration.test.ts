@@ -5,7 +5,7 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
 import type { KubernetesObject, V1SelfSubjectReview } from "@kubernetes/client-node";
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, afterEach, assert, beforeAll, describe, expect, test, vi } from "vitest";
 import { hasMicromamba } from "../../dev/tools/conda.js";
 import { connectApi } from "../../src/runtime/kubernetes/api.js";
 import { pathOf, pathOfObject } from "../../src/runtime/kubernetes/paths.js";
@@ -444,6 +444,19 @@ describe.runIf(process.env.CI || hasMicromamba())("a real API server", () => {
       expect(await dryRun(await connectApi({ context: "ann" }), planned, "owned")).toMatchObject([
         { refusal: expect.stringContaining("forbidden"), unchanged: true },
       ]);
+    });
+
+    test("a service account that is removed from the stack file is removed from the workload", async () => {
+      const api = await connectApi({ context: "bare" });
+      const applyWith = async (settings: object) => {
+        const objects = objectsOf(planOf({ namespace: "later", ...settings }), images, "3f9a");
+        const workload = objects.find(({ kind }) => kind === "StatefulSet");
+        assert(workload);
+        return api.send("APPLY", `${pathOfObject(workload)}?fieldManager=consortium`, workload);
+      };
+      const account = "spec.template.spec.serviceAccountName";
+      expect(await applyWith({ serviceAccount: "privileged" })).toHaveProperty(account, "privileged");
+      expect(await applyWith({})).not.toHaveProperty(account);
     });
 
     test("a webhook's additions are not drift, and manual ones are, also after a refresh", async () => {

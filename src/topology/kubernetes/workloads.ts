@@ -52,7 +52,8 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
     ...(chosen.length > 0 ? { nodeSelector: Object.fromEntries(chosen) } : {}),
     ...(tolerations.length > 0 ? { tolerations } : {}),
     ...(priorityClass ? { priorityClassName: priorityClass } : {}),
-    ...(serviceAccount ? { serviceAccountName: serviceAccount } : {}),
+    // The API server restores a removed serviceAccountName from the deprecated field, unless we own both.
+    ...(serviceAccount ? { serviceAccountName: serviceAccount, serviceAccount } : {}),
     affinity: affinityOf(plan.cluster, pod),
     ...(initContainers.length > 0 ? { initContainers } : {}),
     containers: [containerOf(pod.main, images.of(pod.main))],
