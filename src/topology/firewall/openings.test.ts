@@ -59,6 +59,13 @@ test("ZooKeeper's internal ports allow the ensemble, and its client port also al
   ]);
 });
 
+test("a server that no other server dials allows SSH from those that it dials, so that forget can probe it", () => {
+  const servers = plan.servers.map((one) => ({ ...one, dials: one.name === "p1" ? ["o1"] : [] }));
+  const firewalls = firewallsOf({ ...plan, servers }, { operator: [], clients: [] });
+  const sources = firewalls.find(({ server }) => server === "p1")?.ssh.from;
+  expect(sources?.map(({ name }) => name)).toEqual(["operator", "o1"]);
+});
+
 test("the operator and applications default to any address", () => {
   expect(firewallOf("o1")?.ssh.from[0]).toEqual({ name: "operator", network: "any" });
   expect(firewallOf("o1")?.services[0]?.from[0]).toEqual({ name: "clients", network: "any" });

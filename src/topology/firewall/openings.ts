@@ -113,14 +113,15 @@ function ownBridges({ services, bridges = [] }: Plan, dialled: PlannedService, f
 
 /** Returns the SSH rule. `forget` probes sshd from other servers, to confirm that a server is really lost. */
 function sshOf(
-  { name, ssh }: PlannedServer,
+  { name, ssh, dials }: PlannedServer,
   servers: readonly PlannedServer[],
   operator: readonly string[],
 ): Opening {
-  const dialled = servers
-    .filter((other) => other.dials.includes(name))
-    .map((other): Source => ({ name: callerName(other.name), network: other.address }));
-  return { port: ssh.port, service: "ssh", from: [...networksOf("operator", operator), ...dialled] };
+  const callers = servers.filter((other) => other.dials.includes(name));
+  const witnesses = (
+    callers.length > 0 ? callers : servers.filter((other) => dials.includes(other.name))
+  ).map((other): Source => ({ name: callerName(other.name), network: other.address }));
+  return { port: ssh.port, service: "ssh", from: [...networksOf("operator", operator), ...witnesses] };
 }
 
 function networksOf(name: string, networks: readonly string[]): Source[] {
