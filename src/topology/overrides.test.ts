@@ -196,6 +196,8 @@ describe("rules", () => {
     ["kafka", "KAFKA_HEAP_OPTS=-Xmx8g", "`memory`"],
     ["kafka", "JAVA_TOOL_OPTIONS=-Xmx8g", "`memory`"],
     ["zookeeper", "JAVA_TOOL_OPTIONS=-Dzookeeper.forceSync=no", "durability"],
+    ["zookeeper", "JAVA_TOOL_OPTIONS=[secret]", "a plain value"],
+    ["couchdb", "ERL_FLAGS=[secret]", "a plain value"],
     ["couchdb", "NODENAME=db", "node name"],
   ])("%s rejects %s, and the finding mentions %s", (role, variable, words) => {
     const [name = "", ...value] = variable.split("=");

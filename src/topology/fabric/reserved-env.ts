@@ -105,6 +105,7 @@ export const ordererEnv: readonly ReservedEnv[] = [
 export const javaServerEnv: readonly ReservedEnv[] = [
   {
     pattern: /^(KAFKA_HEAP_OPTS|ZK_SERVER_HEAP)=|^\w*(JAVA|JVM)\w*=.*-Xm[sx]/s,
+    validated: /JAVA|JVM/,
     reason: "the heap size follows the memory limit",
     instead: "`memory`",
   },
@@ -130,6 +131,7 @@ export const couchdbEnv: readonly ReservedEnv[] = [
   { pattern: /^COUCHDB_(USER|PASSWORD)=/, reason: "the stack generates the account that the peer uses" },
   {
     pattern: /^(NODENAME|COUCHDB_(ARGS_FILE|INI_FILES))=|^ERL_\w*FLAGS=.*-(s?name|couch_ini)/s,
+    validated: /^ERL_\w*FLAGS$/,
     reason: "CouchDB finds its databases only under its original node name and configuration",
   },
 ];

@@ -7,6 +7,8 @@ export type Caller = string;
 export interface ReservedEnv {
   /** Matches `NAME=value`. */
   readonly pattern: RegExp;
+  /** Matches the names whose value decides. These cannot be secret, because a secret value cannot be validated. */
+  readonly validated?: RegExp;
   /** Why not, as a clause that follows "because". */
   readonly reason: string;
   /** The setting that has the intended effect, if there is one. */

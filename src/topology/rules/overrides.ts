@@ -48,6 +48,8 @@ function reservation(service: PlannedService, name: string, value: string) {
     pattern.test(`${name}=${value}`),
   );
   if (listed) return listed;
+  if (value === secretPlaceholder && reservedEnv.some(({ validated }) => validated?.test(name)))
+    return { reason: "its options must be validated, and a secret cannot be", instead: "a plain value" };
   if (Object.hasOwn(service.secrets?.env ?? {}, name))
     return { reason: "it holds a credential that the package's other services also use", instead: undefined };
   if (Object.hasOwn(service.env, name) && !packaged && !tunableEnv?.test(name))
