@@ -112,20 +112,20 @@ async function loginMethods(target: SshTarget, credentials: SshCredentials): Pro
   }
   if (agent === undefined || agent === "")
     throw new SshError(
-      "authentication",
+      "key",
       `${describeTarget(target)}: there is no ssh agent (SSH_AUTH_SOCK is not set). ` +
         `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   Or set keyFile for this host in the stack file`,
     );
   const keys = await agentKeys(agent).catch((error: unknown) => {
     throw new SshError(
-      "authentication",
+      "key",
       `${describeTarget(target)}: the ssh agent at ${agent} does not respond (${messageOf(error)}). ` +
         `Start one and add the key: eval "$(ssh-agent)" && ssh-add <key file>   For a demo, run: eval "$(./consortium env)"`,
     );
   });
   if (keys.length === 0)
     throw new SshError(
-      "authentication",
+      "key",
       `${describeTarget(target)}: the ssh agent at ${agent} holds no usable key${await describeSkippedKeys(agent)}. ` +
         "Add one: ssh-add <key file>",
     );

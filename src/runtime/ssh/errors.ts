@@ -4,9 +4,9 @@ export type SshFailure =
   | "unreachable"
   /** The server's host key differs from the pinned one. */
   | "host-key"
-  /** The server rejected all keys, or no SSH agent is available. */
+  /** The server rejected all keys. */
   | "authentication"
-  /** The key file cannot be used. */
+  /** The key file cannot be used, or no SSH agent has a key. */
   | "key"
   /** The server accepted the login, but ran something else instead of the command. */
   | "shell"

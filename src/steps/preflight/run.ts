@@ -89,7 +89,7 @@ function describeSshFailure({ failure }: SshError): string {
   const words: Partial<Record<SshError["failure"], string>> = {
     unreachable: "does not respond",
     slow: "reachable, but too slow",
-    key: "the key file cannot be used",
+    key: "no usable SSH key",
     target: "invalid SSH settings",
     "host-key": "host key mismatch",
     authentication: "rejects the SSH keys",
