@@ -142,7 +142,8 @@ test("commands operate a component, and leave the program's other resources alon
     module.exports = async () => {
       new (require("@pulumi/random").RandomId)("database", { byteLength: 8, keepers: { token: "${token}" } }, { protect: true });
       const { Consortium } = await import("consortium");
-      await Consortium.create("network", ${JSON.stringify({ ...settings, data: "keep" })}, { stack: "ledger" });
+      const network = await Consortium.create("network", ${JSON.stringify({ ...settings, data: "keep" })}, { stack: "ledger" });
+      new (require("@pulumi/random").RandomId)("dependent", { byteLength: 8, keepers: { expiry: require("@pulumi/pulumi").jsonStringify(network.outputs.certificates) } });
     };`;
   await symlink(join(home, "network/node_modules"), join(home, "platform/node_modules"));
   await copyFile(join(home, "network/package.json"), join(home, "platform/package.json"));
@@ -162,9 +163,11 @@ test("commands operate a component, and leave the program's other resources alon
   // An untargeted update would now fail, because it would replace the protected resource.
   await writeFile(join(home, "platform/index.js"), program("two"));
   await succeed("platform", "npx consortium replace orderer2.example.com --with-data --yes");
-  const { text } = await attempt("platform", "npx consortium purge --stack prod --yes");
-  const [, remedy] = /Remove the workloads first: (.*)/.exec(text) ?? [];
-  await succeed("platform", `${remedy} --yes --skip-preview`);
+  for (const refusal of [/Remove the workloads first: (.*)/, /Destroy them first:\s+(.*::dependent.*)/]) {
+    const { text } = await attempt("platform", "npx consortium purge --stack prod --yes");
+    expect(text).toMatch(refusal);
+    await succeed("platform", `${refusal.exec(text)?.[1]} --yes --skip-preview`);
+  }
   await succeed("platform", "npx consortium purge --stack prod --yes");
   const state = JSON.parse(await succeed("platform", "pulumi stack export")).deployment.resources;
   expect(state.filter(({ type }: { type: string }) => !/^pulumi:(pulumi|providers):/.test(type))).toEqual([

@@ -231,3 +231,7 @@ test.each([
     expect(await errorsOf(out)).toEqual(["servers.s1.hostKey missing"]);
   },
 );
+
+test("a new Fabric network has the block size of Fabric's performance guide", async () => {
+  expect(await written({ servers: "1" })).toMatch(/maxMessageCount: 500,?\s+preferredMaxBytes: 2MiB/);
+});

@@ -48,7 +48,7 @@ export const purge: CliCommand = {
     const place = limitedTo(state, given);
     if (!place.component) refuseForeignResources(state);
     const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(place, state);
-    if (decision.kind === "purge") refuseDependents(state);
+    if (decision.kind === "purge") refuseDependents(place, state);
     process.stderr.write(intentText(place, decision, workloadTypes));
     const report = { stack: place.stack, removed: [], refused: [], done: false };
     if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
@@ -83,11 +83,11 @@ function refuseForeignResources(state: StateExport): void {
 }
 
 /** A targeted destroy would fail after the volumes are deleted. @throws UsageError if other resources need the network */
-function refuseDependents(state: StateExport): void {
+function refuseDependents({ stack }: StackRef, state: StateExport): void {
   const own = new Set(resourcesOf(state).map(({ urn }) => urn));
   const dependents = (state.deployment?.resources ?? [])
     .filter(({ urn, dependencies = [] }) => !own.has(urn) && dependencies.some((one) => own.has(one)))
-    .map(({ urn }) => `pulumi destroy --target '${urn}' --target-dependents`);
+    .map(({ urn }) => `pulumi destroy --target '${urn}' --target-dependents --stack ${stack}`);
   if (dependents.length > 0)
     throw new UsageError(
       listText("resources of your program depend on the network. Destroy them first:", dependents),
