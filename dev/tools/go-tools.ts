@@ -78,7 +78,7 @@ export const fabricTools: GoTools = {
 
 export const registryTool: GoTools = {
   name: "registry",
-  packages: ["github.com/distribution/distribution/v3/cmd/registry"],
+  packages: ["consortium/tools/registry"],
   ldflags: `-X github.com/distribution/distribution/v3/version.version=v${registryVersion}`,
 };
 
@@ -131,7 +131,7 @@ export async function ensureGoTools(
 ): Promise<"present" | "created"> {
   const folder = checkoutPath("dev", "tools", tools.name);
   const inputs = await computeChecksum(
-    ["go.mod", "go.sum"].map((file) => join(folder, file)),
+    ["go.mod", "go.sum", "main.go"].map((file) => join(folder, file)).filter(existsSync),
     [tools.ldflags, process.arch, ...(tools.patches ? [JSON.stringify(tools.patches)] : [])],
   );
   const binaryOf = (path: string) => join(toolFolder, basename(path));

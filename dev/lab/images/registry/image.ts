@@ -9,11 +9,7 @@ const folder = checkoutPath("dev", "lab", "images", "registry");
 export const registry: LabImage = {
   name: "registry",
   version: "3.0.0",
-  inputs: [
-    folder,
-    checkoutPath("dev", "tools", "registry", "go.mod"),
-    checkoutPath("dev", "lab", "images", "base.ts"),
-  ],
+  inputs: [folder, checkoutPath("dev", "tools", "registry"), checkoutPath("dev", "lab", "images", "base.ts")],
   async content() {
     return {
       config: {
