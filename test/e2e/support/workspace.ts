@@ -1,4 +1,4 @@
-import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { parse, stringify } from "yaml";
 import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
@@ -17,8 +17,9 @@ export async function createWorkspace(stack: string, stackFile: string): Promise
   await writeFile(join(folder, "Pulumi.yaml"), stringify({ ...project, main }));
   const own = join(folder, `Pulumi.${stack}.yaml`);
   const salt = await readSalt(own);
-  await copyFile(stackFile, own);
-  if (salt !== undefined) await writeFile(own, `${salt}\n${await readFile(own, "utf8")}`);
+  // A running demo has added its own salt to the example.
+  const settings = (await readFile(stackFile, "utf8")).replace(/^encryptionsalt:.*\n/m, "");
+  await writeFile(own, salt === undefined ? settings : `${salt}\n${settings}`);
   return folder;
 }
 
