@@ -77,6 +77,8 @@ beforeAll(async () => {
   stack = await LabStack.create("raft", "Pulumi.dev.yaml");
   await stack.configure((config) => {
     config["consortium:inventory"] = inventory;
+    const bar = { cpus: 0.25, cpuLimit: 1.5, memory: "600MiB", env: { GOGC: "200" } };
+    Object.assign(config, { "consortium:overrides": { "bar.org5.example.com": bar } });
   });
   // Other tests expect default hosts.
   return () => downHosts(currentLab(), names, logProgress);
@@ -105,6 +107,14 @@ describe("the first up", () => {
   test("a transfer through one organisation's peer is visible on the other organisation's peers", async () => {
     expect(await values()).toEqual(three(10, 20));
     expect(await values("write")).toEqual(three(9, 21));
+  });
+
+  test("a peer's container has the resources and the variable of its override", async () => {
+    const [{ HostConfig, Config }] = JSON.parse(
+      await onHost("s4", "docker inspect raft-bar.org5.example.com"),
+    );
+    expect(HostConfig).toMatchObject({ CpuShares: 256, NanoCpus: 1_500_000_000, Memory: 629_145_600 });
+    expect(Config.Env).toContain("GOGC=200");
   });
 
   test("a second up changes nothing and opens no SSH connection", async () => {
