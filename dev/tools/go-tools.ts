@@ -112,7 +112,9 @@ export async function goBuild(
   onLine: (line: string) => void,
 ): Promise<void> {
   const gcflags = ["all=-dwarf=false -l", ...hotPackages.map((pattern) => `${pattern}=-dwarf=false`)];
-  await run(["go", "build", "-v", "-trimpath", ...gcflags.map((flags) => `-gcflags=${flags}`), ...args], {
+  const build = ["go", "build", "-v", "-trimpath", ...gcflags.map((flags) => `-gcflags=${flags}`), ...args];
+  // Pulumi's build is the longest, and parts of it use only one CPU. With a lower priority, the other builds use the idle one.
+  await run(["nice", "-n", basename(folder) === pulumiTool.name ? "0" : "10", ...build], {
     cwd: folder,
     env: { CGO_ENABLED: "0", GOFLAGS: "-mod=readonly -buildvcs=false" },
     onLine,
