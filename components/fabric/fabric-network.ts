@@ -17,6 +17,7 @@ import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
+import { onlyAfter } from "../revision.js";
 import { step } from "../step.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
@@ -213,7 +214,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     new pulumi.Stash(
       endpointRecordName,
       { input: endpoints },
-      { parent: this, protect: plan.data === "keep" },
+      // The teardown follows the preflight, so a refused update does not record a switch to names.
+      { parent: this, protect: plan.data === "keep", dependsOn: onlyAfter(target.end.urn) },
     );
     if (endpoints.switched)
       updated.push(...reconnectOrderers(plan, target, { parent: this, dependsOn: [...updated] }));

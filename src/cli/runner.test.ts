@@ -25,6 +25,8 @@ const { writes, stubs } = vi.hoisted(() => ({
     /** Additional resources in the state. */
     resources: [] as object[],
     open: undefined as OpenVolume | undefined,
+    /** Whether `status` reports no findings, whatever the fake servers answer. */
+    healthy: false,
   },
 }));
 vi.mock("./images/remote-image.js", () => ({
@@ -66,6 +68,13 @@ vi.mock("../runtime/ssh/index.js", async (original) => {
     target.port === 1 ? Promise.reject(unreachable) : ssh.dial(target, ...rest);
   return { ...ssh, dial };
 });
+vi.mock("./operations/collect-status.js", async (original) => {
+  const { collectStatus } = await original<typeof import("./operations/collect-status.js")>();
+  return {
+    collectStatus: (...args: Parameters<typeof collectStatus>) =>
+      stubs.healthy ? { findings: [] } : collectStatus(...args),
+  };
+});
 vi.mock("./operations/labelled.js", () => ({
   listLabelled: async (kind: string) =>
     kind === "volume" ? stubs.volumes.map((name) => ({ server: "k1", name, network: "3f9a" })) : [],
@@ -92,6 +101,7 @@ beforeEach(async () => {
   stubs.pulumi = { operations, export: {}, preview: {}, whoami: { url: "https://api.example.com" } };
   stubs.volumes = ["dev-kafka1-data"];
   stubs.resources = [];
+  stubs.healthy = false;
   servers = new FakeServers();
   servers.containers.set("kafka1", { status: "exited" });
   servers.record = JSON.stringify({
@@ -224,8 +234,10 @@ function loseVolume(lost: string): void {
 /** Adds the volume of a removed service, and reports all planned containers as running. */
 function leaveVolume(): void {
   stubs.volumes.push("dev-old");
+  stubs.healthy = true;
   const inspected = servers.context.plan.services.map(({ container }) => ({
     Name: container,
+    Image: "sha256:1",
     State: { Status: "running" },
     Config: {},
   }));
@@ -347,6 +359,13 @@ test("volumes delete removes nothing if one of the named volumes is in use", asy
   ]);
   expect([(await run("volumes delete dev-old dev-kafka1-data --yes")).status, writes]).toEqual([1, []]);
   expect([(await run("volumes delete dev-old --yes")).status, writes]).toEqual([0, ["remove volume"]]);
+});
+
+test("volumes delete removes nothing while the containers run but the nodes do not respond", async () => {
+  leaveVolume();
+  stubs.healthy = false;
+  expect((await run("volumes delete dev-old --yes")).status).toBe(1);
+  expect(writes).not.toContain("remove volume");
 });
 
 test("sdk --dry-run rejects a directory that is not empty, as the export would", async () => {

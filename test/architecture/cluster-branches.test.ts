@@ -105,10 +105,10 @@ test("generic code imports Kubernetes modules only in the listed places", () => 
     // The type of a pod template
     "components/deployment-target.ts",
     "components/networks.ts",
-    // Probes the external addresses in the stack outputs, if there are any
-    "src/cli/commands/status.ts",
     // Maps ClusterError to an exit status
     "src/cli/main.ts",
+    // Probes the external addresses in the stack outputs, if there are any
+    "src/cli/operations/collect-status.ts",
     "src/cli/target.ts",
     // The registry of steps
     "src/steps/main.ts",

@@ -15,7 +15,7 @@ afterEach(() => {
 
 test("a refusal is reported as JSON with its reasons", async () => {
   const place = { stack: "acme/prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  const meant = { place, server: "k9", named: undefined };
+  const meant = { place, server: "k9", planned: [] };
   expect(await planForget({}, meant, {})).toEqual({
     status: 1,
     report: {
@@ -45,7 +45,46 @@ test("forget fails if the server is unreachable through the jump host but reacha
   const inputs = { delete: "run teardown", environment: { CONSORTIUM_STEP: JSON.stringify({ servers }) } };
   const state = { deployment: { resources: [{ urn: "::teardown", type: "command:local:Command", inputs }] } };
   const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
-  const { report, ...rest } = await planForget(state, { place, server: "k1", named: undefined }, {});
+  const { report, ...rest } = await planForget(state, { place, server: "k1", planned: [] }, {});
   expect(rest).toEqual({ status: 1 });
   expect(JSON.stringify(report)).toContain("k2 still receives an SSH banner");
 });
+
+test.each([
+  { k2: "up", service: "open", retained: ["k2", "k3"], refused: "k2 can still connect to 127.0.0.1:" },
+  { k2: "down", service: "open", retained: ["k2", "k3"], refused: "connected to it (k2) do not respond" },
+  { k2: "up", service: "closed", retained: ["k2", "k3"], refused: undefined },
+  { k2: "down", service: "closed", retained: ["k3"], refused: undefined },
+])(
+  "with SSH to k1 blocked, its service port $service, and its only caller k2 $k2, the refusal is: $refused",
+  async ({ k2, service, retained, refused }) => {
+    const agent = await startAgent();
+    const start = () => startServer({ authorized: agent.publicKey });
+    const [k1, listener, caller, bystander] = await Promise.all([start(), start(), start(), start()]);
+    const all = [agent, listener, caller, bystander];
+    onTestFinished(async () => void (await Promise.all(all.map((one) => one.close()))));
+    await k1.close();
+    if (k2 === "down") await caller.close();
+    if (service === "closed") await listener.close();
+    vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
+    const servers = [k1, caller, bystander].map(({ target }, index) => ({
+      name: `k${index + 1}`,
+      address: target.host,
+      ssh: target,
+    }));
+    const dials = [{ name: "k1", address: "127.0.0.1", ports: [{ port: listener.target.port }] }];
+    const step = (urn: string, commands: object, spec: object) => ({
+      urn,
+      type: "command:local:Command",
+      inputs: { ...commands, environment: { CONSORTIUM_STEP: JSON.stringify(spec) } },
+    });
+    const resources = [
+      step("::teardown", { delete: "run teardown" }, { servers }),
+      step("::preflight", { create: "run preflight" }, { servers: [{ server: { name: "k2" }, dials }] }),
+    ];
+    const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
+    const planned = servers.filter(({ name }) => retained.includes(name));
+    const { report } = await planForget({ deployment: { resources } }, { place, server: "k1", planned }, {});
+    expect(report).toMatchObject({ refused: refused ? [expect.stringContaining(refused)] : [] });
+  },
+);

@@ -2,14 +2,16 @@ import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isUnreachable } from "../../runtime/connection-pool.js";
+import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
+import type { PreflightSpec } from "../../steps/specs.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { forgetServer, serversIn, teardownSpecIn } from "../operations/forget-state.js";
 import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
-import { nameIn, type StateExport } from "../operations/state.js";
+import { nameIn, type StateExport, stepsOf } from "../operations/state.js";
 import { joinLines, listText, logProgress } from "../output/output.js";
 
 const details = `
@@ -24,9 +26,9 @@ the state. It does not modify the server's disks. To remove protected volumes fr
 
 The command fails if:
 
-  - the server still responds
+  - the server still responds, to this machine or to another server
   - the stack file still assigns services to the server, and its hostKey is unchanged
-  - no other server responds, which can mean that your workstation is offline
+  - none of the servers that are connected to it responds, which can mean that your workstation is offline
 
 Afterwards, run pulumi up. If an existing quorum member would start with an empty data volume, the update fails and
 prints a command that you can run to accept the data loss. See docs/guides/teardown.md.
@@ -72,12 +74,11 @@ export const forget: CliCommand<{ readonly withVolumes?: true }> = {
   json: "print the result as JSON {stack, server, done, removed, refused, backup}",
   async run({ place, options }, server: string) {
     const plan = requireServerTarget(await loadPlan(place), lostNode);
-    const named = plan.servers.find(({ name }) => name === server)?.ssh;
     const state = await readCurrentState(place, {
       ...plan,
       servers: plan.servers.filter(({ name }) => name !== server),
     });
-    return planForget(state, { place, server, named }, options);
+    return planForget(state, { place, server, planned: plan.servers }, options);
   },
 };
 
@@ -85,14 +86,14 @@ export const forget: CliCommand<{ readonly withVolumes?: true }> = {
 interface ForgetTarget {
   readonly place: StackRef;
   readonly server: string;
-  /** The server's SSH target in the stack file; undefined if the file assigns no services to the server. */
-  readonly named: SshTarget | undefined;
+  /** The servers to which the stack file assigns services. */
+  readonly planned: readonly Host[];
 }
 
 /** Plans the removal of a server from the state, or reports the reasons for refusing. */
 export async function planForget(
   state: StateExport,
-  { place, server, named }: ForgetTarget,
+  { place, server, planned }: ForgetTarget,
   options: { readonly withVolumes?: true },
 ): Promise<Outcome> {
   const { servers = [], formerServers = [] } = teardownSpecIn(state);
@@ -101,8 +102,10 @@ export async function planForget(
   const reasons = forgetRefusals({
     server,
     known,
-    named,
-    answering: known ? await probeLostServer(state, server, known) : { kind: "nothing" },
+    named: planned.find(({ name }) => name === server)?.ssh,
+    answering: known
+      ? await probeLostServer(known, witnessesOf(state, server, planned))
+      : { kind: "nothing" },
     protectedNames: forgotten.removed.filter(({ protect }) => protect).map(({ urn }) => nameIn(urn)),
     withVolumes: options.withVolumes === true,
   });
@@ -134,43 +137,76 @@ export async function planForget(
 }
 
 /** Probes the server's last known address. A missing response is conclusive only if another server responds. */
-async function probeLostServer(
-  state: StateExport,
-  server: string,
-  target: SshTarget,
-): Promise<ServerProbeResult> {
+async function probeLostServer(target: SshTarget, witnesses: readonly Witness[]): Promise<ServerProbeResult> {
   if (target.jump && (await tryLogin(target.jump)) !== undefined)
     return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };
   const failure = await tryLogin(target);
   if (failure === undefined) return { kind: "the server" };
   if (failure.failure === "host-key") return { kind: "another machine" };
   if (!isUnreachable(failure)) return { kind: "unknown", reason: messageOf(failure) };
-  const others = serversIn(state).filter(({ name }) => name !== server);
-  if (others.length === 0) return { kind: "nothing" };
-  const found = await Promise.all(others.map(({ ssh }) => canReachSsh(ssh, target)));
-  const witness = others[found.indexOf(true)];
-  if (witness)
+  if (witnesses.length === 0) return { kind: "nothing" };
+  const found = await Promise.all(witnesses.map((witness) => probeFrom(witness, target)));
+  const reason = found.find((one) => typeof one === "object")?.reached;
+  if (reason)
     return {
       kind: "unknown",
-      reason: `${witness.name} still receives an SSH banner from ${target.host}, so the server is unreachable only from this machine or the jump host`,
+      reason: `${reason}, so the server is unreachable only from this machine or the jump host`,
     };
-  if (found.includes(false)) return { kind: "nothing" };
+  if (found.includes("no response")) return { kind: "nothing" };
   return {
     kind: "unknown",
-    reason: "no other server of the stack responds either; this machine may be offline",
+    reason: `the servers that are connected to it (${witnesses.map(({ name }) => name).join(", ")}) do not respond either; this machine may be offline. If they are lost too, remove their services from the stack file`,
   };
 }
 
-/** Checks from the server `from` whether SSH responds at the target's address. Undefined if `from` is down. */
-async function canReachSsh(from: SshTarget, { host, port }: SshTarget): Promise<boolean | undefined> {
-  const connection = await dial(from).catch(() => undefined);
-  if (!connection) return undefined;
+/** A server from which another one is probed, with the service ports that it connects to there. */
+interface Witness extends Host {
+  readonly endpoints: readonly { readonly address: string; readonly port: number }[];
+}
+
+/**
+ * Returns the servers that connect to this one, or that it connects to. A firewall may block all others, so their
+ * probes prove nothing. If the stack file retains none of the connected machines, returns all other servers.
+ */
+function witnessesOf(state: StateExport, server: string, planned: readonly Host[]): Witness[] {
+  const preflights = stepsOf(state)
+    .filter(({ step }) => step === "preflight")
+    .flatMap(({ spec }) => (spec.servers ?? []) as PreflightSpec[]);
+  const dialled = (from: string, to: string) =>
+    preflights.find((spec) => spec.server.name === from)?.dials.find(({ name }) => name === to);
+  const others = serversIn(state)
+    .filter(({ name }) => name !== server)
+    .map((host) => {
+      const { address = "", ports = [] } = dialled(host.name, server) ?? {};
+      return { ...host, endpoints: ports.map(({ port }) => ({ address, port })) };
+    });
+  const connected = others.filter(({ name }) => dialled(name, server) ?? dialled(server, name));
+  const isRetained = ({ name, ssh }: Host) =>
+    planned.some((one) => one.name === name && keyOf(one.ssh) === keyOf(ssh));
+  return connected.some(isRetained) ? connected : others;
+}
+
+/** Probes the target's SSH port and service ports from a witness. Many sites block SSH between servers. */
+async function probeFrom(
+  { name, ssh, endpoints }: Witness,
+  target: SshTarget,
+): Promise<{ readonly reached: string } | "no response" | "witness down"> {
+  const connection = await dial(ssh).catch(() => undefined);
+  if (!connection) return "witness down";
+  const banner = async () => {
+    const socket = await connection.connectTcp(target.host, target.port);
+    const [greeting] = await once(socket, "data", { signal: AbortSignal.timeout(limits.openSeconds * 1000) });
+    if (!String(greeting).startsWith("SSH-")) throw new Error("not an SSH server");
+    return `${name} still receives an SSH banner from ${target.host}`;
+  };
+  const services = endpoints.map(async ({ address, port }) => {
+    (await connection.connectTcp(address, port)).destroy();
+    return `${name} can still connect to ${address}:${port}`;
+  });
   try {
-    const signal = AbortSignal.timeout(limits.openSeconds * 1000);
-    const [greeting] = await once(await connection.connectTcp(host, port), "data", { signal });
-    return String(greeting).startsWith("SSH-");
+    return { reached: await Promise.any([banner(), ...services]) };
   } catch {
-    return false;
+    return "no response";
   } finally {
     await connection.close();
   }

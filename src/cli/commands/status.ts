@@ -1,31 +1,9 @@
-import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
-import { poll, sleep } from "../../runtime/poll.js";
-import type { Runtime } from "../../runtime/runtime.js";
-import { withVolumes } from "../../runtime/volume.js";
-import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
-import { observe } from "../../steps/gates/observe.js";
-import { probeService } from "../../steps/gates/probe-service.js";
-import { explainLastExit } from "../../steps/gates/wait-or-explain.js";
-import { readyChecksOf } from "../../steps/networks.js";
-import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
-import type { PlannedService } from "../../topology/model/service.js";
-import { highestOf, membersBelow, networkStatusRules, statusOf } from "../../topology/status/evaluate.js";
-import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
 import type { StatusReport } from "../../topology/status/report.js";
-import { settledSeconds } from "../../topology/status/services.js";
 import type { CliCommand } from "../command.js";
-import type { CommandHooks, QuorumClients } from "../command-hooks.js";
-import { externalAccessFindings } from "../kubernetes/external-access.js";
-import { commandHooks, readQuorumClients } from "../networks.js";
-import { quorumWithClient } from "../operations/command-context.js";
-import { callBackend } from "../operations/pulumi.js";
+import { collectStatus } from "../operations/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { exportState, loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { outputsOf } from "../operations/state.js";
+import { loadPlan } from "../operations/stack-ref.js";
 import { statusText } from "../output/status-text.js";
-import { operationsOf } from "../target.js";
 
 const details = `
 Queries all servers in parallel and checks container health, quorum leaders, replication, block heights, block hashes,
@@ -60,9 +38,6 @@ Exit status:
   2  no failure was found, but a check was skipped
   3  the network is hibernated and has no other problem`;
 
-/** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
-const outputSeconds = 60;
-
 export const status: CliCommand = {
   name: "status",
   summary: "Show network health",
@@ -83,154 +58,4 @@ export function exitStatusOf({ good, hibernated, findings }: StatusReport): 0 | 
   if (good) return 0;
   if (findings.some(({ level }) => level === "bad")) return 1;
   return hibernated ? 3 : 2;
-}
-
-/** Observes the selected services and evaluates their health. */
-function collectStatus(
-  place: StackRef,
-  plan: Plan,
-  services: readonly PlannedService[],
-): Promise<StatusReport> {
-  return ConnectionPool.during(async (connections) => {
-    const runtime = createRuntime(connections);
-    const inspected = operationsOf(plan).inspect(connections, services, ["disks", "certificates"]);
-    const running = inspected.then((observed) => services.filter((service) => runs(service, observed)));
-    const examine = (hooks: CommandHooks) =>
-      withVolumes(
-        connections,
-        "inspect",
-        async (open) => hooks.examine?.(plan, services, runtime, open) ?? [],
-      );
-    const published = publicOutputs(place);
-    const [servers, exitReasons, quorums, unanswered, outputs, called, examined] = await Promise.all([
-      inspected,
-      inspected.then((observed) => explainExits(runtime, plan, services, observed)),
-      // If the client certificates cannot be read, continue: the probes that need them report the problem.
-      readQuorumClients(plan, place)
-        .catch(() => ({}))
-        .then((clients) => observeQuorums(runtime, plan, services, clients)),
-      probeStandaloneServices(runtime, plan, services),
-      published,
-      Promise.all(commandHooks.flatMap((hooks) => hooks.call?.(plan, place, running) ?? [])),
-      Promise.all([
-        ...commandHooks.map(examine),
-        operationsOf(plan).findings(services),
-        published.then(async (known) => externalAccessFindings(await running, known?.outside)),
-      ]),
-    ]);
-    const observation: Observation = {
-      ...servers,
-      ...quorums,
-      exitReasons,
-      unanswered: Object.assign({}, unanswered, ...called.map((one) => one.unanswered)),
-      answered: called.flatMap(({ answered }) => answered),
-      notAsked: [...(servers.notAsked ?? []), ...called.flatMap(({ notShown }) => notShown)],
-      ...(outputs ? { outputs } : {}),
-      away: { ...connections.unreachable, ...servers.away },
-      now: new Date(),
-    };
-    return statusOf(plan, services, observation, examined.flat());
-  }, failFast);
-}
-
-function runs({ server, container }: PlannedService, { servers }: Pick<Observation, "servers">): boolean {
-  return (servers[server]?.containers ?? []).some(
-    ({ name, status: state }) => name === container && state === "running",
-  );
-}
-
-/** Returns the known exit reasons of the services that may be in a crash loop. */
-async function explainExits(
-  runtime: Runtime,
-  plan: Plan,
-  services: readonly PlannedService[],
-  { servers }: Pick<Observation, "servers">,
-): Promise<Record<string, string>> {
-  const restarted = services.filter(({ server, container }) =>
-    servers[server]?.containers.some(
-      ({ name, status: state, restarts, upSeconds = 0 }) =>
-        name === container && state !== "exited" && restarts > 0 && upSeconds < settledSeconds,
-    ),
-  );
-  const reasons = await Promise.all(
-    restarted.map(async (service) => {
-      const reason = await explainLastExit({ ...service, server: serverOf(plan, service) }, runtime);
-      return reason === undefined ? [] : [[service.name, reason] as const];
-    }),
-  );
-  return Object.fromEntries(reasons.flat());
-}
-
-/** Reads the non-secret outputs of the last `pulumi up`. */
-async function publicOutputs(place: StackRef): Promise<Observation["outputs"] | undefined> {
-  try {
-    if (place.component) return outputsOf(await exportState(place, outputSeconds));
-    const options = { ...place, timeoutSeconds: outputSeconds };
-    const { code, stdout } = await callBackend(["stack", "output", "--json"], options);
-    return code === 0 ? (JSON.parse(stdout) as Observation["outputs"]) : undefined;
-  } catch {
-    // Pulumi or its output is unavailable. The report lists the skipped checks.
-    return undefined;
-  }
-}
-
-/** Delay before a lagging ledger is observed again. */
-const catchUpMs = 3000;
-
-/**
- * Probes the quorums of the selected services as their gates do, and determines the height that each ledger must
- * reach. Members that require a client certificate get one from `clients`. If a ledger lags, all are queried again
- * after a delay, because under load the members rarely have the same height at the same moment.
- */
-async function observeQuorums(
-  runtime: Runtime,
-  plan: Plan,
-  services: readonly PlannedService[],
-  clients: QuorumClients,
-): Promise<Pick<Observation, "quorums" | "heights">> {
-  const chosen = new Set(services.map(({ name }) => name));
-  const quorums = plan.quorums.filter(({ members }) => members.some(({ name }) => chosen.has(name)));
-  const observeOne = async (planned: PlannedQuorum): Promise<ObservedQuorum> => {
-    const health = await observe(quorumWithClient(planned, { plan, clients }), runtime);
-    // The result is printed and recorded, so it must not include the client key used for the probe.
-    return { name: planned.name, quorum: watchedQuorum(plan, planned), health };
-  };
-  const probe = () => Promise.all(quorums.map(observeOne));
-  // Some consensus types need several probes to show that all members make progress.
-  const first = await poll({ pauseMs: 1000 }, probe, (all, elapsedMs) =>
-    all.every(({ quorum, health }) => elapsedMs >= (health.rules.probeTimeoutMs?.(quorum, health) ?? 0)),
-  );
-  const heights = highestOf(first);
-  const observed = { quorums: first, heights };
-  if (networkStatusRules.every(({ behind }) => !behind?.(plan, observed).length)) return observed;
-  await sleep(catchUpMs);
-  return { quorums: await probe(), heights };
-}
-
-/** Returns the nodes that are still catching up with the ledgers of the others. */
-export async function findLaggingNodes(place: StackRef, plan: Plan, runtime: Runtime): Promise<string[]> {
-  const clients = await readQuorumClients(plan, place);
-  const { heights, quorums } = await observeQuorums(runtime, plan, plan.services, clients);
-  if (membersBelow(heights, quorums).length === 0) return [];
-  await sleep(catchUpMs);
-  return membersBelow(heights, (await observeQuorums(runtime, plan, plan.services, clients)).quorums);
-}
-
-/** Runs the gate checks of services outside any quorum and returns the unmet conditions by service. */
-async function probeStandaloneServices(
-  runtime: Runtime,
-  plan: Plan,
-  services: readonly PlannedService[],
-): Promise<Observation["unanswered"]> {
-  const problems = await Promise.all(
-    services.map(async (service) => {
-      const checks = readyChecksOf(service) ?? [];
-      if (checks.length === 0) return [];
-      const { name, container } = service;
-      const server = serverOf(plan, service);
-      const { unmet } = await probeService({ name, container, server, checks }, runtime);
-      return unmet.map(({ condition }): [string, string] => [name, condition]);
-    }),
-  );
-  return Object.fromEntries(problems.flat());
 }

@@ -1,8 +1,8 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import type { Change, CliCommand, Outcome, ParentCommand } from "../command.js";
+import { collectStatus } from "../operations/collect-status.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf } from "../operations/state.js";
@@ -10,7 +10,6 @@ import { qualifiedName, reasonsToKeepVolumes, selectUnused, volumeUse } from "..
 import { joinLines, listText, logProgress } from "../output/output.js";
 import { table } from "../output/table.js";
 import { operationsOf } from "../target.js";
-import { findLaggingNodes } from "./status.js";
 
 const listDetails = `
 Lists the stack's Docker volumes or PersistentVolumeClaims, also on servers that the stack no longer uses. Each has one
@@ -34,9 +33,9 @@ const deleteDetails = `
 Deletes the named volumes, which must be listed as unused by npx consortium volumes list. Their data cannot be recovered.
 If the same name exists on several servers, write SERVER/NAME.
 
-The command fails while a service with data is not running, a node is catching up or a migration is in progress,
-because an unused volume may then hold the last copy of that data. After the last volume on a server that the stack no
-longer uses is deleted, the stack's ownership record and other files on that server are deleted too.
+The command fails while a service with data is unhealthy or catching up, or a migration is in progress, because an
+unused volume may then hold the last copy of that data. After the last volume on a server that the stack no longer uses
+is deleted, the stack's ownership record and other files on that server are deleted too.
 
 Examples:
   npx consortium volumes delete prod-peer1.org1.example.com-ledger --stack prod --dry-run
@@ -117,17 +116,13 @@ async function planDeletion(place: StackRef, plan: Plan, names: readonly string[
   const found = await readVolumes(place, plan);
   const { selected, refused } = selectUnused(names, found.volumes, found.network);
   const stateful = plan.services.filter((service) => service.volumes.length > 0);
-  const [observed, lagging] = await ConnectionPool.during(
-    (connections) =>
-      Promise.all([
-        operationsOf(plan).inspect(connections, stateful, []),
-        findLaggingNodes(place, plan, createRuntime(connections)),
-      ]),
-    failFast,
-  );
+  const [observed, status] = await Promise.all([
+    ConnectionPool.during((connections) => operationsOf(plan).inspect(connections, stateful, []), failFast),
+    collectStatus(place, plan, stateful),
+  ]);
   return {
     selected,
-    refused: [...refused, ...reasonsToKeepVolumes(stateful, observed, lagging)],
+    refused: [...refused, ...reasonsToKeepVolumes(stateful, observed, status)],
     run: () => found.remove(selected),
   };
 }

@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
+import { type PeerResponse, peerRules } from "../../topology/fabric/quorums/ledgers.js";
+import { statusOf } from "../../topology/status/evaluate.js";
 import type { ObservedServer } from "../../topology/status/observed.js";
+import { healthyObservation, plan, withServer } from "../../topology/status/testing.js";
 import { qualifiedName, reasonsToKeepVolumes, type StackVolume, selectUnused } from "./volume-use.js";
 
 const unused: StackVolume = {
@@ -61,15 +64,30 @@ test.each([
   { title: "a service is stopped", servers: { s1: server("exited") }, reason: "not running: peer0" },
   { title: "a service crashes", servers: { s1: server("restarting") }, reason: "not running: peer0" },
   { title: "a server is unreachable", servers: {}, reason: "not running: peer0" },
-  {
-    title: "a node lags",
-    servers: { s1: server("running") },
-    lagging: ["peer0"],
-    reason: "catching up: peer0",
-  },
-])("the reason to keep unused volumes when $title is: $reason", ({ servers, lagging = [], reason }) => {
+])("the reason to keep unused volumes when $title is: $reason", ({ servers, reason }) => {
   const services = [{ name: "peer0", server: "s1", container: "prod-peer0" }];
-  expect(reasonsToKeepVolumes(services, { servers }, lagging)).toEqual(
+  expect(reasonsToKeepVolumes(services, { servers }, { findings: [] })).toEqual(
+    reason ? [expect.stringContaining(reason)] : [],
+  );
+});
+
+const fullDisk = { path: "/", sizeKiB: 100, freeKiB: 1, usedPercent: 99, volumes: [] };
+
+test.each<{ title: string; bar: Partial<PeerResponse>; reason?: string }>([
+  { title: "is in sync", bar: {} },
+  { title: "lags", bar: { heights: { mychannel: 3 } }, reason: "channel mychannel: height 3 of 9" },
+  { title: "has not joined", bar: { heights: {} }, reason: "has not joined channel mychannel" },
+  { title: "runs but does not respond", bar: { serves: false, heights: {} }, reason: "bar.org5.example.com" },
+])("with a full disk and a peer that $title, the reason to keep volumes is: $reason", ({ bar, reason }) => {
+  const healthy = { container: { status: "running", restarts: 0 }, serves: true, heights: { mychannel: 9 } };
+  const members = { "foo27.org5.example.com": healthy, "bar.org5.example.com": { ...healthy, ...bar } };
+  const quorum = { members: Object.keys(members).map((name) => ({ name })) };
+  const observed = healthyObservation({
+    servers: withServer("k1", { disks: [fullDisk] }),
+    quorums: [{ name: "peers-Org5", quorum, health: { rules: peerRules, members } }],
+    heights: { mychannel: 9 },
+  });
+  expect(reasonsToKeepVolumes(plan.services, observed, statusOf(plan, plan.services, observed))).toEqual(
     reason ? [expect.stringContaining(reason)] : [],
   );
 });

@@ -1,5 +1,6 @@
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Observation } from "../../topology/status/observed.js";
+import type { StatusReport } from "../../topology/status/report.js";
 import type { Labelled } from "./labelled.js";
 
 /** A Docker volume or PersistentVolumeClaim with the stack's label. */
@@ -55,14 +56,17 @@ export function qualifiedName({ server, name }: Labelled): string {
   return `${server}/${name}`;
 }
 
+/** Alarms that do not prevent a deletion. Deleting unused volumes is a remedy for a full disk. */
+const capacityAlarms = ["disk-full", "node-memory"];
+
 /**
  * Returns the reasons why an unused volume may hold data that the network still needs.
- * @param lagging the nodes that are still catching up
+ * @param services the services with data, which `status` covers
  */
 export function reasonsToKeepVolumes(
   services: readonly Pick<PlannedService, "name" | "server" | "container">[],
   { servers }: Pick<Observation, "servers">,
-  lagging: readonly string[],
+  status: Pick<StatusReport, "findings">,
 ): string[] {
   if (Object.values(servers).some(({ migration }) => migration && migration.phase !== "done"))
     return ["a migration is in progress, and a rollback needs its backups. Run npx consortium status"];
@@ -74,8 +78,11 @@ export function reasonsToKeepVolumes(
     return [
       `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use npx consortium purge`,
     ];
-  if (lagging.length === 0) return [];
+  const problems = status.findings
+    .filter(({ level, alarm = "" }) => level === "bad" && !capacityAlarms.includes(alarm))
+    .map(({ subject, says }) => `${subject}: ${says}`);
+  if (problems.length === 0) return [];
   return [
-    `catching up: ${lagging.join(", ")}. An unused volume may hold data that they lack, so wait until npx consortium status passes`,
+    `the network is unhealthy (${problems.join("; ")}). An unused volume may hold data that a node lacks, so repeat the command when npx consortium status passes`,
   ];
 }

@@ -28,6 +28,9 @@ test("a broker allows the other brokers and the orderers, by address, only on it
         { name: "o1", network: "10.0.0.18" },
         { name: "o2", network: "10.0.0.19" },
         { name: "o3", network: "10.0.0.20" },
+        { name: "zk1", network: "10.0.0.11" },
+        { name: "zk2", network: "10.0.0.12" },
+        { name: "zk3", network: "10.0.0.13" },
       ],
     },
     services: [
@@ -59,11 +62,12 @@ test("ZooKeeper's internal ports allow the ensemble, and its client port also al
   ]);
 });
 
-test("a server that no other server dials allows SSH from those that it dials, so that forget can probe it", () => {
-  const servers = plan.servers.map((one) => ({ ...one, dials: one.name === "p1" ? ["o1"] : [] }));
+test("a server allows SSH from the servers that connect to it and from those that it connects to", () => {
+  const dials: Record<string, string[]> = { p1: ["o1"], p2: ["p1"] };
+  const servers = plan.servers.map((one) => ({ ...one, dials: dials[one.name] ?? [] }));
   const firewalls = firewallsOf({ ...plan, servers }, { operator: [], clients: [] });
   const sources = firewalls.find(({ server }) => server === "p1")?.ssh.from;
-  expect(sources?.map(({ name }) => name)).toEqual(["operator", "o1"]);
+  expect(sources?.map(({ name }) => name)).toEqual(["operator", "o1", "p2"]);
 });
 
 test("the operator and applications default to any address", () => {

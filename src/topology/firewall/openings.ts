@@ -111,16 +111,15 @@ function ownBridges({ services, bridges = [] }: Plan, dialled: PlannedService, f
     .map(({ name, subnet }) => ({ name, network: subnet }));
 }
 
-/** Returns the SSH rule. `forget` probes sshd from other servers, to confirm that a server is really lost. */
+/** Returns the SSH rule. To confirm that a server is lost, `forget` probes sshd from the servers connected to it. */
 function sshOf(
   { name, ssh, dials }: PlannedServer,
   servers: readonly PlannedServer[],
   operator: readonly string[],
 ): Opening {
-  const callers = servers.filter((other) => other.dials.includes(name));
-  const witnesses = (
-    callers.length > 0 ? callers : servers.filter((other) => dials.includes(other.name))
-  ).map((other): Source => ({ name: callerName(other.name), network: other.address }));
+  const witnesses = servers
+    .filter((other) => other.dials.includes(name) || dials.includes(other.name))
+    .map((other): Source => ({ name: callerName(other.name), network: other.address }));
   return { port: ssh.port, service: "ssh", from: [...networksOf("operator", operator), ...witnesses] };
 }
 

@@ -4,7 +4,7 @@ import { planNetwork } from "../plan.js";
 import type { Health, Heights } from "../quorum/rules.js";
 import { brokers, ensemble } from "../quorum/testing.js";
 import { referenceStack, settingsOf } from "../testing/stack.js";
-import { membersBelow, statusOf } from "./evaluate.js";
+import { statusOf } from "./evaluate.js";
 import type { Observation, ObservedQuorum } from "./observed.js";
 import {
   container,
@@ -188,16 +188,6 @@ describe("ledgers", () => {
   ])("with a target height of 8, a peer at heights $bar produces the findings $says", ({ bar, says }) => {
     expect(findings({ quorums: [peers(bar)], heights: { mychannel: 8 } })).toEqual(says);
   });
-
-  test.each([
-    { height: 8, below: [] },
-    { height: 7, below: ["bar.org5.example.com"] },
-  ])(
-    "with a target height of 8 and a peer at $height, the members below it are $below",
-    ({ height, below }) => {
-      expect(membersBelow({ mychannel: 8 }, [peers({ mychannel: height })])).toEqual(below);
-    },
-  );
 
   test("heights are grouped by channel and service", () => {
     const { heights } = statusOf(

@@ -237,14 +237,6 @@ function heightsByLedger(quorums: readonly ObservedQuorum[]): Record<string, Rec
   return byLedger;
 }
 
-/** Returns the live members that have not reached the `target` height of one of their ledgers. */
-export function membersBelow(target: Observation["heights"], quorums: readonly ObservedQuorum[]): string[] {
-  const below = Object.entries(heightsByLedger(quorums)).flatMap(([ledger, heights]) =>
-    Object.entries(heights).filter(([, height]) => height < (target[ledger] ?? 0)),
-  );
-  return [...new Set(below.map(([member]) => member))];
-}
-
 /** Returns the greatest height of each ledger across all members. */
 export function highestOf(quorums: readonly ObservedQuorum[]): Record<string, number> {
   return Object.fromEntries(
