@@ -6,6 +6,7 @@ import { DockerTarget } from "./docker/target.js";
 import { fabricComponents } from "./fabric/network-type.js";
 import { fiscoComponents } from "./fisco/network-type.js";
 import { rejectGenesisConflicts } from "./genesis-state.js";
+import { buildImages } from "./images/builds.js";
 import { KubernetesTarget } from "./kubernetes/target.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
 import { revision } from "./revision.js";
@@ -53,7 +54,14 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
     founded: (id) => networks.reduce((known, { network }) => network.afterGenesisCheck?.(known) ?? known, id),
     revision: (network, checked) =>
       revision(
-        { plan, record: stack.record, previous, network, checked, certificates: issued },
+        {
+          plan,
+          record: stack.record,
+          previous,
+          network,
+          checked: buildImages(stack, checked, parent ? { parent } : {}),
+          certificates: issued,
+        },
         parent ? { parent } : {},
       ),
   };

@@ -90,8 +90,9 @@ export function hideSecretEnv(
     found.set(secretEnvName(path), value);
     return secretPlaceholder;
   }
-  // The rule `proxy-secret` rejects the placeholder. The decrypted command would reach the state in plain text.
-  if (written === secretPlaceholder && path.at(-1) === "proxyCommand") return written;
+  // Rules reject the placeholder. A decrypted proxy command or build argument would reach the state in plain text.
+  if (written === secretPlaceholder && (path.at(-1) === "proxyCommand" || path.at(-2) === "args"))
+    return written;
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => [

@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { readImageById } from "../src/artifacts/images/archive.js";
 import { findArchives } from "../src/artifacts/images/find.js";
-import { readImageIds } from "../src/artifacts/images/ids.js";
+import { type ImageIds, readImageIds } from "../src/artifacts/images/ids.js";
 import type { Finding } from "../src/config/findings.js";
 import { valueAt } from "../src/config/issues.js";
 import {
@@ -128,10 +128,10 @@ function stackFilePath(stack: string): string {
 export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   const { stack } = loaded;
   try {
-    const { ids } = await readImageIds(loaded, process.cwd());
+    const sources = await readImageIds(loaded, process.cwd());
     const previous = await readPreviousState();
     prepareStepCommands(previous);
-    const builds = plannedBuilds(ids, previous);
+    const builds = plannedBuilds(sources.ids, previous);
     const checked = await checkWithPackages(loaded, process.cwd(), "package and images", {
       imageIds: builds.imageIds,
       ...networkHistory(previous),
@@ -141,8 +141,17 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     if (!good) throw new Error("validation returned neither a plan nor an error finding");
     const { plan, secrets, settings } = good;
     const written = loaded.settings ?? settings;
-    throwOnErrors(stack, [...lockFindings(written), ...replacedArchives(ignoredArchives(written))]);
-    const { images: resolved, findings: imageFindings } = await loadImageCatalogue(settings, plan, packages);
+    throwOnErrors(stack, [
+      ...sources.findings,
+      ...lockFindings(written),
+      ...replacedArchives(ignoredArchives(written)),
+    ]);
+    const { images: resolved, findings: imageFindings } = await loadImageCatalogue(
+      settings,
+      plan,
+      packages,
+      sources.builds,
+    );
     const images = withoutLockedTags(resolved, written);
     throwOnErrors(stack, imageFindings);
     warn([...findings, ...imageFindings]);
@@ -179,10 +188,15 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
   }
 }
 
-async function loadImageCatalogue(settings: LoadedSettings, plan: Plan, packages: Packages) {
+async function loadImageCatalogue(
+  settings: LoadedSettings,
+  plan: Plan,
+  packages: Packages,
+  builds: ImageIds["builds"],
+) {
   const needed = neededImages(plan);
   const { archives } = settings.images;
-  const names = archivesToRead(settings.images, needed);
+  const names = archivesToRead(settings.images, needed).filter((name) => !builds[name]);
   const vendor = vendorImages(
     needed.filter(({ name }) => names.includes(name)),
     networkTypes.flatMap((kind) => kind.archives?.(packages) ?? []),
@@ -194,6 +208,7 @@ async function loadImageCatalogue(settings: LoadedSettings, plan: Plan, packages
     settings: settings.images,
     needed,
     archives: found,
+    builds,
     byArchitecture: await Promise.all(vendor.images.map(lookUpVendorImage)),
     ...(registry ? { registry: registryAddress(registry) } : {}),
   });

@@ -3,9 +3,10 @@ import * as pulumi from "@pulumi/pulumi";
 import type { CommitSpec } from "../../src/steps/fabric/specs.js";
 import {
   cannotFollow,
-  type DefinedChaincode,
   definitionChanges,
   desiredDefinition,
+  type WrittenDefinition,
+  withSequence,
 } from "../../src/topology/fabric/definition.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
@@ -31,16 +32,23 @@ export interface ChaincodeServerGate {
  * An organisation approves only after its chaincode servers are listening. If the definition is already committed, the
  * organisation's peers switch to the new package as soon as it approves.
  * @param served the chaincode's servers, one for each peer
- * @returns the step that commits the definition
+ * @returns the step that commits the definition, and the definition's sequence
  */
 export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
   organizations: readonly JoinedOrganization[],
   served: readonly ChaincodeServerGate[],
   adminStep: ChannelOperation,
-): command.local.Command {
-  const { name, version, sequence, policy, init, collections } = chaincode;
-  const definition = { name, version, sequence, policy, collections, ...(init ? { init } : {}) };
+): { readonly committed: command.local.Command; readonly sequence: pulumi.Input<number> } {
+  const { name, version, sequence: written, policy, init, collections } = chaincode;
+  const definition = {
+    name,
+    version,
+    ...(written === undefined ? {} : { sequence: written }),
+    policy,
+    collections,
+    ...(init ? { init } : {}),
+  };
   const [firstOrganization] = organizations;
   if (!firstOrganization) throw new Error(`channel ${channel} has no organisation`);
   const approved = organizations.map((member) => {
@@ -79,14 +87,25 @@ export function commitChaincode(
       ],
     );
   });
-  return adminStep(
+  // An interrupted commit may be in the ledger but not in the state. After a rollback, the approvals then derive a new
+  // sequence, which makes the commit run again.
+  const sequence =
+    written ??
+    pulumi
+      .all(approved.map(({ stdout }) => stdout))
+      .apply((results) => Math.max(...results.map((one) => Number(JSON.parse(one || "{}").sequence ?? 1))));
+  const committed = adminStep(
     `${channel}-${name}-commit`,
     "commit-chaincode",
     firstOrganization,
-    { chaincode: definition, organizations: organizations.map(peersOf) },
+    {
+      chaincode: { name, version, sequence, policy, collections, ...(init ? { init } : {}) },
+      organizations: organizations.map(peersOf),
+    },
     approved,
     { beforeUpdate: [definitionPreview(channel, definition)] },
   );
+  return { committed, sequence };
 }
 
 /** Returns the connection details of an organisation's peers. */
@@ -98,15 +117,16 @@ export function peersOf({ pki, peers }: ChannelMember) {
  * Returns a hook that previews changes to a chaincode definition. The hook fails if the new definition is not a valid
  * successor of the committed one in the state. Without this check, the approvals would fail midway through the update.
  */
-function definitionPreview(channel: string, now: DefinedChaincode): pulumi.ResourceHook {
+function definitionPreview(channel: string, written: WrittenDefinition): pulumi.ResourceHook {
   return new pulumi.ResourceHook(
-    `${channel}-${now.name}-definition`,
+    `${channel}-${written.name}-definition`,
     async ({ oldInputs }) => {
       const { CONSORTIUM_STEP: spec } = (oldInputs?.environment ?? {}) as {
         readonly CONSORTIUM_STEP?: string;
       };
       if (spec === undefined) return;
       const { chaincode: before } = JSON.parse(spec) as CommitSpec;
+      const now = withSequence(written, desiredDefinition(before));
       const refused = cannotFollow(desiredDefinition(now), desiredDefinition(before));
       if (refused !== undefined)
         throw new Error(

@@ -108,9 +108,9 @@ export class Channel extends pulumi.ComponentResource {
       );
     }
 
-    const committed = channel.chaincodes.map((chaincode) => {
+    const chaincodes = channel.chaincodes.map((chaincode) => {
       const served = chaincodeContainers(chaincode, args, this);
-      return commitChaincode(chaincode, members, served, adminStep);
+      return { ...chaincode, ...commitChaincode(chaincode, members, served, adminStep) };
     });
 
     this.smoke = adminStep(
@@ -119,7 +119,7 @@ export class Channel extends pulumi.ComponentResource {
       firstOrganization,
       {
         organizations: organizations.map(peersOf),
-        chaincodes: channel.chaincodes.map(({ name: chaincode, sequence, packageId, check }) => ({
+        chaincodes: chaincodes.map(({ name: chaincode, sequence, packageId, check }) => ({
           name: chaincode,
           sequence,
           packageId,
@@ -130,7 +130,7 @@ export class Channel extends pulumi.ComponentResource {
           return known.length === 0 ? undefined : Object.assign({}, ...known);
         }),
       },
-      [...committed, last],
+      [...chaincodes.map(({ committed }) => committed), last],
     );
     this.registerOutputs({});
   }

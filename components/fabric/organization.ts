@@ -53,6 +53,7 @@ export class Organization extends pulumi.ComponentResource {
         ordererAdmin:
           !hasSystemChannel(plan.networks.fabric.ordering.consensus) && organization.orderers.length > 0,
         users: organization.users,
+        enrollments: organization.enrollments ?? {},
         protect: keep,
         lifetime: plan.networks.fabric.certificates,
         keys: args.keys.filter(isOwn),

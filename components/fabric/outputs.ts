@@ -96,27 +96,32 @@ export function fabricOutputs(
       image: members[0]?.place.image ?? "",
       orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
       ...(owner ? { administrators: administrators(owner, organizations) } : {}),
+      ordering: organizations
+        .filter(({ planned }) => planned.orderers.length > 0)
+        .map(({ planned: { name }, pki }) => ({
+          name,
+          ...bundleSpec(pki),
+          identities: userIdentities(pki),
+          client: pki.ordererAdmin,
+        })),
       organizations: members.map(({ organization, pki, place }) => ({
         name: organization.name,
         ...bundleSpec(pki),
         server: place.server,
         peers: peerServices(plan, organization).map(fabricNode),
         identities: userIdentities(pki),
+        requested: pki.requested,
       })),
-      channels: plan.networks.fabric.channels.map(
-        ({ name, organizations, peers, agreement, chaincodes }) => ({
-          name,
-          genesisHash: genesisHashes.get(name),
-          organizations,
-          peers,
-          chaincodes: chaincodes.map(({ name: chaincode, sequence, policy, check }) => ({
-            name: chaincode,
-            sequence,
-            policy: agreement?.policies[policy.replace("/Channel/Application/", "")] ?? policy,
-            ...(check ? { check } : {}),
-          })),
-        }),
-      ),
+      channels: plan.networks.fabric.channels.map(({ name, organizations, peers, chaincodes }) => ({
+        name,
+        genesisHash: genesisHashes.get(name),
+        organizations,
+        peers,
+        chaincodes: chaincodes.map(({ name: chaincode, check }) => ({
+          name: chaincode,
+          ...(check ? { check } : {}),
+        })),
+      })),
     }),
   };
 }

@@ -2,7 +2,7 @@ import type * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/steps/images/specs.js";
-import type { ResolvedImage } from "../../src/topology/images/catalogue.js";
+import type { BuiltImage, ResolvedImage } from "../../src/topology/images/catalogue.js";
 import { deliveryName, imageResourceName } from "../../src/topology/images/delivery-name.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { NetworkIdentity } from "../network-identity.js";
@@ -10,6 +10,7 @@ import type { Server } from "../server/server.js";
 import type { Material } from "../service/material.js";
 import { createContainer, dataVolumes, describeContainer } from "../service/service.js";
 import { step } from "../step.js";
+import { buildSpec } from "./builds.js";
 import type { RegistryAccess } from "./registry.js";
 
 /** The stack's own registry and its credentials. */
@@ -34,7 +35,7 @@ const registryDeadlineSeconds = 120;
 
 /**
  * Delivers each image to the servers that run it. A server pulls the image from the user's registry or from the stack's
- * own registry (to which each archive is uploaded once), or loads it directly from an archive.
+ * own registry (to which each archive is uploaded once), or loads it directly from an archive or a build.
  */
 export class Images extends pulumi.ComponentResource {
   /** The image resources, indexed by server and then by the image's full name. */
@@ -56,6 +57,7 @@ export class Images extends pulumi.ComponentResource {
     for (const image of images) {
       if (image.kind === "reference") this.#deliver(image, () => undefined);
       if (image.kind === "loaded") this.#deliver(image, (server) => loads.get(server));
+      if (image.kind === "built") this.#deliverBuild(image);
     }
     const filled = args.registry && this.#fillRegistry(name, args.registry);
     for (const image of images) if (image.kind === "registry") this.#deliver(image, () => filled);
@@ -67,6 +69,22 @@ export class Images extends pulumi.ComponentResource {
     const image = this.#present.get(service.server)?.get(service.image);
     if (!image) throw new Error(`image ${service.image} is not delivered to ${service.server}`);
     return image.imageId;
+  }
+
+  #deliverBuild(image: BuiltImage): void {
+    const { images, server } = this.#args;
+    const { repository, builder } = image.build;
+    // The first update may have to install Docker Engine on the builder, so this step can also build.
+    const involved = images
+      .flatMap(({ servers }) => servers)
+      .filter((name) => name === builder?.name || image.servers.includes(name));
+    const receivers = repository === undefined ? image.servers.map((name) => server(name).forSteps) : [];
+    const delivered = step(
+      `${image.name}-${image.architecture}-deliver`,
+      { step: "build-image", spec: buildSpec(image, receivers) },
+      { parent: this, dependsOn: [...new Set(involved)].map((name) => server(name).prepared) },
+    );
+    this.#deliver(image, () => delivered);
   }
 
   #deliver(image: ResolvedImage, upload: (server: string) => pulumi.Resource | undefined): void {

@@ -79,13 +79,16 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     new tls.PrivateKey(resource, p256, { parent: this, protect: false });
   }
 
-  /** Calls `signer` with the CA's certificate and key (PEM), and returns the signed document as a non-secret output. */
+  /**
+   * Calls `signer` with the CA's certificate and key (PEM), and returns the signed document as a non-secret output.
+   * @param original a document that `signer` also receives
+   */
   sign(
-    signer: (ca: { readonly certificate: string; readonly key: string }) => string,
+    signer: (ca: { readonly certificate: string; readonly key: string }, original: string) => string,
+    original: pulumi.Input<string> = "",
   ): pulumi.Output<string> {
-    return pulumi.unsecret(
-      pulumi.output({ certificate: this.certificatePem, key: this.#keyPem }).apply(signer),
-    );
+    const inputs = pulumi.all([this.certificatePem, this.#keyPem, original]);
+    return pulumi.unsecret(inputs.apply(([certificate, key, known]) => signer({ certificate, key }, known)));
   }
 
   /** Issues a certificate. Renewal reuses the key, so that no channel needs an update. */

@@ -21,8 +21,8 @@ export interface Demo {
   readonly proof: { readonly title: string; readonly args: readonly string[] };
 }
 
-const transfer = {
-  title: "verify --write: run a transfer and check the result",
+const verified = {
+  title: "verify --write: commit a transaction and compare the peers",
   args: ["verify", "--write"],
 } as const satisfies Demo["proof"];
 
@@ -34,7 +34,7 @@ export const demos: Readonly<Record<string, Demo>> = {
     hosts: ["s1", "s2", "s3", "s4"],
     images: "published",
     purposes: [],
-    proof: transfer,
+    proof: verified,
   },
   kafka: {
     shows: "Fabric on Kafka, with 3 ZooKeeper servers and 4 brokers, on 4 hosts",
@@ -42,7 +42,7 @@ export const demos: Readonly<Record<string, Demo>> = {
     hosts: ["b1", "b2", "b3", "b4"],
     images: "published",
     purposes: ["java"],
-    proof: transfer,
+    proof: verified,
   },
   kubernetes: {
     shows: "Fabric on Raft, on a Kubernetes cluster of 3 nodes (needs micromamba)",
@@ -50,7 +50,7 @@ export const demos: Readonly<Record<string, Demo>> = {
     hosts: [],
     images: "published",
     purposes: ["conda", "cluster"],
-    proof: transfer,
+    proof: verified,
   },
   fisco: {
     shows: "FISCO BCOS 2.9, 4 nodes on 4 hosts (node and console are stubs)",

@@ -21,7 +21,7 @@ export async function checkWithPackages(
   // An assumed value may be a path.
   const settings = loaded.assumed.length === 0 ? loaded.settings : undefined;
   const read = settings
-    ? await Promise.all(readers.map((reader) => reader.read(settings, directory, depth)))
+    ? await Promise.all(readers.map((reader) => reader.read(settings, directory, depth, deployed)))
     : [];
   const found = [...read, settings && (await readMirrorCa(settings.images, directory))].filter(
     (one) => one !== undefined,

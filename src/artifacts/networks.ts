@@ -1,5 +1,7 @@
+import { chaincodeSources } from "./fabric/reader.js";
+import { signingRequests } from "./fabric/requests.js";
 import type { PackageReader } from "./reader.js";
 import { wefePackages } from "./wefe/reader.js";
 
-/** One reader for each network type that runs a vendor's package. */
-export const readers: readonly PackageReader[] = [wefePackages];
+/** The readers of the network types' local files, such as source code or a vendor's package. */
+export const readers: readonly PackageReader[] = [chaincodeSources, signingRequests, wefePackages];

@@ -15,6 +15,12 @@ export interface PackageReader {
   /**
    * Reads the package. Returns undefined if none is configured.
    * @param directory the project directory, to which the package path is relative
+   * @param deployed the planning inputs that are already known
    */
-  read(settings: LoadedSettings, directory: string, depth: PackageDepth): Promise<ReadPackages | undefined>;
+  read(
+    settings: LoadedSettings,
+    directory: string,
+    depth: PackageDepth,
+    deployed: Packages,
+  ): Promise<ReadPackages | undefined>;
 }

@@ -29,8 +29,24 @@ const credentials = { peers: ["10.0.1.21:20200"], ca: "CA", certificate: "CRT", 
 pulumi.outputs = {
   operations: {
     stack: "dev",
-    organizations: [{ name: "Org1", identities: { Admin: user, Shop: user }, caCertificate: "CA" }],
-    channels: [{ name: "mychannel", chaincodes: [{ name: "mycc" }] }],
+    organizations: [
+      {
+        name: "Org1",
+        identities: { Admin: user, Shop: user },
+        requested: { App: "CRT" },
+        caCertificate: "CA",
+        peers: [{ name: "a" }],
+      },
+      { name: "Org5", identities: { Admin: user }, peers: [{ name: "b" }] },
+    ],
+    channels: [
+      {
+        name: "mychannel",
+        organizations: ["Org1", "Org5"],
+        chaincodes: [{ name: "mycc", check: { function: "query" } }, { name: "twice" }],
+      },
+      { name: "other", organizations: ["Org5"], chaincodes: [{ name: "twice" }] },
+    ],
   },
   connectionProfiles: Object.fromEntries(profiles),
   sdks: { bank: credentials, Org1: credentials, idle: { ...credentials, peers: [] } },
@@ -111,10 +127,23 @@ test.each([
 );
 
 test.each([
-  { stack: "air", line: "verify --from A", says: "--from applies only to Fabric, not to FISCO BCOS" },
+  { stack: "air", line: "verify --channel a", says: "--channel applies only to Fabric, not to FISCO BCOS" },
   { stack: "both", line: "sdk bank --user Shop", says: "--user applies only to Fabric, not to FISCO BCOS" },
   { stack: "fabric", line: "sdk Org1 --admin", says: "--admin applies only to FISCO BCOS, not to Fabric" },
   { stack: "fabric", line: "sdk Org1 --network fisco", says: "stack dev has no FISCO BCOS network" },
+  { stack: "fabric", line: "verify --write --channel other", says: "needs a chaincode with a `check`" },
+  { stack: "fabric", line: "chaincode query myc f", says: "no chaincode myc; choose from: mycc, twice" },
+  { stack: "fabric", line: "chaincode query twice f", says: "with --channel: mychannel, other" },
+  { stack: "fabric", line: "chaincode query mycc f --user App", says: "choose from: Admin, Shop" },
+  { stack: "fabric", line: "chaincode query mycc f --org Org1 --peer b", says: "no peer b; choose from: a" },
+  { stack: "fabric", line: "chaincode invoke mycc f --endorsers Org2", says: "choose from: Org1, Org5" },
+  {
+    stack: "fabric",
+    line: 'chaincode invoke mycc f --transient {"a":1}',
+    says: "--transient: the file cannot be read",
+  },
+  { stack: "air", line: "block --org Org1", says: "--org applies only to Fabric" },
+  { stack: "both", line: "block", says: "select a network with --network: fabric, fisco" },
   { stack: "old", line: "sdk bank --admin", says: "2.9.1 chain has no admin account" },
   { stack: "air", line: "sdk shop", says: "shop is not a deployed agency; the stack has bank, Org1" },
   { stack: "air", line: "sdk idle", says: "idle has no sealer or observer" },
@@ -131,14 +160,31 @@ test.each([
   expect((await run(stack, line)).includes("warning: this is an administrator's key")).toBe(warns);
 });
 
+test.each([
+  { line: "mycc f", caller: "on mychannel, as Shop of Org1" },
+  { line: "mycc f --user Admin", caller: "on mychannel, as Admin of Org1" },
+  { line: "mycc f --org Org5", caller: "on mychannel, as Admin of Org5" },
+  { line: "mycc f --peer b", caller: "on mychannel, as Admin of Org5" },
+  { line: "twice f --org Org1", caller: "on mychannel, as Shop of Org1" },
+  { line: "unmanaged f --channel other", caller: "on other, as Admin of Org5" },
+])("chaincode invoke $line acts $caller", async ({ line, caller }) => {
+  expect(await run("fabric", `chaincode invoke ${line} --dry-run`)).toContain(caller);
+});
+
+test("the bundle of a user with a CSR has no key, and Git ignores the key that the user adds", async () => {
+  await run("fabric", "sdk Org1 --user App");
+  expect(readdirSync(join(folder, "out/msp"))).toEqual(["cacerts", "config.yaml", "signcerts"]);
+  expect(readFileSync(join(folder, "out/.gitignore"), "utf8")).toBe("/msp/keystore/key.pem\n");
+});
+
 test("verify on a chain reads no Pulumi secret", async () => {
   expect(await run("air", "verify --write --dry-run")).toContain("a hash in group group0");
   expect(pulumi.calls.filter((call) => call.includes("--show-secrets"))).toEqual([]);
 });
 
 test("verify --write submits a transaction to each network of a stack", async () => {
-  expect(JSON.parse(await run("both", "verify --write --amount 3 --dry-run --json"))).toMatchObject({
-    transfer: { from: "A", to: "B", amount: 3 },
+  expect(JSON.parse(await run("both", "verify --write --dry-run --json"))).toMatchObject({
+    channels: [{ channel: "mychannel", chaincode: "mycc", function: "query" }],
     chain: { group: "group0" },
   });
 });

@@ -1,6 +1,7 @@
-/** The interfaces through which a network type implements `init`, `verify` and `sdk`. See `networks.ts`. */
+/** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block` and `tx`. See `networks.ts`. */
 import type { Command, Option } from "commander";
 import type { NetworkKey } from "../config/networks.js";
+import type { DescribedBlock } from "../topology/model/ledger.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";
 import type { Starter } from "../topology/starter/text.js";
 import { UsageError } from "./cli-command.js";
@@ -75,6 +76,17 @@ export interface Verifier<Options = never> extends CommandExtension {
   prepare(place: StackRef, options: CommonVerifyOptions & Options): Promise<PreparedVerification>;
 }
 
+/** A network type's part of `block` and `tx`. Both methods return undefined if the ledger has no such block. */
+export interface LedgerReader<Options = never> extends CommandExtension {
+  /** @param number undefined for the latest block @throws UsageError */
+  block(place: StackRef, number: number | undefined, options: Options): Promise<DescribedBlock | undefined>;
+  /**
+   * Returns the block of a transaction. Other transactions may be omitted.
+   * @param id 64 hex digits in lower case @throws UsageError
+   */
+  blockOf(place: StackRef, id: string, options: Options): Promise<DescribedBlock | undefined>;
+}
+
 /** The files that an application needs to connect to a network. */
 export interface ClientBundle {
   /** The exported identity, for messages, e.g. `Shop of Org1`. */
@@ -98,8 +110,15 @@ export interface BundleExporter<Options = never> extends CommandExtension {
 }
 
 /** Returns a command's help: its introduction, each type's paragraphs, all examples and the exit statuses. */
-export function extendedHelp(introduction: string, all: readonly CommandExtension[], exits: string): string {
-  const examples = all.flatMap((one) => one.examples.map((example) => `  npx consortium ${example}`));
+export function extendedHelp(
+  introduction: string,
+  all: readonly CommandExtension[],
+  exits: string,
+  common: readonly string[] = [],
+): string {
+  const examples = [...common, ...all.flatMap((one) => one.examples)].map(
+    (example) => `  npx consortium ${example}`,
+  );
   return [
     introduction,
     ...all.map(({ title, help }) => `${title}:${help.replaceAll(/\n(?=.)/g, "\n  ")}`),

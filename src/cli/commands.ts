@@ -9,6 +9,7 @@ import { github } from "./commands/github.js";
 import { hibernate } from "./commands/hibernate.js";
 import { images } from "./commands/images.js";
 import { init } from "./commands/init.js";
+import { block, tx } from "./commands/ledger.js";
 import { logs } from "./commands/logs.js";
 import { plan } from "./commands/plan.js";
 import { ps } from "./commands/ps.js";
@@ -25,13 +26,13 @@ import { validate } from "./commands/validate.js";
 import { verify } from "./commands/verify.js";
 import { volumes } from "./commands/volumes.js";
 import { wake } from "./commands/wake.js";
-import { authoringCommands, networkChangeCommands } from "./networks.js";
+import { authoringCommands, clientCommands, networkChangeCommands } from "./networks.js";
 
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, ...authoringCommands, validate, check, plan, firewall],
   Inspect: [status, ps, logs, stats, images, drift, events],
-  Connect: [verify, sdk, exec],
+  Connect: [verify, block, tx, ...clientCommands, sdk, exec],
   Operate: [restart, stop, start, hibernate, wake],
   "Migrate and recover": [...networkChangeCommands, repair, replace],
   Remove: [volumes, forget, purge],

@@ -1,16 +1,20 @@
 import type { Plan } from "../topology/model/plan.js";
 import type { AnyCommand } from "./command.js";
-import type { BundleExporter, Initializer, Verifier } from "./command-extension.js";
+import type { BundleExporter, Initializer, LedgerReader, Verifier } from "./command-extension.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { certs } from "./fabric/certs.js";
+import { chaincode } from "./fabric/chaincode.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fabricInitializer } from "./fabric/init.js";
+import { fabricLedgerReader } from "./fabric/ledger-reader.js";
 import { migrate } from "./fabric/migrate.js";
 import { recoverQuorum } from "./fabric/recover-quorum.js";
 import { fabricBundleExporter } from "./fabric/sdk.js";
+import { shell } from "./fabric/shell.js";
 import { fabricVerifier } from "./fabric/verify.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
 import { fiscoInitializer } from "./fisco/init.js";
+import { fiscoLedgerReader } from "./fisco/ledger-reader.js";
 import { fiscoBundleExporter } from "./fisco/sdk.js";
 import { fiscoVerifier } from "./fisco/verify.js";
 import type { StackRef } from "./operations/stack-ref.js";
@@ -32,6 +36,12 @@ export const verifiers: readonly Verifier[] = [fabricVerifier, fiscoVerifier];
 
 /** Each network type's part of `sdk`. */
 export const bundleExporters: readonly BundleExporter[] = [fabricBundleExporter, fiscoBundleExporter];
+
+/** Each network type's part of `block` and `tx`. */
+export const ledgerReaders: readonly LedgerReader[] = [fabricLedgerReader, fiscoLedgerReader];
+
+/** Network-specific commands that act as a client. */
+export const clientCommands: readonly AnyCommand[] = [chaincode, shell];
 
 /** Network-specific commands that help to complete a stack file. */
 export const authoringCommands: readonly AnyCommand[] = [wefePackage, certs];

@@ -87,8 +87,20 @@ let volumes: string[] = [];
 let servers: FakeServers;
 let broker: BrokerServer;
 const stackFile = () => join(folder, "Pulumi.dev.yaml");
-const channels = [{ name: "mychannel", chaincodes: [{ name: "mycc" }] }];
-const operations = { stack: "dev", organizations: [], channels, orderers: {}, administrators: {} };
+const channels = [
+  {
+    name: "mychannel",
+    organizations: ["Org1"],
+    chaincodes: [{ name: "mycc", check: { function: "query" } }],
+  },
+];
+const identities = { Admin: {}, Shop: { certificate: "CERTIFICATE", key: "KEY" } };
+const operations = {
+  ...{ stack: "dev", channels, administrators: {} },
+  organizations: ["Org1", "Org5"].map((name) => ({ name, identities, peers: [] })),
+  ordering: [{ name: "OrdererOrg", identities }],
+  orderers: { nodes: [{ name: "orderer0.example.com" }] },
+};
 
 function writeStack(stack: StackInput): void {
   const config = Object.entries(stack).map(([key, value]) => [`consortium:${key}`, value]);
@@ -122,7 +134,7 @@ afterEach(async () => {
 
 async function run(line: string) {
   const words = line.replace("$FOLDER", folder).split(" ");
-  const name = words.splice(0, ["certs", "images", "volumes"].includes(words[0] ?? "") ? 2 : 1);
+  const name = words.splice(0, ["certs", "chaincode", "images", "volumes"].includes(words[0] ?? "") ? 2 : 1);
   const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
   const result = { status: -1, stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((stream) =>
@@ -176,7 +188,7 @@ const commands = new Map(
 
 /** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
-  "wefe-package,certs list,volumes list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
+  "wefe-package,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
     ",",
   );
 
@@ -196,8 +208,6 @@ function exportCredentials(): void {
   const profiles = plan.networks.fabric.organizations
     .filter(({ name }) => name === "Org1")
     .map((organization) => ["Org1", connectionProfile(plan, organization, "CA", "CA")]);
-  const identities = { Shop: { certificate: "CERTIFICATE", key: "KEY" } };
-  stubs.pulumi.operations = { ...operations, organizations: [{ name: "Org1", identities }] };
   stubs.pulumi.connectionProfiles = Object.fromEntries(profiles);
 }
 
@@ -282,7 +292,9 @@ const mutating: Record<string, Example> = {
   },
   "images pin": { args: "", shows: "The stack pulls no images" },
   "images export": { args: "$FOLDER/images", shows: "images/fabric-peer.tar" },
-  verify: { args: "--write", shows: "transfer 1 from A to B" },
+  verify: { args: "--write", shows: "submit query of mycc on mychannel" },
+  "chaincode invoke": { args: "mycc pay 1", shows: "submit pay to mycc on mychannel, as Shop of Org1" },
+  shell: { args: "Org1", shows: "as Admin of Org1, with peer0.org1.example.com and orderer0.example.com" },
   sdk: { args: "Org1 --out $FOLDER/shop", shows: "export Shop of Org1", given: exportCredentials },
   exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
   restart: { args: chaincode, shows: chaincode, prompts: true },
@@ -463,6 +475,7 @@ describe("the help", () => {
     "certs list",
     "certs revoke",
     "verify",
+    ...["block", "tx", "shell", "chaincode list", "chaincode query", "chaincode invoke"],
     "sdk",
     "migrate",
     "recover-quorum",
@@ -479,7 +492,7 @@ describe("the help", () => {
   test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
     expect(events).toContain(
-      "\n  certs revoke\n  images pin\n  images export\n  verify --write\n  sdk\n  exec\n  restart\n",
+      "\n  certs revoke\n  images pin\n  images export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  restart\n",
     );
   });
 });

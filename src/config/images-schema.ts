@@ -19,6 +19,12 @@ export const imageReference = z
     examples: [`registry.example.com/mycc@sha256:${"0123456789abcdef".repeat(4)}`],
   });
 
+/** A repository in a registry, without a tag. */
+export const imageRepository = z
+  .string()
+  .regex(new RegExp(`^${repository}+$`), "registry/name, without a tag")
+  .meta({ examples: ["harbor.bank.internal/apps/mycc"] });
+
 /** A registry with an optional path, under which the published images have their Docker Hub names. */
 export const mirror = z
   .string()

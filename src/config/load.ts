@@ -1,7 +1,9 @@
 import { z } from "zod";
 import { countFindings, type Finding, hasErrors, type Path, renderFindings } from "./findings.js";
 import { type ImageLock, readImageLock } from "./image-lock.js";
+import { readNetworkFiles } from "./networks.js";
 import { parseAll } from "./parse.js";
+import { projectFiles } from "./project-files.js";
 import { type ServerSettings, type StackSettings, stackSchema } from "./schema.js";
 import { readServers } from "./servers.js";
 import { formatStackName, stackNameFindings } from "./stack-name.js";
@@ -68,10 +70,17 @@ export function loadStack(
   const excused = own.assumed.some(([key, ...below]) => below.length === 0 && sources.includes(String(key)));
   const serverFindings = servers.findings.filter(({ rule }) => !(excused && rule === "servers-missing"));
   const { lock, findings: ofLock } = readImageLock(own.value?.images.lock, where);
+  const read = own.value ? readNetworkFiles(own.value, projectFiles(where.directory)) : [];
   return {
     stack: where.stack,
     settings: own.value && servers.value && { ...own.value, servers: servers.value, imageLock: lock },
-    findings: [...stackNameFindings(where.stack), ...own.findings, ...serverFindings, ...ofLock],
-    assumed: [...own.assumed, ...servers.assumed],
+    findings: [
+      ...stackNameFindings(where.stack),
+      ...own.findings,
+      ...serverFindings,
+      ...ofLock,
+      ...read.flatMap((one) => one.findings),
+    ],
+    assumed: [...own.assumed, ...servers.assumed, ...read.flatMap((one) => one.assumed)],
   };
 }

@@ -1,9 +1,11 @@
-import { fabric } from "./fabric/schema.js";
+import { readChaincodeFiles } from "./fabric/chaincode-files.js";
+import { type FabricSettings, fabric } from "./fabric/schema.js";
 import { fabricTiers } from "./fabric/tiers.js";
 import { fabricUnsupported } from "./fabric/unsupported.js";
 import { fisco } from "./fisco/schema.js";
 import { fiscoTiers } from "./fisco/tiers.js";
 import { fiscoUnsupported } from "./fisco/unsupported.js";
+import type { FileProblems, ProjectFiles } from "./project-files.js";
 import type { TierRows } from "./tier-rows.js";
 import { commonUnsupported, type UnsupportedFeature } from "./unsupported.js";
 import { wefe } from "./wefe/schema.js";
@@ -32,3 +34,11 @@ export const unsupportedFeatures: readonly UnsupportedFeature[] = [
   ...fiscoUnsupported,
   ...wefeUnsupported,
 ];
+
+/** Completes newly parsed settings in place, with the content of the files that they refer to. */
+export function readNetworkFiles(
+  settings: { readonly fabric?: FabricSettings | undefined },
+  files: ProjectFiles,
+): FileProblems[] {
+  return settings.fabric ? readChaincodeFiles(settings.fabric, files) : [];
+}

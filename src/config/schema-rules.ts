@@ -4,7 +4,7 @@ const source = "the schema (consortium.schema.json)";
 
 /** File and schema checks, which run before all other rules. They cannot be listed in `accept`. */
 const holds = {
-  file: "the stack file and its inventory must be readable",
+  file: "the stack file and the files that it refers to must be readable",
   yaml: "the stack file and its inventory must be valid YAML without duplicate keys, which Pulumi and the CLI read alike",
   "too-large": "a file must not exceed 1 MiB, 50,000 values (with aliases expanded) or 32 nesting levels",
   "stack-name": "the stack name must be valid for both Pulumi and Docker",

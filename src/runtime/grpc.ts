@@ -14,10 +14,13 @@ const windowBytes = 4 * 1024 * 1024;
 export class GrpcError extends Error {
   /** The gRPC status code, e.g. 14 for UNAVAILABLE. */
   readonly status: number;
-  constructor(status: number, text: string) {
+  /** A serialised `google.rpc.Status`. Empty if the server sent none. */
+  readonly details: Buffer;
+  constructor(status: number, text: string, details = Buffer.alloc(0)) {
     super(`gRPC status ${status}${text === "" ? "" : `: ${text}`}`);
     this.name = "GrpcError";
     this.status = status;
+    this.details = details;
   }
 }
 
@@ -89,7 +92,14 @@ function collect(
     if (status === undefined) return;
     const text = percentDecode(String(headers["grpc-message"] ?? ""));
     if (Number(status) === 0) resolve(responses);
-    else reject(new GrpcError(Number(status), text));
+    else
+      reject(
+        new GrpcError(
+          Number(status),
+          text,
+          Buffer.from(String(headers["grpc-status-details-bin"] ?? ""), "base64"),
+        ),
+      );
   };
   stream.on("response", ended);
   stream.on("trailers", ended);

@@ -26,6 +26,7 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "check-revision": async () => (await import("./revision.js")).checkRevision,
   revision: async () => (await import("./revision.js")).nextRevision,
   "publish-revision": async () => (await import("./revision.js")).publishRevision,
+  "build-image": async () => (await import("./images/build.js")).buildImage,
   "load-image": async () => (await import("./images/load.js")).loadImage,
   "push-images": async () => (await import("./images/push.js")).pushImages,
   "registry-ready": async () => (await import("./images/registry-ready.js")).registryReady,

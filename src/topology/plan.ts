@@ -2,6 +2,7 @@ import { parseCpuType } from "../config/cpu-type.js";
 import type { Finding } from "../config/findings.js";
 import { networkKeys } from "../config/networks.js";
 import type { ServerSettings, StackSettings } from "../config/schema.js";
+import type { Host } from "../runtime/host.js";
 import { localAddress } from "../runtime/host.js";
 import type { SshTarget } from "../runtime/ssh/target.js";
 import type { Packages, StackBase, StackContext } from "./context.js";
@@ -100,6 +101,11 @@ function planServers(settings: StackSettings, parts: Parts): PlannedServer[] {
       dials: dialsOf(settings, servers, name, parts),
     };
   });
+}
+
+/** Returns a server's address and SSH target, even if it runs no service. */
+export function hostOf(settings: StackSettings, name: string): Host {
+  return { name, address: settings.servers?.[name]?.address ?? "", ssh: sshTarget(settings, name) };
 }
 
 /** Planning inputs other than the settings. */

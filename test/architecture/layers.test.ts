@@ -36,8 +36,10 @@ describe("the layers", () => {
       /^node:(fs|stream|http|https|http2|tls|dgram|dns|child_process|worker_threads|os|readline)(\/|$)/.test(
         path,
       );
-    // Exception: the config layer reads the stack file.
-    const stackFile = ["src/config/stack-file.ts → node:fs", "src/config/yaml-file.ts → node:fs"];
+    // Exception: the config layer reads the stack file and the files that it refers to.
+    const stackFile = ["stack-file", "yaml-file", "project-files"].map(
+      (file) => `src/config/${file}.ts → node:fs`,
+    );
     expect(crossing(planned, effects).filter((arrow) => !stackFile.includes(arrow))).toEqual([]);
   });
 

@@ -20,7 +20,7 @@ import {
   onHost,
   readDowntimes,
 } from "./support/hosts.js";
-import { LabStack } from "./support/stack.js";
+import { LabStack, showTestTransaction } from "./support/stack.js";
 
 const hosts = ["f1", "f2", "f3", "f4"] as const;
 const cleanHosts = Object.fromEntries(hosts.map((host) => [host, ""]));
@@ -53,6 +53,14 @@ describe("the first up", () => {
     expect(await onHost("f1", "docker exec fisco4-fisco-console ./console.sh getBlockNumber")).toMatch(
       /^\d+$/m,
     );
+  });
+
+  test("block and tx show a committed transaction", async () => {
+    expect(await showTestTransaction(stack)).toMatchObject({
+      inVerifiedBlock: true,
+      status: "0",
+      summary: expect.stringMatching(/^call 0x0+[0-9a-f]{4}$/),
+    });
   });
 
   test("a second up and a preview change nothing and open no SSH connection", async () => {

@@ -25,7 +25,7 @@ import { connectToNode } from "../support/load/fisco-node.js";
 import { airSdkVersion, FiscoSdk } from "./support/fisco-sdk.js";
 import { countLogins, findLeftovers, keyFiles, newLogins, onHost } from "./support/hosts.js";
 import { inspectNodeImage } from "./support/node-image.js";
-import { LabStack } from "./support/stack.js";
+import { LabStack, showTestTransaction } from "./support/stack.js";
 
 const hosts = ["a1", "a2", "a3", "a4"] as const;
 const healthy = "healthy: 4 of 4 sealers active, 3 required";
@@ -83,7 +83,11 @@ beforeAll(async () => {
 
 test("the first up creates four sealers and an observer", async () => {
   await stack.up();
-  await stack.consortium("verify", "--write");
+  expect(await showTestTransaction(stack)).toMatchObject({
+    inVerifiedBlock: true,
+    status: "0",
+    summary: expect.stringMatching(/^call 0x0+[0-9a-f]{4}$/),
+  });
   const { findings, chain } = await status();
   expect([findings, chain?.summary]).toEqual([[], healthy]);
   expect(await roles()).toEqual(["sealer", "sealer", "sealer", "sealer", "observer"]);

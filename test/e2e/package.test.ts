@@ -119,10 +119,16 @@ test("install, init and up lead from an empty directory to a transaction", async
     "network",
     `npx consortium init --servers ${address} --scan --user deploy --key-file ~/.ssh/id_ed25519 --organizations Bank --mirror ${mirror.address} --mirror-ca ${mirror.caFile} --chaincode-image ${mirror.address}/mycc:1.0`,
   );
+  await succeed(
+    "network",
+    `sed -i 's/# init: .*/init: {function: init, args: [A, "10"]}/; s/# check: .*/check: {function: query, args: [A]}/' Pulumi.dev.yaml`,
+  );
   await succeed("network", "npx consortium images pin --stack dev");
   await succeed("network", "pulumi login file://$HOME && pulumi stack init dev");
   expect(await up("network")).toEqual({ created: expect.any(Number) });
-  expect(await succeed("network", "npx consortium verify --write")).toContain("sent 1 from A to B");
+  expect(await succeed("network", "npx consortium verify --write")).toContain(
+    "committed a transaction of mycc",
+  );
   await succeed("network", "npx consortium status && npx consortium drift");
 });
 
@@ -154,7 +160,9 @@ test("commands operate a component, and leave the program's other resources alon
   await writeFile(join(home, "platform/index.js"), program("one"));
   await succeed("platform", "pulumi stack init prod");
   await up("platform");
-  expect(await succeed("platform", "npx consortium verify --write")).toContain("sent 1 from A to B");
+  expect(await succeed("platform", "npx consortium verify --write")).toContain(
+    "committed a transaction of mycc",
+  );
   await succeed(
     "platform",
     "npx consortium status && npx consortium drift && npx consortium sdk Bank --out app",

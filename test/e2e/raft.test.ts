@@ -2,18 +2,20 @@
  * The demo network, Fabric on Raft on four lab hosts: deploy with one `pulumi up`, use, recover from losing the leader
  * and then a leader's disk, and destroy. No two hosts are alike. The tests depend on each other and run in order.
  */
-import { writeFile } from "node:fs/promises";
+import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { downHosts } from "../../dev/lab/down.js";
 import type { HostSettings } from "../../dev/lab/host-settings.js";
 import { up as labUp } from "../../dev/lab/hosts.js";
+import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab, labFolder } from "../../dev/lab/lab.js";
 import { privateAddressOf } from "../../dev/lab/subnet.js";
 import type { ReplaceReport } from "../../src/cli/commands/replace.js";
 import type { RaftStatus } from "../../src/topology/fabric/status/raft.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
+import { mychannelOf, organizationOf } from "../faults/edits.js";
 import daemon from "./daemon-defaults.json" with { type: "json" };
 import {
   changedContainers,
@@ -25,7 +27,7 @@ import {
   onHosts,
 } from "./support/hosts.js";
 import { callWithBundle } from "./support/sdk.js";
-import { LabStack } from "./support/stack.js";
+import { balances, LabStack } from "./support/stack.js";
 
 const hosts = ["s1", "s2", "s3", "s4"] as const;
 /** s1 runs the registry. The defaults in `daemon` must not cause a diff in any update below. */
@@ -51,17 +53,11 @@ async function status(): Promise<{ readonly code: number; readonly report: RaftR
   return { code, report: JSON.parse(stdout) as RaftReport };
 }
 
-/** Reads A and B on every peer. With `write`, first transfers 1 from A to B. */
-async function values(write?: "write"): Promise<readonly Readonly<Record<string, string>>[]> {
-  const { readings } = await stack.consortium<{
-    readonly readings: readonly { readonly values: Readonly<Record<string, string>> }[];
-  }>("verify", ...(write ? ["--write"] : []));
-  return readings.map((reading) => reading.values);
-}
-const three = (a: number, b: number) => Array(3).fill({ A: String(a), B: String(b) });
+const values = async (write?: "write") => (await balances(stack, write)).map(({ A }) => A);
 
 beforeAll(async () => {
   const logProgress = (line: string) => console.log(line);
+  await ensureImages("node-chaincode", logProgress);
   const names = Object.keys(settings);
   const servers = await labUp(currentLab(), {
     names,
@@ -79,6 +75,14 @@ beforeAll(async () => {
     config["consortium:inventory"] = inventory;
     const bar = { cpus: 0.25, cpuLimit: 1.5, memory: "600MiB", env: { GOGC: "200" } };
     Object.assign(config, { "consortium:overrides": { "bar.org5.example.com": bar } });
+    organizationOf(config, "Org1").users = ["User1", { name: "Writer", attributes: { role: "writer" } }];
+    const source = "test/e2e/chaincode";
+    const notes = {
+      path: source,
+      collectionsFile: `${source}/collections.json`,
+      policy: "OR('Org1MSP.peer')",
+    };
+    Object.assign(mychannelOf(config).chaincodes ?? {}, { notes });
   });
   // Other tests expect default hosts.
   return () => downHosts(currentLab(), names, logProgress);
@@ -105,8 +109,59 @@ describe("the first up", () => {
   });
 
   test("a transfer through one organisation's peer is visible on the other organisation's peers", async () => {
-    expect(await values()).toEqual(three(10, 20));
-    expect(await values("write")).toEqual(three(9, 21));
+    expect(await values()).toEqual([10, 10, 10]);
+    expect(await values("write")).toEqual([9, 9, 9]);
+  });
+
+  test("a chaincode from source stores transient data for a user with an attribute, and tx shows only its hash", async () => {
+    const transient = join(stack.temporary, "note.json");
+    await writeFile(transient, '{"note": "confidential"}');
+    const write = ["chaincode", "invoke", "notes", "write", "n1", "--transient", transient];
+    expect(await stack.tryConsortium(...write)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("only a writer"),
+    });
+    const { transactionId, block } = await stack.consortium<{ transactionId: string; block: number }>(
+      ...write,
+      "--user",
+      "Writer",
+    );
+    expect(await stack.consortium("chaincode", "query", "notes", "read", "n1")).toMatchObject({
+      result: "confidential",
+    });
+    const shown = await stack.consortium("tx", transactionId, "--org", "Org5");
+    const details = {
+      creator: "Writer@org1.example.com (Org1MSP)",
+      args: ["n1"],
+      privateWrites: [{ collection: "notes" }],
+    };
+    expect(shown).toMatchObject({ block, status: "VALID", details });
+    expect(await stack.consortium("block")).toMatchObject({
+      number: block,
+      transactions: [{ id: transactionId }],
+    });
+    expect(await stack.consortium("chaincode", "list")).toMatchObject([
+      { name: "mycc" },
+      { name: "notes", sequence: 1, collections: ["notes"] },
+    ]);
+  });
+
+  test("peer and osnadmin work in the shell, through the jump host, and the ledger has no transient data", async () => {
+    const inShell = async (...args: string[]) =>
+      (await stack.consortiumRaw("shell", ...stack.stackOptions, ...args)).stdout;
+    const fetch = "cd $FABRIC_CFG_PATH && peer channel fetch newest block -c mychannel && base64 block";
+    const block = Buffer.from(await inShell("Org5", "--", "sh", "-c", fetch), "base64");
+    expect([block.includes("notes"), block.includes("confidential")]).toEqual([true, false]);
+    const list = [
+      "--orderer",
+      "orderer2.example.com",
+      "--",
+      "sh",
+      "-c",
+      "osnadmin channel list $OSNADMIN_FLAGS",
+    ];
+    expect(await inShell("OrdererOrg", ...list)).toContain('"name": "mychannel"');
+    expect((await readdir(stack.temporary)).filter((name) => name.includes("shell"))).toEqual([]);
   });
 
   test("a peer's container has the resources and the variable of its override", async () => {
@@ -141,7 +196,7 @@ describe("the leader's container is removed", () => {
       `bad ${leader} on ${removed.host}`,
       "warn channel mychannel",
     ]);
-    expect(await values("write")).toEqual(three(8, 22));
+    expect(await values("write")).toEqual([8, 8, 8]);
   });
 
   test("up --refresh recreates only that container, with its data", async () => {
@@ -152,7 +207,7 @@ describe("the leader's container is removed", () => {
     const { code, report } = await status();
     expect([code, report.findings]).toEqual([0, []]);
     expect(report.raft?.channels.mychannel?.active).toBe(3);
-    expect(await values("write")).toEqual(three(7, 23));
+    expect(await values("write")).toEqual([7, 7, 7]);
     await stack.up("--expect-no-changes");
   });
 });
@@ -171,7 +226,7 @@ describe("the leader's disk is lost", () => {
     const { code, report: after } = await status();
     expect([code, after.findings]).toEqual([0, []]);
     expect(after.raft?.channels.mychannel).toMatchObject({ active: 3, size: 3 });
-    expect(await values("write")).toEqual(three(6, 24));
+    expect(await values("write")).toEqual([6, 6, 6]);
     await stack.up("--expect-no-changes");
   });
 });

@@ -7,6 +7,7 @@ import { randomFisco } from "./random/fisco.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged, behindNat } from "./scenarios/addresses.js";
 import { bftChanged } from "./scenarios/bft.js";
+import { sourceScenarios } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
 import { raftChangesInterrupted } from "./scenarios/changes-interrupted.js";
 import { channelChangedManually } from "./scenarios/channel-updates.js";
@@ -111,6 +112,7 @@ export const scenarios: readonly Scenario[] = [
   alarmsRaised,
   kafkaInPods,
   ...revertScenarios,
+  ...sourceScenarios,
   ...stateScenarios,
   fiscoNodeKilled,
   fiscoSealersRestarted,

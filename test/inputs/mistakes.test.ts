@@ -124,7 +124,10 @@ test(`a key that is broken gives exactly one finding, at its path (${cases.lengt
 test("a remedy removes its error, and one that corrects the user's own value leaves no other", {
   timeout: 600_000,
 }, async ({ annotate }) => {
-  const ofSchema = schemaRules.map(({ id }) => id).filter((id) => !id.startsWith("servers-"));
+  // An example cannot name an existing file.
+  const ofSchema = schemaRules
+    .map(({ id }) => id)
+    .filter((id) => !id.startsWith("servers-") && id !== "file");
   const tried = new Set<string>();
   let applied = 0;
   const wrong = run().flatMap(({ place, broken, title, findings: [finding] }) => {
@@ -187,9 +190,9 @@ test.each([
 });
 
 test("a mistake in one chaincode does not hide one in another", () => {
-  const chaincodes = { a: { image: "a", version: "1" }, b: { image: "b", version: "1", policy: "OR(" } };
+  const chaincodes = { a: { image: "a", version: "1 2" }, b: { image: "b", version: "1", policy: "OR(" } };
   const errors = errorsOf(
     withValue(example("dev"), ["fabric", "channels", "mychannel", "chaincodes"], chaincodes),
   );
-  expect(errors.map(({ rule }) => rule)).toEqual(["missing", "chaincode-policy"]);
+  expect(errors.map(({ rule }) => rule)).toEqual(["malformed", "chaincode-policy"]);
 });

@@ -60,7 +60,12 @@ function childrenOf(field: Schema, value: unknown): Child[] {
   const fieldsOf = ({ shape }: z.ZodObject, variant: string, seed: unknown) =>
     Object.keys(shape).map((key) => ({ key, name: `${variant}.${key}`, seed }));
   if (inner instanceof z.ZodObject)
-    return fieldsOf(inner, "", isSet ? undefined : typeof value === "string" ? { server: value } : {});
+    // A shorthand stands for the first key.
+    return fieldsOf(
+      inner,
+      "",
+      isSet ? undefined : typeof value === "string" ? { [Object.keys(inner.shape)[0] ?? ""]: value } : {},
+    );
   if (inner instanceof z.ZodDiscriminatedUnion) {
     const { discriminator } = inner.def;
     return unionVariants(inner).flatMap(({ name, form }) => {

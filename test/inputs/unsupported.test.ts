@@ -8,7 +8,7 @@ import { places } from "./places.js";
 /** What users write for the features that a value asks for. */
 const values = [
   ...["2.2", "3.0", "solo", "pro", "sm", "huawei", "./collections_config.json", true],
-  ...[{ name: "ann", attrs: { role: "auditor" } }, { size: "desc" }],
+  { size: "desc" },
 ];
 
 /** Each spelling of each feature, in a stack that has the enclosing map. */
@@ -47,11 +47,13 @@ test.each(cases)("$path is reported once, as $feature", ({ feature, path, before
   expect(added((errors[0] && applyRemedy(raw, errors[0])) ?? before)).toEqual([]);
 });
 
-test("a feature that is written in several places, or instead of a required key, gives one error", () => {
+test("a feature that is written in several places gives one error", () => {
   const chaincode = "fabric.channels.mychannel.chaincodes.mycc";
-  const raw = Object.entries({ image: undefined, path: "../chaincode", lang: "golang" }).reduce(
+  const raw = Object.entries({ lang: "golang", language: "go" }).reduce(
     (stack, [key, value]) => withValue(stack, keysOf(`${chaincode}.${key}`), value),
     example("dev"),
   );
-  expect(errorsOf(raw)).toMatchObject([{ path: `${chaincode}.path`, found: `also at ${chaincode}.lang` }]);
+  expect(errorsOf(raw)).toMatchObject([
+    { path: `${chaincode}.lang`, found: `also at ${chaincode}.language` },
+  ]);
 });

@@ -9,16 +9,10 @@ import { renderInventory } from "../../dev/lab/inventory.js";
 import { labFolder } from "../../dev/lab/lab.js";
 import { bootMachine, type VirtualMachine } from "../../dev/lab/vm/machine.js";
 import { tryRun } from "../../src/runtime/process.js";
-import { LabStack } from "../e2e/support/stack.js";
+import { balances, LabStack } from "../e2e/support/stack.js";
 
 let machine: VirtualMachine;
 let stack: LabStack;
-
-/** Transfers 1 from A to B, and returns the values on the peer. */
-async function transfer(): Promise<unknown> {
-  const { readings } = await stack.consortium<{ readings: { values: unknown }[] }>("verify", "--write");
-  return readings.map(({ values }) => values);
-}
 
 /** Connects to the peer from outside the server, through its firewall. */
 async function peerCertificate(): Promise<string> {
@@ -70,7 +64,7 @@ test("the first up installs Docker and creates a network that commits a transact
   expect(await machine.sudo("docker info --format '{{.CgroupDriver}} {{.CgroupVersion}}'")).toBe(
     "systemd 2\n",
   );
-  expect(await transfer()).toEqual([{ A: "9", B: "21" }]);
+  expect(await balances(stack, "write")).toMatchObject([{ A: 9 }]);
   expect(await peerCertificate()).toContain("peer0.org1.example.com");
 });
 
@@ -78,7 +72,7 @@ test("after a reboot, the network starts by itself and commits a transaction", a
   await machine.reboot();
   const statusCode = async () => (await stack.tryConsortium("status")).code;
   await expect.poll(statusCode, { timeout: 1_200_000, interval: 15_000 }).toBe(0);
-  expect(await transfer()).toEqual([{ A: "8", B: "22" }]);
+  expect(await balances(stack, "write")).toMatchObject([{ A: 8 }]);
   expect(await machine.sudo("ufw status")).toContain("Status: active");
   expect(await peerCertificate()).toContain("peer0.org1.example.com");
 });

@@ -3,8 +3,11 @@ import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import type { TlsClient } from "../../../src/steps/tls-over.js";
 import { certificateNames } from "../../../src/topology/fabric/certificate-names.js";
 import { material } from "../../../src/topology/fabric/material.js";
+import { enroll } from "../../../src/topology/fabric/pki/certificate.js";
 import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
 import { type IdentityKey, latestKey } from "../../../src/topology/fabric/pki/issued.js";
+import { hasRevokedKey } from "../../../src/topology/fabric/pki/revocation.js";
+import type { Enrollment } from "../../../src/topology/fabric/types.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { CertificateAuthority, type KeyPair, profiles } from "../../pki/certificate-authority.js";
 import type { PublicBundle } from "./public-bundle.js";
@@ -26,6 +29,8 @@ export interface OrganizationPkiArgs {
   readonly nodes: readonly NodeIdentity[];
   /** Client identities besides Admin, e.g. `User1`. */
   readonly users: readonly string[];
+  /** The users that have attributes or their own key. */
+  readonly enrollments: Readonly<Record<string, Enrollment>>;
   /** Whether the organisation runs orderers that are administered through their admin port. */
   readonly ordererAdmin: boolean;
   /** Protects all keys from deletion. */
@@ -44,6 +49,8 @@ export interface OrganizationPki extends PublicBundle {
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
   /** User identities by name: `Admin`, `User1`. */
   readonly people: ReadonlyMap<string, KeyPair>;
+  /** The certificates of the users that hold their own key, by name. They are not in `people`. */
+  readonly requested: Readonly<Record<string, pulumi.Output<string>>>;
   /** The certificates of its nodes, admin and users, PEM. */
   readonly identities: readonly pulumi.Output<string>[];
   /** Expiry date by certificate name. */
@@ -68,6 +75,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   const ca = createCa("ca", material.ca(organization));
   const tlsCa = createCa("tlsca", material.tlsCa(organization));
   const users = new Map<string, KeyPair>();
+  const requested: Record<string, pulumi.Output<string>> = {};
   const identities: pulumi.Output<string>[] = [];
 
   const generationOf = (identity: string) => {
@@ -110,7 +118,14 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       generation: generationOf(`${person}@${domain}`),
     });
     identities.push(identity.certificatePem);
-    users.set(person, identity);
+    const enrollment = Object.hasOwn(args.enrollments, person) ? args.enrollments[person] : undefined;
+    if (hasRevokedKey(enrollment, args.revoked)) continue;
+    const certificatePem = enrollment
+      ? ca.sign(({ key }, original) => enroll(original, enrollment, key), identity.certificatePem)
+      : identity.certificatePem;
+    if (enrollment) identities.push(certificatePem);
+    if (enrollment?.publicKey === undefined) users.set(person, { ...identity, certificatePem });
+    else requested[person] = certificatePem;
     expiry.set(`${person}@${domain}`, identity.notAfter);
   }
 
@@ -134,6 +149,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     ...(ordererAdmin ? { ordererAdmin } : {}),
     material: found,
     people: users,
+    requested,
     identities,
     crls: crl?.apply((pem) => [pem]),
     expiry,

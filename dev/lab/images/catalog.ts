@@ -1,3 +1,4 @@
+import { baseGo, baseJre, baseMaven, baseNode } from "./chaincode-bases/image.js";
 import { fabricKafka } from "./fabric-kafka/image.js";
 import { fabricOrderer } from "./fabric-orderer/image.js";
 import { fabricPeer } from "./fabric-peer/image.js";
@@ -24,6 +25,10 @@ import { wefeStub } from "./wefe-stub/image.js";
 export const imageGroups = {
   /** Images of the Fabric demo. */
   fabric: [registry, mycc, fabricZookeeper, fabricKafka, fabricOrderer, fabricPeer, fabricTools],
+  /** Base images for building chaincodes from source. */
+  "go-chaincode": [baseGo],
+  "node-chaincode": [baseNode],
+  "java-chaincode": [baseMaven, baseJre],
   /** FISCO BCOS stubs. */
   fisco: [registry, fiscoBcos, fiscoConsole],
   /** A FISCO BCOS 3.x Air node: the stub, or the archive that `CONSORTIUM_FISCO3_IMAGE` names. */

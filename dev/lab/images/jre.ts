@@ -7,7 +7,7 @@ import { filesUnder } from "../../tools/checksum.js";
 import { type Entry, folderEntries } from "./layer.js";
 
 /** Modules that Kafka and ZooKeeper load, found by running them. */
-const modules = [
+const commonModules = [
   "java.base",
   "java.instrument",
   "java.logging",
@@ -28,7 +28,11 @@ const modules = [
 ];
 
 /** Returns a minimal Java runtime in /opt/java with its C libraries. Runs jlink once per JDK version. */
-export async function jreEntries(onLine: (line: string) => void): Promise<Entry[]> {
+export async function jreEntries(
+  onLine: (line: string) => void,
+  more: readonly string[] = [],
+): Promise<Entry[]> {
+  const modules = [...commonModules, ...more];
   const version = await tryRun(["jlink", "--version"]);
   if (version.code !== 0) throw new Error("no jlink. Run: apt-get install openjdk-17-jdk-headless");
   const folder = cachePath("images", "parts", `jre-${sha256(version.stdout + modules.join()).slice(0, 12)}`);

@@ -1,29 +1,44 @@
 import { resolve } from "node:path";
 import type { LoadedStack } from "../../config/load.js";
 import { shortId } from "../../topology/images/catalogue.js";
-import { networkTypes } from "../../topology/networks.js";
+import { requiredImages } from "../../topology/images/sources.js";
+import { type ReadBuilds, readBuilds } from "./builds.js";
 import { findArchives } from "./find.js";
 
+/** The IDs of the images that get separate services for each build. */
+export interface ImageIds extends ReadBuilds {
+  /** Short IDs by image name. */
+  readonly ids: Record<string, string>;
+  /** The names whose archive or source is missing or invalid. */
+  readonly unreadable: readonly string[];
+}
+
 /**
- * Reads the IDs of archived images, so that a service is replaced when its image changes.
+ * Reads the IDs of archived images and of sources, so that a service is replaced when its image changes.
  * @param directory the project directory, to which `images.archives` is relative
- * @returns short IDs by image name, and the names whose archive is missing or invalid
  */
 export async function readImageIds(
   { settings }: Pick<LoadedStack, "settings">,
   directory: string,
-): Promise<{ readonly ids: Record<string, string>; readonly unreadable: readonly string[] }> {
-  if (settings?.images.archives === undefined) return { ids: {}, unreadable: [] };
+): Promise<ImageIds> {
+  if (!settings) return { ids: {}, unreadable: [], builds: {}, findings: [] };
   const { archives, references } = settings.images;
-  const names = networkTypes
-    .flatMap((kind) => kind.images(settings))
-    .filter(({ name, byContent }) => byContent && !name.includes("/") && references[name] === undefined)
-    .map(({ name }) => name);
-  const found = Object.entries(await findArchives(resolve(directory, archives), names));
-  return {
-    ids: Object.fromEntries(
-      found.flatMap(([name, lookup]) => (lookup.kind === "image" ? [[name, shortId(lookup.image.id)]] : [])),
+  const images = requiredImages(settings).filter(
+    ({ name, byContent, build }) =>
+      build ?? (archives !== undefined && byContent && !name.includes("/") && references[name] === undefined),
+  );
+  const archived = images.filter(({ build }) => !build).map(({ name }) => name);
+  const found = archived.length > 0 ? await findArchives(resolve(directory, archives ?? ""), archived) : {};
+  const read = await readBuilds(settings, directory);
+  const ids = Object.fromEntries([
+    ...Object.entries(found).flatMap(([name, one]) =>
+      one.kind === "image" ? [[name, shortId(one.image.id)]] : [],
     ),
-    unreadable: found.filter(([, { kind }]) => kind !== "image").map(([name]) => name),
+    ...Object.entries(read.builds).map(([name, { id }]) => [name, id]),
+  ]);
+  return {
+    ...read,
+    ids,
+    unreadable: images.map(({ name }) => name).filter((name) => !Object.hasOwn(ids, name)),
   };
 }

@@ -86,7 +86,7 @@ async function requireEmpty(folder: string): Promise<void> {
 /** Writes a bundle into a directory. @throws UsageError when it is not empty */
 async function writeBundle(folder: string, { files, secrets }: ClientBundle): Promise<void> {
   await requireEmpty(folder);
-  const ignored = joinLines(secrets.filter((path) => path in files).map((path) => `/${path}`));
+  const ignored = joinLines(secrets.map((path) => `/${path}`));
   // The .gitignore comes first, so that an interrupted export leaves no key that Git would add.
   for (const [path, content] of Object.entries({ ".gitignore": ignored, ...files })) {
     await mkdir(dirname(join(folder, path)), { recursive: true });

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { enroll } from "../../topology/fabric/pki/certificate.js";
 import {
   type CertificateSummary,
   type Issued,
@@ -57,6 +58,15 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
         typeof certPem === "string" ? [[name, certPem] as const] : [],
       ),
   );
+  // A user with attributes or a CSR has a copy of the certificate in the resource.
+  const inUse = (resource: string, pem: string) => {
+    const [, user = "", domain] = /^(.+)@(.+)-cert$/.exec(resource) ?? [];
+    const organization = fabric.organizations.find((one) => one.domain === domain);
+    const enrollment = organization?.enrollments?.[user];
+    const caKey = state.find(({ name }) => name === `${organization?.name}-ca-key`)?.outputs.privateKeyPem;
+    const copy = enrollment && typeof caKey === "string" ? enroll(pem, enrollment, caKey) : pem;
+    return issued.certificates.includes(copy) ? copy : pem;
+  };
   const search = (path: string) =>
     findCertificates(path).filter((certificate) => {
       const ca = current.get(
@@ -75,7 +85,7 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
   return {
     fabric,
     issued,
-    current: [...current.values()].map(summarize),
+    current: [...current].map(([name, pem]) => summarize(inUse(name, pem))),
     identities: [...new Map(identities.map((one) => [one.serial, one])).values()].filter(({ name }) =>
       organizationOf(fabric, name),
     ),

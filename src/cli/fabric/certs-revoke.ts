@@ -124,7 +124,9 @@ export function planRevocation(
   if (identitiesOf(organization).includes(identity) && chosen.includes(inUse)) {
     const isUser = organization.users.some((user) => identity.startsWith(`${user}@`));
     const removal = `. To remove the user instead, delete the user from fabric.organizations.${organization.name}.users before you run pulumi up`;
-    warnings.push(`${identity} is still in the stack file, so it gets a new key${isUser ? removal : ""}`);
+    const hasOwnKey = organization.enrollments?.[identity.split("@")[0] ?? ""]?.publicKey !== undefined;
+    const next = hasOwnKey ? "it needs a CSR for a new key" : "it gets a new key";
+    warnings.push(`${identity} is still in the stack file, so ${next}${isUser ? removal : ""}`);
   }
   if (!identity.includes("@"))
     warnings.push(

@@ -100,12 +100,16 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
           { server: server.name, peers: peers.map(({ name }) => name) },
         ]),
       ),
-      chaincodes: own<CommitSpec>("commit-chaincode").map(({ chaincode }) => ({
-        name: chaincode.name,
+      chaincodes: own<CommitSpec>("commit-chaincode").map(({ chaincode }) => {
         // Every organisation installs the same package.
-        packageId: approvals.find((one) => one.chaincode.name === chaincode.name)?.packageId ?? "",
-        ...desiredDefinition(chaincode),
-      })),
+        const approval = approvals.find((one) => one.chaincode.name === chaincode.name);
+        return {
+          name: chaincode.name,
+          packageId: approval?.packageId ?? "",
+          ...(approval && approval.chaincode.sequence === undefined ? { derived: true } : {}),
+          ...desiredDefinition(chaincode),
+        };
+      }),
     };
   });
 }

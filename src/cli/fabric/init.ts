@@ -39,7 +39,7 @@ export const fabricInitializer: Initializer<FabricInitOptions> = {
     new Option("--organizations <list>", "comma-separated NAME[=DOMAIN][:PEER_COUNT] [Org1,Org2]"),
     new Option(
       "--chaincode-image <reference>",
-      "image of the sample chaincode, as REGISTRY/NAME:TAG [no chaincode]",
+      "prebuilt image of a chaincode, as REGISTRY/NAME:TAG [no chaincode]",
     ),
   ],
   async prepare({ topology = "raft", ...options }, ask) {
@@ -57,7 +57,7 @@ export const fabricInitializer: Initializer<FabricInitOptions> = {
       options.chaincodeImage === undefined
         ? undefined
         : await ask("--chaincode-image", options.chaincodeImage, {
-            text: "Image of the sample chaincode",
+            text: "Image of the chaincode",
             read: (response) =>
               checked(imageReference, response, "REGISTRY/NAME:TAG or REGISTRY/NAME@DIGEST"),
           });

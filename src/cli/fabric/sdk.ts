@@ -8,7 +8,8 @@ import { readOutput } from "../operations/stack-ref.js";
 import { readOperations } from "./operations.js";
 
 const help = `
-Writes the connection profile, one user's certificate and key, and the peer and orderer CA certificates.`;
+Writes the connection profile, one user's certificate and key, and the peer and orderer CA certificates.
+For a user with a CSR, the stack has no key: add it as msp/keystore/key.pem.`;
 
 /** `sdk` for a Fabric network. */
 export const fabricBundleExporter: BundleExporter<{ readonly user?: string }> = {
@@ -50,7 +51,11 @@ export function applicationOf(
     throw new UsageError(
       `${name} is not an organisation with peers; the stack has ${Object.keys(profiles).join(", ")}`,
     );
-  const { identities, caCertificate } = organization;
+  const { caCertificate, requested = {} } = organization;
+  const withoutKey = Object.entries(requested).map(
+    ([user, certificate]) => [user, { certificate, key: "" }] as const,
+  );
+  const identities = { ...organization.identities, ...Object.fromEntries(withoutKey) };
   const found = Object.entries(identities).find(([user]) =>
     desired === undefined ? user !== "Admin" : user === desired,
   );

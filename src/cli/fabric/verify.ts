@@ -1,174 +1,159 @@
 import { Option } from "commander";
-import type { Operations } from "../../steps/fabric/specs.js";
-import type { PeerReading, Verification } from "../../steps/fabric/verification.js";
+import { Deadline, poll } from "../../runtime/poll.js";
+import type { Call, OperatedChannel, Operations } from "../../steps/fabric/specs.js";
+import type { PeerReading } from "../../steps/fabric/verification.js";
 import { UsageError } from "../cli-command.js";
-import type { CommonVerifyOptions, Verifier } from "../command-extension.js";
+import type { Verdict, Verifier } from "../command-extension.js";
 import { joinLines } from "../output/output.js";
-import { parsePositiveInteger } from "../output/positive-integer.js";
 import { table } from "../output/table.js";
+import { asCaller, membersOf, selectCaller, selectChannels, selectNamed } from "./caller.js";
 import { readOperations } from "./operations.js";
 
 const help = `
-Queries two account balances on each of the stack's peers in the channel and compares the results. The chaincode must
-be compatible with Fabric's example02. Each peer is queried through a server of its own organisation, with a client
-identity of that organisation. --deadline applies to each organisation.
+Compares the hash of each channel's highest block, and the response to each chaincode's \`check\`, on all peers. Each
+peer is queried through a server of its own organisation, with a client identity of that organisation.
 
-The transaction of --write is a transfer between the two accounts, through a peer of the first organisation.`;
+--write submits the first \`check\` of each channel as a transaction. It is endorsed, ordered and committed, and changes
+no state, because a check is read-only.`;
 
-/** Parsed command-line options with their defaults. */
-export interface VerifyOptions extends CommonVerifyOptions {
-  readonly channel?: string;
-  readonly chaincode?: string;
-  readonly from: string;
-  readonly to: string;
-  readonly amount: number;
-}
-
-/** The result of a verification. */
-export interface VerifyReport {
-  readonly stack: string;
+/** The result of verifying one channel. */
+export interface ChannelReport {
   readonly channel: string;
-  readonly chaincode: string;
-  readonly transfer?: { readonly from: string; readonly to: string; readonly amount: number };
-  /** Values that all peers must show after a transfer. */
-  readonly expected?: Readonly<Record<string, string>>;
+  /** The test transaction of `--write`. */
+  readonly transaction?: { readonly chaincode: string; readonly id: string; readonly block: number };
+  /** The number of the compared block. */
+  readonly block: number;
   readonly readings: readonly PeerReading[];
-  readonly agree: boolean;
 }
 
 /** `verify` for a Fabric network. */
-export const fabricVerifier: Verifier<Partial<VerifyOptions>> = {
+export const fabricVerifier: Verifier<{ readonly channel?: string; readonly chaincode?: string }> = {
   key: "fabric",
   title: "Fabric",
   help,
-  examples: ["verify --stack dev", "verify --stack dev --write --amount 1 --json"],
+  examples: ["verify --stack dev", "verify --stack dev --write --channel mychannel --json"],
   options: [
-    new Option("--channel <name>", "channel (default: the first)"),
-    new Option("--chaincode <name>", "chaincode (default: the channel's first)"),
-    new Option("--from <account>", "source account (default: A)"),
-    new Option("--to <account>", "destination account (default: B)"),
-    new Option("--amount <number>", "amount to transfer (default: 1)").argParser(parsePositiveInteger),
+    new Option("--channel <name>", "verify only this channel"),
+    new Option("--chaincode <name>", "run only this chaincode's check"),
   ],
-  async prepare(place, given) {
-    const options = { from: "A", to: "B", amount: 1, ...given };
+  async prepare(place, options) {
     const operations = await readOperations(place);
-    const run = async () => {
-      const report = await runVerify(operations, options);
-      return { report, text: verificationText(report), status: report.agree ? 0 : 1 };
-    };
-    if (!options.write) return { run };
     const { stack } = operations;
-    const { from, to, amount } = options;
-    const { channel, chaincode } = verificationOf(operations, options);
-    const named = {
-      ...(options.channel ? { channel } : {}),
-      ...(options.chaincode ? { chaincode: chaincode.name } : {}),
+    const channels = withChaincode(selectChannels(operations, options), options.chaincode);
+    const tests = options.write ? channels.flatMap(testTransactionOf) : [];
+    if (options.write && tests.length === 0)
+      throw new UsageError(
+        "--write needs a chaincode with a `check`. Set one, e.g. check: { function: ReadAsset, args: [asset1] }, and run pulumi up",
+      );
+    const run = async () => {
+      // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
+      const { readChannel } = await import("../../steps/fabric/verification.js");
+      const session = { operations, deadlineSeconds: options.deadline };
+      const reports: ChannelReport[] = [];
+      for (const channel of channels) {
+        const test = tests.find((one) => one.channel === channel.name);
+        const written = test && {
+          transaction: await submitTest(operations, channel, test, options.deadline),
+        };
+        const read = await readChannel(session, channel, membersOf(operations, channel));
+        reports.push({ channel: channel.name, ...written, ...read });
+      }
+      return channelsVerdict(stack, reports);
     };
-    const transaction = {
-      report: { stack, channel, chaincode: chaincode.name, transfer: { from, to, amount }, readings: [] },
-      text: `stack ${stack}: transfer ${amount} from ${from} to ${to} in ${channel} / ${chaincode.name}\n`,
-      audit: { ...named, from, to, amount },
-    };
-    return { transaction, run };
+    const text = joinLines(
+      tests.map((one) => `stack ${stack}: submit ${one.function} of ${one.chaincode} on ${one.channel}`),
+    );
+    const audit = { channels: tests.map(({ channel }) => channel) };
+    return { transaction: { report: { stack, channels: tests }, text, audit }, run };
   },
 };
 
-/** Reads the balances. With `write`, transfers and reads them again. @throws UsageError if there is no chaincode */
-async function runVerify(operations: Operations, options: VerifyOptions): Promise<VerifyReport> {
-  // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
-  const { readEverywhere, transfer } = await import("../../steps/fabric/verification.js");
-  const verification = verificationOf(operations, options);
-  const { from, to, amount } = options;
-  const subject = {
-    stack: operations.stack,
-    channel: verification.channel,
-    chaincode: verification.chaincode.name,
-  };
-  const before = await readEverywhere(verification);
-  if (!options.write) return { ...subject, readings: before, agree: peersAgree(before) };
-  const expected = afterTransfer(before[0]?.values ?? {}, options);
-  await transfer(verification, amount);
-  const readings = await readEverywhere(verification, expected);
-  const agree = peersAgree(readings, expected);
-  return { ...subject, transfer: { from, to, amount }, expected, readings, agree };
-}
-
-/** Builds the verification from the options. */
-export function verificationOf(operations: Operations, options: VerifyOptions): Verification {
-  const channel = selectNamed(operations.channels, "channel", options.channel, "; the stack has");
-  const chaincode = selectNamed(
-    channel.chaincodes,
-    "chaincode",
-    options.chaincode,
-    ` in ${channel.name}; it has`,
-  );
-  return {
-    operations,
-    channel: channel.name,
-    chaincode,
-    accounts: [options.from, options.to],
-    deadlineSeconds: options.deadline,
-  };
-}
-
-/** Returns the item with this name, by default the first. @throws UsageError that lists the names after `intro` */
-function selectNamed<Item extends { readonly name: string }>(
-  items: readonly Item[],
-  kind: string,
+function withChaincode(
+  channels: readonly OperatedChannel[],
   name: string | undefined,
-  intro: string,
-): Item {
-  const found = name ? items.find((one) => one.name === name) : items[0];
-  if (found) return found;
-  const names = items.map((one) => one.name).join(", ") || "none";
-  throw new UsageError(`no ${kind}${name ? ` ${name}` : ""}${intro}: ${names}`);
-}
-
-/** Returns the expected values after a transfer. @throws UsageError when a balance is not a number */
-export function afterTransfer(
-  values: Readonly<Record<string, string>>,
-  { from, to, amount }: Pick<VerifyOptions, "from" | "to" | "amount">,
-): Record<string, string> {
-  const number = (account: string) => {
-    const value = values[account] ?? "";
-    if (!/^-?\d+$/.test(value))
-      throw new UsageError(`account ${account} holds ${JSON.stringify(value)}, not a number`);
-    return BigInt(value);
-  };
-  return { [from]: String(number(from) - BigInt(amount)), [to]: String(number(to) + BigInt(amount)) };
-}
-
-/** Checks that all peers return the same values and, if given, the expected ones. */
-export function peersAgree(
-  readings: readonly PeerReading[],
-  expected?: Readonly<Record<string, string>>,
-): boolean {
-  const desired = expected ?? readings[0]?.values;
-  if (!desired) return false;
-  return readings.every(({ values }) =>
-    Object.entries(desired).every(([account, value]) => values[account] === value),
+): readonly OperatedChannel[] {
+  if (name === undefined) return channels;
+  selectNamed(
+    channels.flatMap(({ chaincodes }) => chaincodes),
+    "chaincode",
+    name,
   );
+  return channels
+    .map((channel) => ({ ...channel, chaincodes: channel.chaincodes.filter((one) => one.name === name) }))
+    .filter(({ chaincodes }) => chaincodes.length > 0);
 }
 
-/** Formats the report as text. */
-export function verificationText(report: VerifyReport): string {
-  const accounts = Object.keys(report.readings[0]?.values ?? {});
-  const rows = [
-    ["ORGANISATION", "PEER", "HEIGHT", ...accounts],
-    ...report.readings.map(({ organization, peer, height, values }) => [
-      ...[organization, peer, String(height)],
-      ...accounts.map((account) => values[account] ?? ""),
-    ]),
+type TestTransaction = Call & { readonly channel: string; readonly chaincode: string };
+
+function testTransactionOf({ name: channel, chaincodes }: OperatedChannel): TestTransaction[] {
+  return chaincodes
+    .flatMap(({ name, check }) => (check ? [{ channel, chaincode: name, ...check }] : []))
+    .slice(0, 1);
+}
+
+/**
+ * Commits a check. It is read-only, so it is repeated after a read conflict, and while the peers of a new channel have
+ * not discovered each other. @throws UsageError
+ */
+function submitTest(
+  operations: Operations,
+  channel: OperatedChannel,
+  test: TestTransaction,
+  seconds: number,
+) {
+  const deadline = new Deadline(Math.min(seconds, 60));
+  return asCaller(selectCaller(operations, channel, {}), async (client, target) => {
+    const outcome = await poll(
+      { pauseMs: 1000 },
+      () => client.submit(target, test, []),
+      (one) =>
+        deadline.left === 0 ||
+        ("failure" in one ? /chaincode response/.test(one.reason) : !/CONFLICT/.test(one.status)),
+    );
+    const what = `the test transaction ${test.function} of ${test.chaincode} failed`;
+    if ("failure" in outcome) throw client.error(what, outcome.reason);
+    if (outcome.status !== "VALID") throw client.error(what, outcome.status);
+    return { chaincode: test.chaincode, id: outcome.transactionId, block: outcome.block };
+  });
+}
+
+/** Returns the ways in which a channel's peers differ. */
+function differences({ block, readings }: ChannelReport): string[] {
+  const current = readings.filter(({ hash }) => hash !== undefined);
+  const behind = readings.filter(({ hash }) => hash === undefined).map(({ peer }) => peer);
+  const differ = (read: (reading: PeerReading) => unknown) => new Set(current.map(read)).size > 1;
+  return [
+    ...(differ(({ hash }) => hash) ? [`block ${block} has different hashes`] : []),
+    ...(behind.length > 0 ? [`block ${block} is missing on ${behind.join(", ")}`] : []),
+    ...Object.keys(current[0]?.responses ?? {})
+      .filter((name) => differ(({ responses }) => responses[name]))
+      .map((name) => `the check of ${name} has different responses`),
   ];
-  const { transfer: sent, expected } = report;
-  const desired = expected && Object.entries(expected).map(([account, value]) => `${account}=${value}`);
-  const verdict = report.agree
-    ? `all ${report.readings.length} peers agree`
-    : `the peers do not agree${desired ? `, expected ${desired.join(" ")}` : ""}. On their servers, run: docker logs --tail 50 ${report.stack}-<peer>`;
-  return joinLines(
-    `${report.channel} / ${report.chaincode} of stack ${report.stack}`,
-    sent !== undefined && `sent ${sent.amount} from ${sent.from} to ${sent.to}`,
-    table(rows),
-    verdict,
-  );
+}
+
+/** Evaluates and formats the readings. */
+export function channelsVerdict(stack: string, channels: readonly ChannelReport[]): Verdict {
+  const shortened = (text = "-") => (text.length > 32 ? `${text.slice(0, 31)}…` : text);
+  const texts = channels.map((report) => {
+    const { channel, transaction, block, readings } = report;
+    const checked = [...new Set(readings.flatMap(({ responses }) => Object.keys(responses)))];
+    const problems = differences(report);
+    return joinLines(
+      `channel ${channel} of stack ${stack}`,
+      transaction !== undefined &&
+        `committed a transaction of ${transaction.chaincode} in block ${transaction.block}`,
+      table([
+        ["ORGANISATION", "PEER", "HEIGHT", `HASH OF BLOCK ${block}`, ...checked],
+        ...readings.map(({ organization, peer, height, hash, responses }) => [
+          ...[organization, peer, String(height), hash?.slice(0, 16) ?? "-"],
+          ...checked.map((name) => shortened(responses[name])),
+        ]),
+      ]),
+      problems.length === 0
+        ? `all ${readings.length} peers agree`
+        : `the peers do not agree: ${problems.join("; ")}. For details, run: npx consortium status --stack ${stack}`,
+    );
+  });
+  const status = channels.some((one) => differences(one).length > 0) ? 1 : 0;
+  return { report: { stack, channels }, text: texts.join("\n"), status };
 }

@@ -67,7 +67,8 @@ export const fiscoVerifier: Verifier<object> = {
   },
 };
 
-function nodesOf(plan: Plan, nodes: readonly FiscoNode[], runtime: Runtime): VerifiedNode[] {
+/** Returns the sealers and observers. */
+export function nodesOf(plan: Plan, nodes: readonly FiscoNode[], runtime: Runtime): VerifiedNode[] {
   return nodes.flatMap(({ name, agency, role }) => {
     const service = plan.services.find((one) => one.name === name);
     if (!service || role === "free") return [];

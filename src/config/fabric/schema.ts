@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { imageReference } from "../images-schema.js";
+import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
 import { domain, name, port } from "../server-schema.js";
 import { certificates, revocation } from "./certificates.js";
@@ -61,6 +61,35 @@ export const collection = z.strictObject({
   }),
 });
 
+/** A client identity. */
+const user = z
+  .preprocess(
+    (value) => (typeof value === "string" ? { name: value } : value),
+    z.strictObject({
+      name: name.meta({
+        description: "The identity becomes NAME@DOMAIN.",
+        remedy: "write only the name; the identity becomes NAME@DOMAIN",
+      }),
+      attributes: z
+        .record(
+          z.string().regex(/^[A-Za-z][\w.-]*$/, "letters, digits and _.-, starting with a letter"),
+          z.string(),
+        )
+        .optional()
+        .meta({
+          description:
+            "Certificate attributes for attribute-based access control, as strings. To change or remove one, revoke the user first.",
+          examples: [{ role: "auditor" }],
+        }),
+      csr: text.optional().meta({
+        description:
+          "Certificate signing request (PEM, P-256), relative to the project directory. The stack certifies its public key and never has the private key. Default: the stack generates the key.",
+        examples: ["requests/app.csr"],
+      }),
+    }),
+  )
+  .meta({ description: "`NAME` is short for `{ name: NAME }`." });
+
 /** An organisation that runs peers. */
 const organization = z.strictObject({
   mspId: mspId.optional().meta({
@@ -90,12 +119,9 @@ const organization = z.strictObject({
   stateDatabase: z.enum(["goleveldb", "couchdb"]).default("goleveldb").meta({
     description: "State database of the peers. After a change, each peer rebuilds its state from its blocks.",
   }),
-  users: z
-    .array(name.meta({ remedy: "write only the name; the identity becomes NAME@DOMAIN" }))
-    .default(["User1"])
-    .meta({
-      description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
-    }),
+  users: z.array(user).prefault(["User1"]).meta({
+    description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
+  }),
 });
 
 /** A CouchDB index of a chaincode. Without a matching index, a rich query scans all documents. */
@@ -127,28 +153,75 @@ const call = z.strictObject({
     .meta({ description: "Function arguments, as strings. Put numbers in quotes." }),
 });
 
+/** How the image of a chaincode is built from its source. */
+const build = z.strictObject({
+  type: z.enum(["go", "node", "maven", "gradle"]).optional().meta({
+    description:
+      "Selects the built-in Dockerfile. Default: detected from go.mod, package.json, pom.xml or build.gradle.",
+  }),
+  dockerfile: text.optional().meta({
+    description: "Your own Dockerfile, relative to `path`. It replaces the built-in one.",
+    examples: ["Dockerfile"],
+  }),
+  args: z
+    .record(
+      z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and _, not starting with a digit"),
+      z.string(),
+    )
+    .default({})
+    .meta({
+      description:
+        "Build arguments. They cannot be secrets. The built-in Dockerfiles read GOPROXY, GONOSUMDB, GOFLAGS and NPM_CONFIG_REGISTRY.",
+      examples: [{ GOPROXY: "https://nexus.bank.internal/repository/go" }],
+    }),
+  network: z
+    .enum(["default", "host", "none"])
+    .optional()
+    .meta({ description: "Network of the build's RUN instructions, as in `docker build --network`." }),
+  server: name.optional().meta({
+    description: "Server whose Docker Engine builds the image. Default: the Docker Engine of this machine.",
+  }),
+  repository: imageRepository.optional().meta({
+    description:
+      "Repository to which the image is pushed, and from which it is pulled. Required on a cluster. Default: the image is loaded on each server over SSH.",
+  }),
+  architecture: z.enum(["amd64", "arm64"]).optional().meta({
+    description:
+      "Architecture of a cluster's nodes. Default: amd64. Servers get an image for their own `arch`.",
+  }),
+});
+
 /** A chaincode that runs as a service next to each peer of the channel's organisations. */
 export const chaincode = z.strictObject({
+  path: text.optional().meta({
+    description:
+      "Directory of the chaincode's source, relative to the project directory. Docker builds its image. Set either `path` or `image`.",
+    examples: ["./chaincode"],
+  }),
+  build: build.optional().meta({ description: "Options for building the image from `path`." }),
   image: z
     .union([name, imageReference], {
       error:
         "a name in `images` (letters, digits and hyphens), registry/name:tag or registry/name@sha256:digest",
     })
+    .optional()
     .meta({
-      description: "Name of an image in `images`, or an image reference with a tag or digest.",
+      description: "Name of a prebuilt image in `images`, or an image reference with a tag or digest.",
       examples: ["mycc"],
       remedy: "write the image with its registry, as in docker.io/ORGANIZATION/mycc:1.0",
     }),
   version: z
     .string()
     .regex(/^[A-Za-z0-9_.+-]+$/, "letters, digits and _.+-")
+    .default("1.0")
     .meta({ description: "Version in the chaincode definition.", examples: ["1.0"] }),
-  sequence: z.int().min(1).default(1).meta({
-    description: "Sequence number of the chaincode definition. Increment it for each new definition.",
-  }),
-  policy: text.meta({
+  sequence: z.int().min(1).optional().meta({
     description:
-      "Endorsement policy, e.g. OR('Org1MSP.peer','Org5MSP.peer'), or /Channel/Application/Endorsement for a majority of the channel's organisations.",
+      "Sequence number of the chaincode definition. Default: the channel's committed sequence, plus one if the version, policy or collections differ from it.",
+  }),
+  policy: text.default("/Channel/Application/Endorsement").meta({
+    description:
+      "Endorsement policy, e.g. OR('Org1MSP.peer','Org5MSP.peer'). The default refers to the channel's policy, which requires a majority of its organisations unless `policies` overrides it.",
     examples: ["/Channel/Application/Endorsement"],
   }),
   init: call.optional().meta({
@@ -162,6 +235,11 @@ export const chaincode = z.strictObject({
   collections: z.array(collection).default([]).meta({
     description: "Private data collections, in the format of Fabric's collections file.",
   }),
+  collectionsFile: text.optional().meta({
+    description:
+      "Fabric's collections file (JSON), relative to the project directory. It replaces `collections`.",
+    examples: ["./chaincode/collections_config.json"],
+  }),
   indexes: z
     .record(
       z.string().regex(/^[A-Za-z][A-Za-z0-9_-]{0,59}$/, "letters, digits, - and _, starting with a letter"),
@@ -169,13 +247,14 @@ export const chaincode = z.strictObject({
     )
     .default({})
     .meta({
-      description: "CouchDB indexes for rich queries, by name. Applied on peers that use CouchDB.",
+      description:
+        "CouchDB indexes for rich queries, by name, in addition to those under META-INF in `path`. Applied on peers that use CouchDB.",
       examples: [{ byOwner: { fields: ["docType", "owner"] } }],
     }),
   ...overrideFields,
   memory: overrideFields.memory.meta({
     description:
-      "Memory limit of each chaincode container. Default: set by the tier and sized for Go. Java needs 512MiB.",
+      "Memory limit of each chaincode container. Default: set by the tier, and at least 256MiB for Node and 512MiB for Java if a built-in Dockerfile is used.",
     examples: ["512MiB"],
   }),
   port: port.max(65_534).optional().meta({
@@ -268,3 +347,4 @@ export type FabricSettings = z.output<typeof fabric>;
 export type ChannelSettings = z.output<typeof channel>;
 export type CollectionSettings = z.output<typeof collection>;
 export type ChaincodeSettings = z.output<typeof chaincode>;
+export type BuildType = NonNullable<z.output<typeof build>["type"]>;

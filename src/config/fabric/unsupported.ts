@@ -51,16 +51,9 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key; private keys are kept in the encrypted Pulumi state",
   },
   {
-    feature: "certificate attributes of users",
-    paths: [`${organization}.users.*`],
-    value: /"(attrs|attributes)":/,
-    remedy: "write only the user's name",
-  },
-  {
-    feature: "building a chaincode from source",
-    paths: [`${chaincode}.path|directory|lang|language`],
-    replaces: ["image"],
-    remedy: "remove the key, build an image that runs the chaincode as a service, and set `image`",
+    feature: "naming a chaincode's language",
+    paths: [`${chaincode}.lang|language`],
+    remedy: "remove the key; the language is detected from the files in `path`, or set in `build.type`",
   },
   {
     feature: "references to existing secrets for a chaincode",
@@ -68,10 +61,10 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key, and set each variable in `env` with pulumi config set --secret --path",
   },
   {
-    feature: "collections in a separate file",
+    feature: "a file name in `collections`",
     paths: [`${chaincode}.collections|collectionsConfig`],
     value: /\.json"$/,
-    remedy: "paste the file's content as the value of `collections`; JSON is valid YAML",
+    remedy: "remove the key, and name the file in `collectionsFile`",
   },
   {
     feature: "an `init` call without a function",
@@ -88,6 +81,7 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
   {
     feature: "partial indexes",
     paths: [`${chaincode}.indexes.*.partial_filter_selector|partialFilterSelector`],
-    remedy: "remove the key, and add the selector's fields to `fields`",
+    remedy:
+      "remove the key, and add the selector's fields to `fields`. Index files under META-INF in `path` may be partial",
   },
 ];

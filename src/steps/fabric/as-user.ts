@@ -1,23 +1,27 @@
 import { OrganizationClient } from "./organization-client.js";
-import type { OperatedOrganization, Operations, Secrets } from "./specs.js";
+import type { OperatedOrganization, Operations } from "./specs.js";
+
+/** How to act for an organisation. */
+export interface Session {
+  readonly operations: Operations;
+  readonly deadlineSeconds: number;
+  /** A key of the organisation's `identities`. Default: its first user other than Admin, or else Admin. */
+  readonly user?: string | undefined;
+}
 
 /** Runs `work` as one of an organisation's users, connecting through that organisation's server. */
 export function asUser<T>(
-  { operations, deadlineSeconds }: { readonly operations: Operations; readonly deadlineSeconds: number },
+  { operations, deadlineSeconds, user }: Session,
   organization: OperatedOrganization,
   work: (client: OrganizationClient) => Promise<T>,
 ): Promise<T> {
   const { stack, image, orderers } = operations;
-  const place = { stack, organization, server: organization.server, image, orderers, deadlineSeconds };
-  return OrganizationClient.use(place, userOf(organization), work);
-}
-
-/** Returns the organisation's first user other than Admin, or Admin if there is no other user. */
-function userOf({ name, identities }: OperatedOrganization): Secrets {
-  const user = Object.keys(identities)
-    .filter((identity) => identity !== "Admin")
-    .sort()[0];
-  const identity = identities[user ?? "Admin"];
+  const { name, server, identities } = organization;
+  const place = { stack, organization, server, image, orderers, deadlineSeconds };
+  const [first = "Admin"] = Object.keys(identities)
+    .filter((one) => one !== "Admin")
+    .sort();
+  const identity = identities[user ?? first];
   if (!identity) throw new Error(`the stack has no identity for ${name}`);
-  return { adminCert: identity.certificate, adminKey: identity.key };
+  return OrganizationClient.use(place, { adminCert: identity.certificate, adminKey: identity.key }, work);
 }

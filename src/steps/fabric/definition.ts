@@ -69,6 +69,7 @@ function policyOf(desired: NormalPolicy): peer.ApplicationPolicy {
 export function readDefinition(
   given:
     | peer.lifecycle.QueryChaincodeDefinitionResult
+    | peer.lifecycle.QueryChaincodeDefinitionsResult.ChaincodeDefinition
     | peer.lifecycle.QueryApprovedChaincodeDefinitionResult,
 ): Definition {
   const parameter = given.getValidationParameter_asU8();

@@ -35,6 +35,18 @@ export async function queryCommitted(
   return payload && readDefinition(QueryChaincodeDefinitionResult.deserializeBinary(payload));
 }
 
+/** Queries a peer for all definitions that are committed on a channel, by chaincode. */
+export async function queryAllCommitted(client: OrganizationClient, target: Target, channel: string) {
+  const what = "QueryChaincodeDefinitions";
+  const call = lifecycleCall(channel, what, new peer.lifecycle.QueryChaincodeDefinitionsArgs());
+  const payload = payloadOf(client, target, what, await client.queryWithRetry(target, call));
+  return new Map(
+    peer.lifecycle.QueryChaincodeDefinitionsResult.deserializeBinary(payload)
+      .getChaincodeDefinitionsList()
+      .map((one) => [one.getName(), readDefinition(one)]),
+  );
+}
+
 /**
  * Queries the approval of the peer's organisation at a sequence. The package ID is empty if no package was approved.
  * Returns `lost` if a rebuilt peer lacks the approval, which is private data that only peers of its organisation hold.

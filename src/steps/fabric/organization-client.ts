@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { type common, gateway, peer } from "@hyperledger/fabric-protos";
+import { type common, gateway, google, peer } from "@hyperledger/fabric-protos";
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
@@ -7,10 +7,12 @@ import { scaled } from "../../runtime/limits.js";
 import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { readBlock } from "../../topology/fabric/blocks/block.js";
+import { validationName } from "../../topology/fabric/blocks/describe.js";
 import {
   type ChaincodeCall,
   configSignature,
   creatorOf,
+  endorsementsIn,
   type Proposal,
   proposalOf,
   type SigningIdentity,
@@ -19,6 +21,7 @@ import {
   unexpectedLifecycleWrites,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
+import { encode } from "../../topology/fabric/blocks/message.js";
 import type { Step } from "../step.js";
 import { tlsOver } from "../tls-over.js";
 import { ChannelReader } from "./channel-reader.js";
@@ -37,6 +40,15 @@ export interface RequestFailure {
 
 /** A chaincode response. */
 export type ChaincodeResponse = { readonly payload: Buffer } | RequestFailure;
+
+/** A transaction that is in a block. */
+export interface Submitted {
+  readonly transactionId: string;
+  readonly block: number;
+  /** Fabric's validation code, e.g. `VALID`. */
+  readonly status: string;
+  readonly result: Buffer;
+}
 
 /** Timeout for a call to a peer. The slowest case is installing a package on a machine that is starting. */
 const callSeconds = scaled(60);
@@ -142,12 +154,55 @@ export class OrganizationClient {
       ),
     );
     for (const one of evaluated) {
-      if (typeof one === "object")
+      if ("unseen" in one)
         return { failure: "unknown-outcome", reason: `submitted, but not in a block yet (${one.unseen})` };
-      if (one !== "VALID")
-        return { failure: classify(one), reason: `the peers marked the transaction invalid: ${one}` };
+      if (one.status !== "VALID")
+        return {
+          failure: classify(one.status),
+          reason: `the peers marked the transaction invalid: ${one.status}`,
+        };
     }
     return undefined;
+  }
+
+  /**
+   * Submits a call as an application does: a peer's gateway selects the endorsers, also for private data and key-level
+   * policies. Waits until that peer has committed the transaction.
+   * @param endorsing MSP IDs that replace the gateway's selection, unless the list is empty
+   */
+  async submit(
+    target: Target,
+    call: ChaincodeCall,
+    endorsing: readonly string[],
+  ): Promise<Submitted | RequestFailure> {
+    const proposal = this.#propose(call);
+    const { transactionId } = proposal;
+    const request = encode(gateway.EndorseRequest, {
+      transactionId,
+      channelId: call.channel,
+      proposedTransaction: peer.SignedProposal.deserializeBinary(proposal.signed),
+      endorsingOrganizationsList: [...endorsing],
+    });
+    const response = await this.#callPeer(target, "/gateway.Gateway/Endorse", request, callSeconds).catch(
+      failureOf,
+    );
+    if ("failure" in response) return response;
+    const prepared = gateway.EndorseResponse.deserializeBinary(response).getPreparedTransaction();
+    if (!prepared) return { failure: "other", reason: "the gateway returned no transaction" };
+    const { responses, result } = endorsementsIn(prepared);
+    const transaction = transactionOf(proposal, responses, this.#identity) ?? new Uint8Array();
+    const unknown = (error: unknown): RequestFailure => ({
+      failure: "unknown-outcome",
+      reason: `the transaction may still be committed (${shortReason(error)}). Before you repeat it, run: npx consortium tx ${transactionId}`,
+    });
+    const refused = await this.#send(`order a transaction of ${call.chaincode}`, (orderer) =>
+      orderer.broadcast(transaction),
+    ).catch(unknown);
+    if (refused) return refused;
+    return this.#commitStatus(target, call.channel, transactionId).then(
+      (known) => ({ transactionId, ...known, result }),
+      unknown,
+    );
   }
 
   /** Signs and sends a channel update. @returns the orderers' rejection, or undefined when one accepted it */
@@ -189,9 +244,7 @@ export class OrganizationClient {
       // Fabric treats a status of 400 or above as an error.
       return status < 400 ? { response } : { refused: { failure: classify(message), reason: message } };
     } catch (error) {
-      const reason = shortReason(error);
-      const answered = error instanceof GrpcError && error.status !== unavailable;
-      return { refused: { failure: answered ? classify(reason) : "unreachable", reason } };
+      return { refused: failureOf(error) };
     }
   }
 
@@ -207,8 +260,12 @@ export class OrganizationClient {
     return { failure: classify(reason), reason };
   }
 
-  /** Waits until a peer has committed a transaction. @returns Fabric's validation code, e.g. `VALID` */
-  async #commitStatus(target: Target, channel: string, transactionId: string): Promise<string> {
+  /** Waits until a peer has committed a transaction. */
+  async #commitStatus(
+    target: Target,
+    channel: string,
+    transactionId: string,
+  ): Promise<Pick<Submitted, "status" | "block">> {
     const request = new gateway.CommitStatusRequest();
     request.setChannelId(channel);
     request.setTransactionId(transactionId);
@@ -219,8 +276,8 @@ export class OrganizationClient {
     envelope.setSignature(signContent(bytes, this.#identity));
     const method = "/gateway.Gateway/CommitStatus";
     const response = await this.#callPeer(target, method, envelope.serializeBinary(), blockSeconds);
-    const code = gateway.CommitStatusResponse.deserializeBinary(response).getResult();
-    return Object.entries(peer.TxValidationCode).find(([, value]) => value === code)?.[0] ?? String(code);
+    const known = gateway.CommitStatusResponse.deserializeBinary(response);
+    return { status: validationName(known.getResult()), block: known.getBlockNumber() };
   }
 
   async #callPeer(target: Target, method: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
@@ -262,6 +319,17 @@ export function adminStep<Spec extends { readonly place: AdminContext }>(
 
 /** gRPC status UNAVAILABLE: the server is unreachable or shutting down. */
 const unavailable = 14;
+
+/** Classifies a failed call. A gateway reports the errors of the endorsers in the details. */
+function failureOf(error: unknown): RequestFailure {
+  const details =
+    error instanceof GrpcError ? google.rpc.Status.deserializeBinary(error.details).getDetailsList() : [];
+  const causes = details.map((one) => gateway.ErrorDetail.deserializeBinary(one.getValue_asU8()));
+  const reason =
+    causes.map((one) => `${one.getMspId()}: ${one.getMessage()}`).join("\n") || shortReason(error);
+  const answered = error instanceof GrpcError && error.status !== unavailable;
+  return { failure: answered ? classify(reason) : "unreachable", reason };
+}
 
 type Endorsed =
   | { readonly response: peer.ProposalResponse; readonly refused?: undefined }

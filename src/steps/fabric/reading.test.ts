@@ -1,25 +1,6 @@
 import { expect, test } from "vitest";
 import { Deadline, pollUntil, TimeoutError } from "../../runtime/poll.js";
 import { responsesDiffer } from "./smoke.js";
-import { endorsingOrganizations } from "./verification.js";
-
-test.each([
-  { policy: "OR('A.peer','B.peer')", organizations: ["A"] },
-  { policy: "OR('B.peer')", organizations: ["B"] },
-  { policy: "AND('B.peer','C.member')", organizations: ["B", "C"] },
-  { policy: "OutOf(2,'A.peer','B.peer','C.peer')", organizations: ["A", "B"] },
-  { policy: "/Channel/Application/Endorsement", organizations: ["A", "B"] },
-  { policy: "ANY Endorsement", organizations: ["A"] },
-  { policy: "ALL Endorsement", organizations: ["A", "B", "C"] },
-])("$policy is endorsed by $organizations", ({ policy, organizations }) => {
-  expect(endorsingOrganizations(policy, ["A", "B", "C"])).toEqual(organizations);
-});
-
-test("the error names a policy that peers cannot satisfy", () => {
-  expect(() => endorsingOrganizations("OR('A.admin')", ["A"])).toThrow(
-    "peers of A cannot satisfy OR('A.admin')",
-  );
-});
 
 test.each([
   { answers: { a: "10", b: "10" }, differ: false },

@@ -57,8 +57,8 @@ async function requireDefinition(
   for (const [peer, known] of Object.entries(definitions))
     if (known?.sequence !== sequence)
       throw client.error(
-        `${peer} has ${name} at sequence ${known?.sequence ?? "none"}, but the stack file specifies ${sequence}`,
-        "run pulumi up; if a newer definition was committed outside this stack, set that sequence in the stack file",
+        `${peer} has ${name} at sequence ${known?.sequence ?? "none"}, but the stack committed sequence ${sequence}`,
+        "if a newer definition was committed outside this stack, npx consortium drift shows the remedy",
       );
 }
 

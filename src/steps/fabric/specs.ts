@@ -14,6 +14,7 @@ import type {
   Identity,
   SigningIdentity,
 } from "../../topology/fabric/blocks/index.js";
+import type { WrittenDefinition } from "../../topology/fabric/definition.js";
 import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
 import type { AnchorRevisions, Managed, Revisions } from "../../topology/fabric/managed.js";
 import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
@@ -235,11 +236,11 @@ export interface InstallSpec {
   readonly refilled?: RebuiltPeers;
 }
 
-/** `approve-chaincode`: approves a definition for the organisation. Result `{ approved }`: `now` or `before`. */
+/** `approve-chaincode`: approves a definition for the organisation. Result `{ approved, sequence }`. */
 export interface ApproveSpec {
   readonly place: AdminContext;
   readonly channel: string;
-  readonly chaincode: ChaincodeDefinition;
+  readonly chaincode: WrittenDefinition;
   readonly packageId: string;
   /** A peer of the organisation that has joined the channel. */
   readonly peer: FabricNode;
@@ -286,28 +287,23 @@ export interface Operations {
   /** The identities that read, sign and submit channel updates. Absent in outputs of earlier releases. */
   readonly administrators?: Pick<ConfigureChannelSecrets, "sender" | "admins">;
   readonly organizations: readonly OperatedOrganization[];
-  readonly channels: readonly {
-    readonly name: string;
-    /** Hash of its block 0. Absent in outputs of earlier releases. */
-    readonly genesisHash?: string;
-    /** Names of its organisations. */
-    readonly organizations: readonly string[];
-    /** Names of the channel's peers. Absent in outputs of earlier releases, in which all peers joined every channel. */
-    readonly peers?: readonly string[];
-    readonly chaincodes: readonly OperatedChaincode[];
-  }[];
+  /** The organisations that run orderers, with the TLS client of their admin ports. Absent in outputs of earlier releases. */
+  readonly ordering?: readonly (Omit<OperatedOrganization, "server" | "peers"> & {
+    readonly client?: TlsClient;
+  })[];
+  readonly channels: readonly OperatedChannel[];
 }
 
-/** A chaincode, with the data that day-2 commands need to call it. */
-export interface OperatedChaincode {
+/** A channel, with the data that day-2 commands need. */
+export interface OperatedChannel {
   readonly name: string;
-  readonly sequence: number;
-  /**
-   * The endorsement policy. A reference to a channel policy that the stack manages is replaced by that policy's text.
-   * If it is absent, `verify` asks only the first organisation to endorse its test transaction.
-   */
-  readonly policy?: string;
-  readonly check?: Call;
+  /** Hash of its block 0. Absent in outputs of earlier releases. */
+  readonly genesisHash?: string;
+  /** Names of its organisations. */
+  readonly organizations: readonly string[];
+  /** Names of the channel's peers. Absent in outputs of earlier releases, in which all peers joined every channel. */
+  readonly peers?: readonly string[];
+  readonly chaincodes: readonly { readonly name: string; readonly check?: Call }[];
 }
 
 /** An organisation whose keys this stack holds, with the identities that act for it. */
@@ -321,6 +317,8 @@ export interface OperatedOrganization {
   readonly peers: readonly FabricNode[];
   /** Identities by name: `Admin`, `User1`. */
   readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: string }>>;
+  /** The certificates of the users that hold their own key. Absent in outputs of earlier releases. */
+  readonly requested?: Readonly<Record<string, string>>;
 }
 
 /** `couchdb-ready`: waits until CouchDB responds on its own server, and checks that its peer can use it. */

@@ -1,13 +1,25 @@
 /** The inputs of the image steps. They contain no secrets and nothing that depends on the operator's machine. */
 
 import type { Host } from "../../runtime/host.js";
-import type { LoadedImage, RegistryImage, ResolvedImage } from "../../topology/images/catalogue.js";
+import type {
+  BuiltImage,
+  LoadedImage,
+  RegistryImage,
+  ResolvedImage,
+} from "../../topology/images/catalogue.js";
 
 /** `load-image`: loads images directly into one server. Existing images are skipped. */
 export interface LoadImageSpec {
   readonly step: "load-image";
   readonly server: Host;
   readonly images: readonly Pick<LoadedImage, "name" | "id" | "reference" | "archive">[];
+}
+
+/** `build-image`: builds an image unless it exists, and pushes it or loads it into the servers that lack it. */
+export interface BuildImageSpec extends Pick<BuiltImage, "name" | "reference" | "architecture" | "build"> {
+  readonly servers: readonly Host[];
+  /** Set if the stack may still have to install Docker Engine on the builder. The step then succeeds without it. */
+  readonly optional?: true;
 }
 
 /** The stack's registry, reached at its private address through an SSH connection to its server. */

@@ -17,7 +17,7 @@ const range = { first: 21_000, count: 9_000 };
  *
  * @param runs every value that affects the containers or the package
  */
-export function chaincodePort({ port, sequence }: ChaincodeSettings, runs: object): number {
+export function chaincodePort({ port, sequence = 1 }: ChaincodeSettings, runs: object): number {
   if (port !== undefined) return sequence % 2 === 1 ? port : port + 1;
   return range.first + (Number.parseInt(sha256(JSON.stringify(runs)).slice(0, 8), 16) % range.count);
 }

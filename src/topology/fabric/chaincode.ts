@@ -4,6 +4,7 @@ import type { PlannedBridge } from "../model/server.js";
 import type { Limits, PlannedService } from "../model/service.js";
 import { byName, defaultMspId, sortedEntries } from "../names.js";
 import { sha256 } from "../sha256.js";
+import { chaincodeImage, minimumMemoryMiB } from "./chaincode-build.js";
 import { chaincodePort } from "./chaincode-port.js";
 import type { FabricContext } from "./context.js";
 import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
@@ -21,7 +22,8 @@ function planChaincode(
   { channel, name, peers }: { channel: string; name: string; peers: readonly PeerOnServer[] },
   settings: ChaincodeSettings,
 ): PlannedChaincode {
-  const { image, version, indexes } = settings;
+  const { version, indexes } = settings;
+  const image = chaincodeImage({ channel, name }, settings);
   const label = `${name}_${version}`;
   const build = {
     ...{ channel, name, version },
@@ -39,13 +41,14 @@ function planChaincode(
     host: context.placement.guests.hostOf(chaincodeHostPlaceholder, port),
     port,
     indexes,
+    files: context.packages.chaincodeIndexes?.[image],
   });
   return {
     name,
     channel,
     label,
     version,
-    sequence: settings.sequence,
+    ...(settings.sequence === undefined ? {} : { sequence: settings.sequence }),
     policy: settings.policy,
     ...(settings.init ? { init: settings.init } : {}),
     ...(settings.check ? { check: settings.check } : {}),
@@ -152,6 +155,7 @@ export function planChaincodeServices(
   channels: readonly PlannedChannel[],
   peers: readonly PeerMember[],
 ): PlannedService[] {
+  const limits = limitsOf(context, "chaincode");
   return channels.flatMap((channel) =>
     channel.chaincodes.flatMap((chaincode) => {
       const settings = context.fabric.channels[channel.name]?.chaincodes[chaincode.name];
@@ -174,13 +178,13 @@ export function planChaincodeServices(
               { server: peer.server, base: peer.chaincodeHost, portName: "chaincode", port },
               { network: chaincodeNetwork(context), aliases: [name] },
             ),
-            image: settings.image,
+            image: chaincodeImage(chaincode, settings),
             command: [],
             env: serverEnvironment({ port, packageId, mspId }),
             hosts: {},
             volumes: [],
             files: [],
-            limits: limitsOf(context, "chaincode"),
+            limits: { ...limits, memoryMiB: Math.max(limits.memoryMiB, minimumMemoryMiB(settings)) },
             stopSeconds: 10,
             ready: [{ kind: "listens", port }],
           };

@@ -2,11 +2,14 @@ import type { CollectionSettings } from "../../config/fabric/schema.js";
 import { parseSignaturePolicy, type SignatureTree } from "./blocks/policy-text.js";
 import type { PlannedChaincode } from "./types.js";
 
-/** The fields of a chaincode that are committed to a channel. */
-export type DefinedChaincode = Pick<
+/** A chaincode definition as the stack file states it, possibly without a sequence. */
+export type WrittenDefinition = Pick<
   PlannedChaincode,
   "name" | "version" | "sequence" | "policy" | "init" | "collections"
 >;
+
+/** The fields of a chaincode that are committed to a channel. */
+export type DefinedChaincode = WrittenDefinition & { readonly sequence: number };
 
 /** The parts of a chaincode definition that are compared with the committed definition. */
 export interface Definition {
@@ -42,6 +45,20 @@ export function desiredDefinition(chaincode: DefinedChaincode): Definition {
   };
 }
 
+/**
+ * Returns a definition with its sequence. If the stack file states none, an unchanged definition keeps the committed
+ * sequence, and a changed one gets the next. New code alone needs no new sequence, which would invalidate the
+ * transactions that are in flight when it is committed.
+ */
+export function withSequence(
+  written: WrittenDefinition,
+  committed: Definition | undefined,
+): DefinedChaincode {
+  const now = committed?.sequence ?? 0;
+  const isCommitted = desiredDefinition({ ...written, sequence: now }).content === committed?.content;
+  return { ...written, sequence: written.sequence ?? (isCommitted ? now : now + 1) };
+}
+
 /** Parses a policy. @throws Error if it is invalid */
 export function readPolicy(text: string): NormalPolicy {
   return text.startsWith("/") ? { channel: text } : parseSignaturePolicy(text);
@@ -68,14 +85,14 @@ export function normalCollection(given: CollectionSettings) {
 export function cannotFollow(desired: Definition, committed: Definition | undefined): string | undefined {
   const now = committed?.sequence ?? 0;
   if (desired.sequence < now)
-    return `sequence ${desired.sequence} is lower than the committed sequence ${now}; raise sequence to ${now + 1}`;
+    return `sequence ${desired.sequence} is lower than the committed sequence ${now}; raise sequence to ${now + 1}, or remove it`;
   if (desired.sequence === now && desired.content !== committed?.content)
     return (
       `sequence ${now} is committed with different content (${difference(committed?.content, desired.content)}); ` +
-      `raise sequence to ${now + 1}`
+      `raise sequence to ${now + 1}, or remove it`
     );
   if (desired.sequence > now + 1)
-    return `sequence ${desired.sequence} leaves a gap: the committed sequence is ${now || "none"}; set sequence to ${now + 1}`;
+    return `sequence ${desired.sequence} leaves a gap: the committed sequence is ${now || "none"}; set sequence to ${now + 1}, or remove it`;
   return committed && lostCollection(desired, committed);
 }
 

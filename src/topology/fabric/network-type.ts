@@ -3,6 +3,7 @@ import { oldestEngine } from "../engine-range.js";
 import type { KnownReason, NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
 import { type Named, named, type RequiredImage, referenced } from "../rules/rule.js";
+import { chaincodeImages } from "./chaincode-build.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
 import { endpointChanges, endpointHistory } from "./endpoint-history.js";
 import { fabricGenesisSettings } from "./genesis-settings.js";
@@ -37,6 +38,15 @@ const couchdbReasons: readonly KnownReason[] = [
   {
     said: /unable to connect to CouchDB, check the hostname and port|error during commit to txmgr.*connection refused/,
     means: "the peer's CouchDB did not respond",
+  },
+];
+
+/** Exit messages of chaincodes that do not start as a server (fabric-chaincode-go, shim/shim.go). */
+const chaincodeReasons: readonly KnownReason[] = [
+  {
+    said: /flag 'peer\.address' must be set/,
+    means:
+      "the chaincode calls shim.Start, which connects to a peer. It must run as a server: use the contract API, or start a shim.ChaincodeServer with CHAINCODE_ID and CHAINCODE_SERVER_ADDRESS",
   },
 ];
 
@@ -80,7 +90,7 @@ export const fabricNetworkType: NetworkType = {
     fabric && { minimum: oldestEngine, reason: `Fabric ${fabric.version}, chaincode as a service` },
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   status: fabricStatus,
-  reasons: couchdbReasons,
+  reasons: [...couchdbReasons, ...chaincodeReasons],
   text: ({ networks: { fabric } }) => fabric && fabricText(fabric),
 };
 
@@ -104,11 +114,7 @@ function imagesOf(fabric: FabricSettings): RequiredImage[] {
       .filter(({ used }) => used)
       .map(({ name }) => referenced(name, publishedImage(name, fabric.version))),
     ...Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
-      Object.entries(chaincodes).map(([chaincode, { image }]) => ({
-        name: image,
-        byContent: true as const,
-        path: ["fabric", "channels", channel, "chaincodes", chaincode, "image"],
-      })),
+      Object.entries(chaincodes).flatMap(([name, settings]) => chaincodeImages({ channel, name }, settings)),
     ),
   ];
 }

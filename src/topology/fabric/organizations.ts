@@ -58,7 +58,7 @@ export function everyOrganization({ ordering, organizations }: FabricSettings): 
           ...nodes("orderer", [...path, "orderers"], settings.orderers),
           ...nodes("peer", [...path, "peers"], settings.peers),
         ],
-        users: settings.users,
+        users: settings.users.map((user) => user.name),
       };
     }),
   ];

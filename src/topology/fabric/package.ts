@@ -17,6 +17,8 @@ export interface ServicePackage {
   readonly port: number;
   /** Indexes for the peers' CouchDB, by name. */
   readonly indexes?: Readonly<Record<string, IndexSettings>>;
+  /** Index files from the chaincode's source. */
+  readonly files?: readonly ArchiveFile[] | undefined;
 }
 
 /** A chaincode package, ready to install. */
@@ -40,6 +42,7 @@ export function chaincodePackage({
   host = chaincodeHostPlaceholder,
   port,
   indexes = {},
+  files = [],
 }: ServicePackage): ChaincodePackage {
   // Fabric's rule for labels: core/chaincode/persistence.
   if (!/^[A-Za-z0-9]([A-Za-z0-9_.+-])*$/.test(label))
@@ -51,7 +54,9 @@ export function chaincodePackage({
     dial_timeout: "10s",
     tls_required: false,
   });
-  const code = gzipStored(tar([{ name: "connection.json", content: connection }, ...indexFiles(indexes)]));
+  const code = gzipStored(
+    tar([{ name: "connection.json", content: connection }, ...files, ...indexFiles(indexes)]),
+  );
   const bytes = gzipStored(
     tar([
       { name: "metadata.json", content: json({ type: "ccaas", label }) },

@@ -2,7 +2,7 @@ import { valueAt } from "../../config/issues.js";
 import type { OverrideSettings } from "../../config/overrides.js";
 import { defaultLifetime, type Lifetime } from "../model/lifetime.js";
 import type { PlannedQuorum } from "../model/quorum.js";
-import { nodeName } from "../names.js";
+import { nodeName, sortedEntries } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import type { Override } from "../overrides.js";
 import { addressOverrides } from "./address-overrides.js";
@@ -39,6 +39,7 @@ function planOrganizations(
       peers: own.map((peer) => peer.name),
       orderers: orderers.filter(({ owner }) => owner === name).map((orderer) => orderer.name),
       users,
+      ...enrollmentsOf(context, name),
     };
   });
 }
@@ -117,6 +118,22 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     },
   } satisfies NetworkPart;
   return withLocalCrls(part, part.own.fabric);
+}
+
+function enrollmentsOf(
+  { fabric, packages }: FabricContext,
+  organization: string,
+): Pick<PlannedOrganization, "enrollments"> {
+  const entries = (fabric.organizations[organization]?.users ?? [])
+    .filter(({ attributes = {}, csr }) => csr !== undefined || Object.keys(attributes).length > 0)
+    .map(({ name, attributes = {}, csr }) => [
+      name,
+      {
+        attributes: Object.fromEntries(sortedEntries(attributes)),
+        publicKey: csr && packages.requestedKeys?.[csr],
+      },
+    ]);
+  return entries.length > 0 ? { enrollments: Object.fromEntries(entries) } : {};
 }
 
 /** Returns the entry that declares each service, by service name. */

@@ -1,7 +1,7 @@
 import { nodeOUs } from "./material.js";
 import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.js";
 
-/** One identity of an organisation, with its connection details. */
+/** One identity of an organisation, with its connection details. `key` is empty if the user holds its own. */
 export interface Application extends ProfileIdentity {
   readonly user: string;
   /** The organisation's profile, without keys. */
@@ -32,7 +32,7 @@ export function sdkBundle(application: Application): Record<string, string> {
     "msp/config.yaml": nodeOUs,
     "msp/cacerts/ca.pem": caCertificate,
     "msp/signcerts/cert.pem": certificate,
-    [keyFile]: key,
+    ...(key === "" ? {} : { [keyFile]: key }),
     "peers/tlsca.pem": authorityOf(profile.peers),
     "orderers/tlsca.pem": authorityOf(profile.orderers),
   };
@@ -51,7 +51,7 @@ function withInternalUrls(nodes: ConnectionProfile["peers"]): Record<string, Pro
   );
 }
 
-function readme({ user, profile, chaincodes }: Application): string {
+function readme({ user, key, profile, chaincodes }: Application): string {
   const { organization } = profile.client;
   const channels = Object.keys(profile.channels).map(
     (name) => `- ${name}: ${chaincodes[name]?.join(", ") || "no chaincode"}`,
@@ -60,7 +60,7 @@ function readme({ user, profile, chaincodes }: Application): string {
     "| `connection-inside.json` | the connection profile for applications inside the cluster or the servers' network. On a cluster, service discovery works only there |\n";
   return `# ${user} of ${organization}
 
-Anyone with \`${keyFile}\` can act as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.
+${key === "" ? `Copy the private key of your CSR to \`${keyFile}\`. ` : ""}Anyone with \`${keyFile}\` can act as ${user} of ${profile.organizations[organization]?.mspid}. Keep it secret.
 
 | File | Description |
 |-|-|

@@ -2,8 +2,10 @@ import { formatSize } from "../../config/units.js";
 import type { NetworkText } from "../network-type.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
 import { hasSystemChannel, isByzantine, usesBrokers } from "./ordering/traits.js";
+import { fingerprintOf } from "./pki/issued.js";
 import type {
   BftPlan,
+  Enrollment,
   FabricPlan,
   OrderingPlan,
   PlannedChannel,
@@ -38,7 +40,7 @@ function organizations({ ordering, organizations: members }: FabricPlan): string
   ];
   return markdownTable(
     ["organisation", "MSP", "domain", "keys", "orderers", "peers", "anchors", "users"],
-    all.map(({ name, mspId, domain, owner, orderers, peers, anchors, users }) => [
+    all.map(({ name, mspId, domain, owner, orderers, peers, anchors, users, enrollments }) => [
       name,
       mspId,
       domain,
@@ -46,9 +48,17 @@ function organizations({ ordering, organizations: members }: FabricPlan): string
       orderers.join(", "),
       peers.join(", "),
       anchors.map(({ host, port }) => `${host}:${port}`).join(", "),
-      users.join(", "),
+      users.map((user) => userText(user, enrollments?.[user])).join(", "),
     ]),
   );
+}
+
+function userText(name: string, { attributes, publicKey }: Enrollment = { attributes: {} }): string {
+  const details = [
+    ...Object.entries(attributes).map((entry) => code(entry.join("="))),
+    ...(publicKey === undefined ? [] : [`own key ${fingerprintOf(publicKey).slice(0, 19)}`]),
+  ];
+  return details.length > 0 ? `${name} (${details.join(" ")})` : name;
 }
 
 function ordering({ consensus, batch, endpoints }: OrderingPlan): string {
@@ -91,7 +101,7 @@ function channelText({ organizations: members, chaincodes }: PlannedChannel): st
     chaincodes.map(({ name, version, sequence, policy, init, check, collections, packageId }) => [
       name,
       version,
-      String(sequence),
+      String(sequence ?? "derived"),
       code(policy),
       call(init),
       call(check),

@@ -27,6 +27,15 @@ export interface PlannedOrganization {
   readonly orderers: readonly string[];
   /** Client identities besides Admin, e.g. `User1`. */
   readonly users: readonly string[];
+  /** The users that have attributes or their own key, by name. Absent if there are none. */
+  readonly enrollments?: Readonly<Record<string, Enrollment>>;
+}
+
+/** What a user's certificate holds in addition to its name. */
+export interface Enrollment {
+  readonly attributes: Readonly<Record<string, string>>;
+  /** The public key from its CSR, PEM. Absent if the stack holds the key. */
+  readonly publicKey?: string | undefined;
 }
 
 /** A peer's server and ports. All peers are placed before any is planned, because they refer to each other. */
@@ -53,7 +62,8 @@ export interface PlannedChaincode {
   readonly channel: string;
   readonly label: string;
   readonly version: string;
-  readonly sequence: number;
+  /** Absent if it is derived from the definition that is committed on the channel. */
+  readonly sequence?: number;
   readonly policy: string;
   readonly init?: { readonly function: string; readonly args: readonly string[] };
   readonly check?: { readonly function: string; readonly args: readonly string[] };
@@ -178,5 +188,7 @@ export interface EndpointHistory extends Partial<EndpointRecord> {
 declare module "../context.js" {
   interface Packages {
     readonly fabric?: EndpointHistory;
+    /** The public keys (PEM) of users' CSRs, by the path in the stack file. */
+    readonly requestedKeys?: Readonly<Record<string, string>>;
   }
 }

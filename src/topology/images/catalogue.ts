@@ -3,6 +3,7 @@ import type { Finding, RuleDescription } from "../../config/findings.js";
 import type { ImageSettings } from "../../config/schema.js";
 import { byName } from "../names.js";
 import type { ArchiveImage, ArchiveLookup } from "./archive-image.js";
+import type { ResolvedBuild } from "./build.js";
 import type { NeededImage } from "./needed.js";
 
 interface Delivered {
@@ -37,8 +38,15 @@ export interface LoadedImage extends Delivered {
   readonly id: string;
 }
 
+/** An image that is built from source. Its tag contains the build's ID, so it is known before the image exists. */
+export interface BuiltImage extends Delivered {
+  readonly kind: "built";
+  readonly architecture: string;
+  readonly build: ResolvedBuild;
+}
+
 /** An image with its delivery method. */
-export type ResolvedImage = ReferencedImage | RegistryImage | LoadedImage;
+export type ResolvedImage = ReferencedImage | RegistryImage | LoadedImage | BuiltImage;
 
 export interface CatalogueInput {
   readonly settings: ImageSettings;
@@ -47,6 +55,8 @@ export interface CatalogueInput {
   readonly archives: Readonly<Record<string, ArchiveLookup>>;
   /** Images from archives for servers of one architecture only. They take precedence over `archives`. */
   readonly byArchitecture?: readonly ArchitectureLookup[];
+  /** The images that are built from source, by name. */
+  readonly builds?: Readonly<Record<string, ResolvedBuild>>;
   /** `address:port` of the stack's registry, when it has one. */
   readonly registry?: string;
 }
@@ -99,6 +109,12 @@ export const imageRules = [
     source: "project rule",
   },
   {
+    id: "image-build",
+    severity: "error",
+    holds: "the source directory and the Dockerfile of an image that the stack builds must be readable",
+    source: "project rule; `validate` checks this too",
+  },
+  {
     id: "image-registry",
     severity: "error",
     holds: "the stack's registry must have an IPv4 address",
@@ -136,7 +152,9 @@ export function resolveImages(input: CatalogueInput): Catalogue {
   const images: ResolvedImage[] = [];
   const findings: Finding[] = input.registry?.match(/:.*:/) ? [ipv6Registry(input.registry)] : [];
   for (const whole of input.needed) {
-    const parts = partsOf(input, whole);
+    const build = input.builds?.[whole.name];
+    if (build) images.push(...builtImages(whole, build));
+    const parts = build ? [] : partsOf(input, whole);
     for (const need of parts) {
       const resolved = resolve(input, need);
       const architecture = parts.length > 1 ? need.servers[0]?.arch : undefined;
@@ -145,6 +163,23 @@ export function resolveImages(input: CatalogueInput): Catalogue {
     }
   }
   return { images, findings };
+}
+
+/** Returns one image for each architecture that runs a build. */
+function builtImages({ name, servers }: NeededImage, build: ResolvedBuild): BuiltImage[] {
+  const architectures = servers.length > 0 ? servers.map(({ arch }) => arch) : [build.architecture];
+  const local = `consortium.invalid/${name
+    .toLowerCase()
+    .match(/[a-z0-9]+/g)
+    ?.join("-")}`;
+  return [...new Set(architectures)].sort(byName).map((architecture) => ({
+    kind: "built",
+    name,
+    reference: `${build.repository ?? local}:${build.id}-${architecture}`,
+    servers: servers.filter(({ arch }) => arch === architecture).map((server) => server.name),
+    architecture,
+    build,
+  }));
 }
 
 /** Returns references by image name, with one entry per architecture if the images differ. */
@@ -227,7 +262,8 @@ function ipv6Registry(address: string): ImageFinding {
   };
 }
 
-function notFound(
+/** Reports an image that has no usable archive. */
+export function notFound(
   settings: ImageSettings,
   name: string,
   lookup: Exclude<ArchiveLookup, { kind: "image" }> | undefined,

@@ -16,7 +16,7 @@ export function resolvedImages(images: readonly ResolvedImage[], login: object |
     of({ image }) {
       const found = images.find(({ name }) => name === image);
       if (!found) throw new Error(`no image ${image}`);
-      return found.kind === "reference"
+      return found.kind === "reference" || found.kind === "built"
         ? podImage(found.reference, "registry")
         : podImage(found.id, "archive");
     },

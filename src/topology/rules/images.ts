@@ -18,7 +18,7 @@ export const imageSource: Rule<LoadedSettings> = {
     const pulled = pulledSources(stack).map(({ name }) => name);
     const mirror = stack.images.mirror === undefined ? " and images.mirror to docker.io" : "";
     return requiredImages(stack)
-      .filter(({ name }) => !pulled.includes(name))
+      .filter(({ name, build }) => !build && !pulled.includes(name))
       .map(({ name, path }) =>
         at(path, {
           message: `no image is published for ${name}`,

@@ -1,5 +1,6 @@
 import { unlessAssumed } from "../../config/assumed.js";
 import { type Finding, formatPath, type Path, type RuleDescription } from "../../config/findings.js";
+import type { ImageBuild } from "../images/build.js";
 import { groupedBy } from "../services-on.js";
 
 /** A rule violation at one path. */
@@ -33,6 +34,8 @@ export function named(base: Path, map: Readonly<Record<string, unknown>>): Named
 export interface RequiredImage extends Named {
   /** Each build of the image is a separate service, so planning needs its image ID. */
   readonly byContent?: true;
+  /** Set if the stack builds the image from source. */
+  readonly build?: ImageBuild | undefined;
   /** The default image. Without it, the stack file must name a source. */
   readonly published?: PublishedImage | undefined;
 }

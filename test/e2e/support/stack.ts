@@ -9,9 +9,11 @@ import type { Inventory } from "../../../dev/lab/inventory.js";
 import { inventoryFile } from "../../../dev/lab/lab.js";
 import { stateFolder } from "../../../dev/tools/environment.js";
 import { checkoutPath } from "../../../src/cli/checkout.js";
+import type { ChannelReport } from "../../../src/cli/fabric/verify.js";
 import { eventFile } from "../../../src/cli/operations/event-file.js";
 import type { StackInput } from "../../../src/config/schema.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
+import type { DescribedBlock } from "../../../src/topology/model/ledger.js";
 import type { ReferenceStack } from "../../../src/topology/testing/stack.js";
 import { createWorkspace } from "./workspace.js";
 
@@ -213,4 +215,27 @@ export function parseUpdateSummary(text: string): Record<string, number> {
       ([, count, what]) => [what, Number(count)],
     ),
   );
+}
+
+/** Returns the balance of account A of the sample chaincode on every peer. With `write`, first transfers 1 from A to B. */
+export async function balances(stack: LabStack, write?: "write") {
+  if (write) await stack.consortium("chaincode", "invoke", "mycc", "invoke", "A", "B", "1");
+  const { channels } = await stack.consortium<{ readonly channels: readonly ChannelReport[] }>("verify");
+  return (channels[0]?.readings ?? []).map(({ peer, height, responses }) => ({
+    peer,
+    height,
+    A: Number(responses.mycc),
+  }));
+}
+
+/** Commits a test transaction on a FISCO BCOS chain, and returns it as `block` and `tx` show it. */
+export async function showTestTransaction(stack: LabStack) {
+  const { chain } = await stack.consortium<{ chain: { block: number } }>("verify", "--write");
+  const [block, previous] = await Promise.all(
+    [chain.block, chain.block - 1].map((number) => stack.consortium<DescribedBlock>("block", String(number))),
+  );
+  if (block?.previousHash !== previous?.hash)
+    throw new Error(`block ${chain.block} does not follow its predecessor`);
+  const shown = await stack.consortium<{ block: number }>("tx", block?.transactions[0]?.id ?? "");
+  return { ...shown, inVerifiedBlock: shown.block === chain.block };
 }

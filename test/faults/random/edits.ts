@@ -1,5 +1,6 @@
 import { batchChanged } from "../changes.js";
 import { changeOrdererLogLevel, type Edit, mychannelOf, organizationOf } from "../edits.js";
+import { fromBinary } from "../source.js";
 
 /** A valid edit that can be applied and reverted at any time. */
 export interface ReversibleEdit {
@@ -45,6 +46,15 @@ export function validEdits(consensus: string, hosts: readonly string[]): Record<
           foo27: { server: third, logLevel },
           bar: { server: fourth, logLevel },
         };
+      },
+    },
+    "chaincode from source": {
+      edit: (id) => (config) => {
+        Object.assign(
+          mychannelOf(config).chaincodes?.mycc ?? {},
+          { sequence: undefined },
+          fromBinary(String(id)),
+        );
       },
     },
     "batch size": { edit: () => batchChanged.edit },

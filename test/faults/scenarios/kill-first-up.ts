@@ -1,5 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { onHosts } from "../../e2e/support/hosts.js";
+import { balances } from "../../e2e/support/stack.js";
 import { creatingResource, interruptUp } from "../interrupt.js";
 import type { Findings } from "../result.js";
 import type { Scenario } from "../scenario.js";
@@ -144,13 +145,10 @@ async function verifyComplete(testEnv: TestEnvironment, text: string, findings: 
     "volumes",
   );
   await testEnv.waitUntilHealthy();
-  const { readings } = await testEnv.stack.consortium<{
-    readings: { peer: string; height: number; values: Record<string, string> }[];
-  }>("verify");
-  for (const { peer, values } of readings)
-    findings.expect(values.A === "10" && values.B === "20", `${peer} returns ${JSON.stringify(values)}`);
+  const readings = await balances(testEnv.stack);
+  for (const { peer, A } of readings) findings.expect(A === 10, `${peer} returns ${A}`);
   findings.note(
-    `${containers.length} containers and ${volumes.length} volumes, as planned; A=10, B=20 at ${readings.length} peers; height ${readings[0]?.height}`,
+    `${containers.length} containers and ${volumes.length} volumes, as planned; A=10 at ${readings.length} peers; height ${readings[0]?.height}`,
   );
   await testEnv.up("--expect-no-changes");
   findings.note("the next update had no changes");

@@ -178,13 +178,13 @@ export const raftRestored: Scenario = {
     await stack.consortium("hibernate", "--yes");
     await runInVolumes(testEnv, [...orderers, peer], backUp);
     await stack.consortium("wake");
-    await stack.consortium("verify", "--write", "--amount", "1");
+    await stack.consortium("verify", "--write");
     await stack.consortium("hibernate", "--yes");
     await runInVolumes(testEnv, orderers, restore);
     await expectFailure(stage, "wake", wouldFork);
     await runInVolumes(testEnv, [peer], restore);
     await stack.consortium(...recommended(await expectFailure(stage, "wake", "older than"), "wake --force"));
-    await stack.consortium("verify", "--write", "--amount", "1");
+    await stack.consortium("verify", "--write");
 
     await stack.consortium("stop", "role:orderer", "--force", "--yes");
     await runInVolumes(testEnv, orderers, restore);

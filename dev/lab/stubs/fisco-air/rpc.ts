@@ -53,6 +53,14 @@ const groupMethods: Readonly<Record<string, Method>> = {
     if (typeof number !== "number") throw new RpcError(-32600, "Value is not convertible to Int64.");
     return ledger.hashAt(number) ?? `0x${"0".repeat(64)}`;
   },
+  getBlockByNumber: ({ ledger }, [number, onlyHeader, onlyTxHash]) => {
+    const found = typeof number === "number" && ledger.summaryAt(number);
+    if (onlyHeader !== false || onlyTxHash !== true)
+      throw new RpcError(-1, "the stub returns only transaction hashes");
+    if (!found) throw new RpcError(-1, "Get block failed");
+    const { parent, ...rest } = found;
+    return { ...rest, number, parentInfo: parent ? [{ blockHash: parent, blockNumber: number - 1 }] : [] };
+  },
   getConsensusStatus,
   getSyncStatus,
   sendTransaction,

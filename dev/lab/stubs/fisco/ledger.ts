@@ -132,6 +132,15 @@ export class Ledger<Outcome = unknown> {
     return number === 0 ? this.genesis.hash : this.#blocks[number - 1]?.hash;
   }
 
+  /** Returns a block with the hashes of its transactions, or undefined if it does not exist. */
+  summaryAt(number: number) {
+    const hash = this.hashAt(number);
+    const { parent, timestamp = 0, transactions = [] } = this.#blocks[number - 1] ?? {};
+    return hash === undefined
+      ? undefined
+      : { hash, parent, timestamp, transactions: transactions.map((one) => one.hash) };
+  }
+
   hasNonce(nonce: string): boolean {
     return this.#nonces.has(nonce);
   }

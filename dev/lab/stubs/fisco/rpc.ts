@@ -76,6 +76,13 @@ const groupMethods: Readonly<Record<string, Method>> = {
     if (found === undefined) throw new RpcError(-40004, "BlockNumber does not exist");
     return found;
   },
+  getBlockByNumber: ({ ledger }, [number, withTransactions]) => {
+    const found = ledger.summaryAt(Number(number));
+    if (withTransactions !== false) throw new RpcError(-32602, "the stub returns only transaction hashes");
+    if (!found) throw new RpcError(-40004, "BlockNumber does not exist");
+    const { parent = `0x${"0".repeat(64)}`, timestamp, ...rest } = found;
+    return { ...rest, number, parentHash: parent, timestamp: hex(timestamp) };
+  },
   getTotalTransactionCount: ({ ledger }) => ({
     blockNumber: hex(ledger.tip.number),
     failedTxSum: hex([...ledger.receipts.values()].filter(({ outcome }) => outcome.status !== "None").length),

@@ -43,6 +43,7 @@ export {
 export { policyAt, signersOf } from "./signers.js";
 export {
   type ChaincodeCall,
+  endorsementsIn,
   type Proposal,
   proposalOf,
   transactionOf,

@@ -2,6 +2,8 @@ import { createHash, generateKeyPairSync, verify } from "node:crypto";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import { expect, test } from "vitest";
 import { issue } from "../../../../dev/lab/stubs/testing/certificates.js";
+import { describeBlock } from "./describe.js";
+import { create, encode } from "./message.js";
 import { proposalOf, transactionOf, unexpectedLifecycleWrites } from "./transaction.js";
 
 const key = generateKeyPairSync("ec", { namedCurve: "P-256" });
@@ -35,6 +37,36 @@ test("a proposal is signed, and its transaction id is the hash of nonce and crea
     transactionId,
   );
   expect(verify("sha256", sent.getProposalBytes_asU8(), key.publicKey, sent.getSignature_asU8())).toBe(true);
+});
+
+test("transient data is in the proposal, but not in the transaction", () => {
+  const proposal = proposalOf(
+    { ...call, transient: { price: Buffer.from("confidential") } },
+    identity,
+    origin,
+  );
+  const transaction = Buffer.from(transactionOf(proposal, [endorsement("same")], identity) ?? []);
+  expect(Buffer.from(proposal.signed).includes("confidential")).toBe(true);
+  expect([transaction.includes("invoke"), transaction.includes("confidential")]).toEqual([true, false]);
+});
+
+test("a block with a malformed transaction is described, with each validation code", () => {
+  const valid = transactionOf(proposalOf(call, identity, origin), [endorsement("")], identity) ?? Buffer.of();
+  const block = encode(common.Block, {
+    header: create(common.BlockHeader, { number: 4 }),
+    data: create(common.BlockData, { dataList: [valid, Buffer.of(10, 200, 1)] }),
+    metadata: create(common.BlockMetadata, { metadataList: [Buffer.of(), Buffer.of(), Buffer.of(11, 2)] }),
+  });
+  expect(describeBlock(block)).toMatchObject({
+    ledger: "mychannel",
+    transactions: [
+      {
+        status: "MVCC_READ_CONFLICT",
+        details: { creator: "User1 (Org1MSP)", function: "invoke", args: ["A", "B", "1"] },
+      },
+      { status: "BAD_PAYLOAD", summary: "malformed" },
+    ],
+  });
 });
 
 test("a transaction contains the common result and all endorsements", () => {

@@ -13,6 +13,8 @@ export interface ChaincodeCall {
   readonly args: readonly (string | Uint8Array)[];
   /** Marks the initialisation call, which must precede all others. */
   readonly isInit?: true;
+  /** Input that the endorsers receive, but that is not part of the transaction. */
+  readonly transient?: Readonly<Record<string, Uint8Array>>;
 }
 
 /** A transaction proposal. */
@@ -58,7 +60,10 @@ function payloadOf(call: ChaincodeCall, chaincodeId: peer.ChaincodeID): Uint8Arr
     input: create(peer.ChaincodeInput, { argsList, isInit: call.isInit }),
   });
   const input = encode(peer.ChaincodeInvocationSpec, { chaincodeSpec });
-  return encode(peer.ChaincodeProposalPayload, { input });
+  const payload = create(peer.ChaincodeProposalPayload, { input });
+  for (const [key, value] of Object.entries(call.transient ?? {}))
+    payload.getTransientmapMap().set(key, value);
+  return payload.serializeBinary();
 }
 
 /**
@@ -96,6 +101,28 @@ export function unexpectedLifecycleWrites(
 }
 
 /**
+ * Takes the endorsements and the chaincode's result from a transaction that a gateway prepared. That transaction is
+ * never signed, because a compromised peer could put anything into it.
+ */
+export function endorsementsIn(prepared: common.Envelope) {
+  const data = common.Payload.deserializeBinary(prepared.getPayload_asU8()).getData_asU8();
+  const [action] = peer.Transaction.deserializeBinary(data).getActionsList();
+  const endorsed =
+    action && peer.ChaincodeActionPayload.deserializeBinary(action.getPayload_asU8()).getAction();
+  if (!endorsed?.getEndorsementsList().length) throw new Error("the gateway returned no endorsement");
+  const payload = endorsed.getProposalResponsePayload_asU8();
+  const extension = peer.ProposalResponsePayload.deserializeBinary(payload).getExtension_asU8();
+  return {
+    responses: endorsed
+      .getEndorsementsList()
+      .map((endorsement) => create(peer.ProposalResponse, { payload, endorsement })),
+    result: Buffer.from(
+      peer.ChaincodeAction.deserializeBinary(extension).getResponse()?.getPayload_asU8() ?? [],
+    ),
+  };
+}
+
+/**
  * Builds the transaction for the orderers from a proposal and its endorsements. Returns undefined if the results
  * differ, because peers would invalidate the transaction. Results can differ when one endorser is a block ahead.
  */
@@ -109,7 +136,10 @@ export function transactionOf(
   if (!result || !results.every((one) => one.equals(result))) return undefined;
   const endorsementsList = endorsements.flatMap((one) => one.getEndorsement() ?? []);
   const content = encode(peer.ChaincodeActionPayload, {
-    chaincodeProposalPayload: proposal.getPayload_asU8(),
+    // Without the transient data, which must not reach the ledger.
+    chaincodeProposalPayload: encode(peer.ChaincodeProposalPayload, {
+      input: peer.ChaincodeProposalPayload.deserializeBinary(proposal.getPayload_asU8()).getInput_asU8(),
+    }),
     action: create(peer.ChaincodeEndorsedAction, { proposalResponsePayload: result, endorsementsList }),
   });
   const header = common.Header.deserializeBinary(proposal.getHeader_asU8());

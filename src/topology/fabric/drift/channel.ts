@@ -37,6 +37,8 @@ export interface DesiredMembers {
 export interface DesiredChaincode extends Definition {
   readonly name: string;
   readonly packageId: string;
+  /** Set if the stack file states no sequence. */
+  readonly derived?: true;
 }
 
 /** The observed state of a channel, queried from one organisation's server as its admin. */
@@ -104,7 +106,7 @@ function peerDrift(
     const remedy = rerun(`${channel.name}-join-${organization}`);
     return [{ server, kind: "channel", name, expected: "joined", found: "not joined", remedy }];
   }
-  return channel.chaincodes.flatMap(({ name, packageId, sequence, content }) => {
+  return channel.chaincodes.flatMap(({ name, packageId, sequence, content, derived }) => {
     const drifts: Drift[] = [];
     const report = (expected: string, found: string, remedy: string) =>
       drifts.push({
@@ -126,7 +128,9 @@ function peerDrift(
       report(`committed sequence ${sequence}`, "not committed", rerun(`${channel.name}-${name}-commit`));
       return drifts;
     }
-    const remedy = `add the definition that was committed outside this stack to the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to restore the stack's definition`;
+    const remedy = derived
+      ? `copy the definition that was committed outside this stack into the stack file, or restore the stack's definition: ${rerun(`${channel.name}-${name}-approve-*`)}`
+      : `add the definition that was committed outside this stack to the stack file with its sequence, or raise sequence to ${committed.sequence + 1} to restore the stack's definition`;
     if (committed.sequence !== sequence)
       report(`sequence ${sequence}`, `sequence ${committed.sequence}`, remedy);
     else if (committed.content !== content) report(content, committed.content, remedy);

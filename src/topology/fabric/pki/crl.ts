@@ -1,10 +1,8 @@
-import { createPrivateKey, X509Certificate } from "node:crypto";
-import { p256 } from "@noble/curves/nist.js";
-import { AsnConvert, OctetString } from "@peculiar/asn1-schema";
+import { X509Certificate } from "node:crypto";
+import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import type { Revocation } from "../../../config/fabric/certificates.js";
-
-const ecdsaWithSha256 = new x509.AlgorithmIdentifier({ algorithm: "1.2.840.10045.4.3.2" });
+import { ecdsaWithSha256, extension, signatureOf } from "./certificate.js";
 
 /**
  * Returns a CRL in PEM. The same input gives the same bytes (RFC 6979), so a second `pulumi up` changes nothing.
@@ -45,23 +43,15 @@ export function issueCrl(
       extension(x509.id_ce_cRLNumber, new x509.CRLNumber(revokedCertificates.length)),
     ],
   });
-  const scalar = Buffer.from(createPrivateKey(ca.key).export({ format: "jwk" }).d ?? "", "base64url");
-  const signature = p256
-    .sign(new Uint8Array(AsnConvert.serialize(tbsCertList)), scalar, { prehash: true })
-    .toBytes("der");
   const crl = new x509.CertificateList({
     tbsCertList,
     signatureAlgorithm: ecdsaWithSha256,
-    signature: Uint8Array.from(signature).buffer,
+    signature: signatureOf(tbsCertList, ca.key),
   });
   const lines = Buffer.from(AsnConvert.serialize(crl))
     .toString("base64")
     .replace(/.{1,64}/g, "$&\n");
   return `-----BEGIN X509 CRL-----\n${lines}-----END X509 CRL-----\n`;
-}
-
-function extension(extnID: string, value: object): x509.Extension {
-  return new x509.Extension({ extnID, extnValue: new OctetString(AsnConvert.serialize(value)) });
 }
 
 function time(milliseconds: number): x509.Time {

@@ -64,7 +64,7 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
     if (identity === undefined) continue;
     if (kind === "cert") certificates.add(String(outputs.certPem));
     else {
-      const fingerprint = fingerprintOf(createPublicKey(String(outputs.publicKeyPem)));
+      const fingerprint = fingerprintOf(String(outputs.publicKeyPem));
       keys.push({ identity, resource: name, generation: Number(generation), fingerprint });
     }
   }
@@ -108,6 +108,8 @@ export function domainOf(identity: string): string {
   return identity.replace(/^[^@.]*[@.]/, "");
 }
 
-function fingerprintOf(key: KeyObject): string {
-  return `sha256:${sha256(key.export({ type: "spki", format: "der" }))}`;
+/** Returns `sha256:` and the hash of a public key. @param key the key, or its PEM */
+export function fingerprintOf(key: KeyObject | string): string {
+  const parsed = typeof key === "string" ? createPublicKey(key) : key;
+  return `sha256:${sha256(parsed.export({ type: "spki", format: "der" }))}`;
 }

@@ -5,8 +5,16 @@ import type { PlannedService } from "../../model/service.js";
 import { type Rule, runRules } from "../../rules/rule.js";
 import { withCrlFile } from "../material.js";
 import { isByzantine } from "../ordering/traits.js";
-import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
-import { type CertificateSummary, domainOf, type Issued, latestKey, summarize } from "./issued.js";
+import type { Enrollment, FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
+import { attributesIn } from "./certificate.js";
+import {
+  type CertificateSummary,
+  domainOf,
+  fingerprintOf,
+  type Issued,
+  latestKey,
+  summarize,
+} from "./issued.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
@@ -120,6 +128,96 @@ const userNotRevoked: Rule<Subject> = {
   },
 };
 
+const attributeNotRevoked: Rule<Subject> = {
+  id: "attribute-not-revoked",
+  severity: "error",
+  holds: "a user must be revoked before one of its attributes is changed or removed",
+  source:
+    "Fabric docs, msp.rst: an earlier certificate stays valid, with its attributes, until a CRL lists it",
+  check({ stack, written, issued, certificates, revoked }, at) {
+    const lost = certificates.flatMap(({ name, key }, index) => {
+      const organization = organizationOf(written, name);
+      const user = name.split("@")[0] ?? "";
+      if (!organization?.users.includes(user) || revoked.some((one) => one.key === key)) return [];
+      const planned = organization.enrollments?.[user]?.attributes ?? {};
+      return Object.entries(attributesIn(issued.certificates[index] ?? ""))
+        .filter(([attribute, value]) => planned[attribute] !== value)
+        .map(([attribute, value]) => ({
+          name,
+          organization,
+          user,
+          attribute,
+          value,
+          now: planned[attribute],
+        }));
+    });
+    return [...new Map(lost.map((one) => [one.name, one])).values()].map(
+      ({ name, organization, user, attribute, value, now }) =>
+        at(["organizations", organization.name, "users", organization.users.indexOf(user)], {
+          message: `${name} could still use its earlier certificate with ${attribute}=${value}`,
+          found: now === undefined ? `no ${attribute}` : `${attribute}=${now}`,
+          allowed: "additional attributes, or any attributes after a revocation",
+          remedy: `restore the attribute, or revoke the earlier certificates: npx consortium certs revoke ${name} --stack ${stack}`,
+        }),
+    );
+  },
+};
+
+const requestRevoked: Rule<Subject> = {
+  id: "csr-revoked",
+  severity: "warning",
+  holds: "the key of a user's CSR must not be revoked",
+  source: "project rule: a new certificate for that key would undo the revocation",
+  check: ({ written, revoked }, at) =>
+    requestsOf(written)
+      .filter(({ key }) => revoked.some((one) => one.key === key))
+      .map(({ identity, path }) =>
+        at(path, {
+          message: `the key is revoked, so ${identity} gets no certificate`,
+          found: "a CSR for a revoked key",
+          allowed: "a CSR for a new key",
+          remedy: "replace the file with a CSR for a new key, or remove the user",
+        }),
+      ),
+};
+
+const requestReused: Rule<Subject> = {
+  id: "csr-reused",
+  severity: "error",
+  holds: "the key of a user's CSR must not have been certified for another identity",
+  source: "project rule: a revocation names one key and one identity",
+  check: ({ written, certificates }, at) =>
+    requestsOf(written).flatMap(({ identity, key, path }) => {
+      const other = certificates.find((one) => one.key === key && one.name !== identity);
+      if (!other) return [];
+      return at(path, {
+        message: "the key belongs to another identity",
+        found: `the key of ${other.name}`,
+        allowed: "a CSR for a new key",
+        remedy: "replace the file with a CSR for a new key",
+      });
+    }),
+};
+
+/** Returns the users that have a CSR, with the fingerprints of their keys. */
+function requestsOf({ organizations }: FabricPlan) {
+  return organizations.flatMap(({ name, domain, users, enrollments = {} }) =>
+    users.flatMap((user, index) => {
+      const publicKey = enrollments[user]?.publicKey;
+      const path = ["organizations", name, "users", index, "csr"];
+      return publicKey === undefined
+        ? []
+        : [{ identity: `${user}@${domain}`, key: fingerprintOf(publicKey), path }];
+    }),
+  );
+}
+
+/** Checks whether a user's own key is revoked. */
+export function hasRevokedKey(enrollment: Enrollment | undefined, revoked: readonly Revocation[]): boolean {
+  const publicKey = enrollment?.publicKey;
+  return publicKey !== undefined && revoked.some(({ key }) => key === fingerprintOf(publicKey));
+}
+
 const revocationMismatch: Rule<Subject> = {
   id: "revocation-mismatch",
   severity: "error",
@@ -158,7 +256,14 @@ const revokedConsenter: Rule<Subject> = {
     ),
 };
 
-const rules = [userNotRevoked, revocationMismatch, revokedConsenter];
+const rules = [
+  userNotRevoked,
+  attributeNotRevoked,
+  requestRevoked,
+  requestReused,
+  revocationMismatch,
+  revokedConsenter,
+];
 
 /** Rules that compare the stack file with the certificates in the state. */
 export const revocationRules: readonly RuleDescription[] = rules;

@@ -1,6 +1,8 @@
 import type { FabricSettings } from "../../../config/fabric/schema.js";
+import { notShown, secretPlaceholder } from "../../../config/redact.js";
+import { unknownServerViolation } from "../../rules/not-known.js";
 import type { Rule } from "../../rules/rule.js";
-import { everyChaincode } from "./stack.js";
+import { everyChaincode, type FabricStack } from "./stack.js";
 
 /** A chaincode's indexes refer to an existing CouchDB and collection. Otherwise peers silently ignore them. */
 export const chaincodeIndex: Rule<FabricSettings> = {
@@ -35,6 +37,75 @@ export const chaincodeIndex: Rule<FabricSettings> = {
             "specify one of the chaincode's collections, or omit `collection` to index the channel state",
         });
       });
+    });
+  },
+};
+
+export const chaincodeSource: Rule<FabricStack> = {
+  id: "chaincode-source",
+  severity: "error",
+  holds: "a chaincode must have either `image`, or a `path` that Docker can build",
+  source: "project rule",
+  check({ fabric }, at) {
+    return everyChaincode(fabric).flatMap(({ image, source, build, path }) => {
+      const allowed = "either path or image";
+      if (image === undefined && source === undefined)
+        return at(["fabric", ...path, "path"], {
+          message: "the chaincode has neither a source directory nor an image",
+          found: "nothing",
+          allowed,
+          remedy: "set `path` to the directory of its source, or `image` to a prebuilt image",
+        });
+      if (image === undefined || (source === undefined && build === undefined)) return [];
+      return at(["fabric", ...path, source === undefined ? "build" : "path"], {
+        message: "a prebuilt image is also set",
+        found: `image: ${image}`,
+        allowed,
+        remedy: "remove the key, or remove `image` to build the chaincode from `path`",
+      });
+    });
+  },
+};
+
+export const chaincodeBuild: Rule<FabricStack> = {
+  id: "chaincode-build",
+  severity: "error",
+  holds:
+    "a build must run on a known server, must have no secret argument, and needs a repository on a cluster",
+  source: "project rule: cluster nodes can only pull images, and build arguments appear in the process list",
+  check({ fabric, servers, cluster }, at) {
+    const built = everyChaincode(fabric).filter(
+      ({ source, image }) => source !== undefined && image === undefined,
+    );
+    return built.flatMap(({ build: { server, repository, args = {} } = {}, path }) => {
+      const base = ["fabric", ...path, "build"];
+      const secret = Object.keys(args).filter(
+        (name) => args[name] === secretPlaceholder || /\/\/[^\s/:@]+:[^\s/@]+@/.test(args[name] ?? ""),
+      );
+      return [
+        ...secret.map((name) =>
+          at([...base, "args", name], {
+            message: "a build argument cannot hold a secret, because it is stored and shown in plain text",
+            found: notShown,
+            allowed: "a plain value without a password",
+            remedy:
+              "remove the key, and put the credentials in a private base image, or vendor the dependencies",
+          }),
+        ),
+        ...(server === undefined || server in servers
+          ? []
+          : [at([...base, "server"], unknownServerViolation(server, Object.keys(servers)))]),
+        ...(cluster && repository === undefined
+          ? [
+              at([...base, "repository"], {
+                message: "the nodes of a cluster can only pull the image from a registry",
+                found: "nothing",
+                allowed: "a repository that this machine can push to",
+                remedy: 'use a value such as "harbor.bank.internal/apps/mycc"',
+              }),
+            ]
+          : []),
+      ];
     });
   },
 };

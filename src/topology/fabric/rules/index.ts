@@ -14,7 +14,7 @@ import { revocationRules } from "../pki/revocation.js";
 import { batchPreferred, batchSizes } from "./batch.js";
 import { certificateLifetime, revokedOrganization } from "./certificates.js";
 import { chaincodePolicy } from "./chaincode-policy.js";
-import { chaincodeIndex } from "./chaincodes.js";
+import { chaincodeBuild, chaincodeIndex, chaincodeSource } from "./chaincodes.js";
 import { channelName, channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
@@ -45,6 +45,8 @@ const stackRules: readonly Rule<FabricStack>[] = [
   editionLimit,
   certificateLifetime,
   revokedOrganization,
+  chaincodeSource,
+  chaincodeBuild,
 ];
 
 const orderingRules: readonly Rule<OrderingSettings>[] = [batchSizes, batchPreferred];

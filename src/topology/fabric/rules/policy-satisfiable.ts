@@ -64,7 +64,7 @@ function membersOf(fabric: FabricSettings, channel: ChannelSettings): Members {
     admins: each("admin", () => ["Admin"]),
     peers: each("peer", joined),
     firstPeers: each("peer", (one) => joined(one).slice(0, 1)),
-    users: each("client", (one) => fabric.organizations[one]?.users ?? []),
+    users: each("client", (one) => fabric.organizations[one]?.users.map(({ name }) => name) ?? []),
   };
 }
 

@@ -19,6 +19,7 @@ export function everyChaincode({ channels }: FabricSettings) {
         {
           ...chaincode,
           channel,
+          source: chaincode.path,
           path: ["channels", channelName, "chaincodes", name],
         },
       ]),

@@ -18,7 +18,7 @@ export interface Answers extends CommonAnswers {
   /** Domain of the orderers. */
   readonly domain: string;
   readonly organizations: readonly StarterOrganization[];
-  /** Reference of the sample chaincode's image. Without it, the channel has no chaincode. */
+  /** Reference of a chaincode's image. Without it, the channel has no chaincode. */
   readonly chaincodeImage?: string | undefined;
 }
 

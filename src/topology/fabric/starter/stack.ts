@@ -66,15 +66,6 @@ export function starterFabric(
     channels: {
       mychannel: {
         organizations: organizations.map(({ name }) => name),
-        chaincodes: {
-          mycc: {
-            version: "1.0",
-            sequence: 1,
-            policy: `OR(${organizations.map(({ name }) => `'${name}MSP.peer'`).join(",")})`,
-            init: { function: "init", args: ["A", "10", "B", "20"] },
-            check: { function: "query", args: ["A"] },
-          },
-        },
       },
     },
   };

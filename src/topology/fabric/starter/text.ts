@@ -13,7 +13,7 @@ export function fabricStarter(answers: Answers): Starter {
     lines,
     todo:
       answers.chaincodeImage === undefined
-        ? ["The channel has no chaincode yet. To add one, build its image: see docs/guides/images.md"]
+        ? ["The channel has no chaincode yet. To add one, set its path: see docs/guides/chaincode.md"]
         : [],
   };
 }
@@ -29,18 +29,14 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
   const { version, ordering, organizations, channels } = starterFabric(answers, placement);
   const { name, mspId, domain } = ordering.organization;
   const { mychannel } = channels;
-  const { mycc } = mychannel.chaincodes;
   const chaincodeLines = [
     "chaincodes:",
     "  mycc:",
-    `    image: ${answers.chaincodeImage ?? "REGISTRY/mycc:1.0"}`,
-    `    version: "${mycc.version}"`,
-    `    sequence: ${mycc.sequence}`,
-    `    policy: ${mycc.policy}`,
+    answers.chaincodeImage === undefined ? "    path: ./chaincode" : `    image: ${answers.chaincodeImage}`,
     "    # Called once, after the first commit.",
-    `    init: { function: ${mycc.init.function}, args: ${list(mycc.init.args)} }`,
+    "    # init: { function: InitLedger }",
     "    # A read-only call that must return the same result on all organisations' peers after every pulumi up.",
-    `    check: { function: ${mycc.check.function}, args: ${list(mycc.check.args)} }`,
+    "    # check: { function: AssetExists, args: [asset1] }",
   ];
   return [
     "  consortium:fabric:",
@@ -65,7 +61,7 @@ function fabricLines(answers: Answers, placement: StarterPlacement): string[] {
     "    channels:",
     "      mychannel:",
     `        organizations: [${mychannel.organizations.map(word).join(", ")}]`,
-    "        # The standard two-account example; replace it with your chaincode. To build its image, see docs/guides/images.md.",
+    "        # Go, Node or Java source, or a prebuilt image: see docs/guides/chaincode.md.",
     ...chaincodeLines.map((line) => `        ${answers.chaincodeImage === undefined ? "# " : ""}${line}`),
   ];
 }
@@ -100,8 +96,4 @@ function nodes(entries: Readonly<Record<string, StarterNode>>): string {
 function flow(entries: Readonly<Record<string, string | number>>): string {
   const pairs = Object.entries(entries).map(([key, value]) => `${key}: ${value}`);
   return `{ ${pairs.join(", ")} }`;
-}
-
-function list(values: readonly string[]): string {
-  return `[${values.map((value) => JSON.stringify(value)).join(", ")}]`;
 }

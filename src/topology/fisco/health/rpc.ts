@@ -23,6 +23,19 @@ export interface Receipt {
   readonly output: string;
   /** The data of each event, in hex. */
   readonly events: readonly string[];
+  /** The sender, the called or created contract, and the ABI-encoded input. Each is omitted if it is empty. */
+  readonly call?: Readonly<Partial<Record<"from" | "to" | "contractAddress" | "input", string | undefined>>>;
+}
+
+/** A block. Hashes are in hex without `0x`. */
+export interface Block {
+  readonly hash: string;
+  /** Empty for block 0. */
+  readonly previousHash: string;
+  /** Milliseconds since 1970. */
+  readonly timestamp: number;
+  /** The hashes of its transactions. */
+  readonly transactions: readonly string[];
 }
 
 /** The RPC of one node. Every method throws if the node does not respond or its response is malformed. */
@@ -30,6 +43,7 @@ export interface NodeRpc {
   state(): Promise<FiscoNodeState>;
   /** Returns the hash of a block, in hex without `0x`. */
   blockHash(number: number): Promise<string>;
+  block(number: number): Promise<Block>;
   /** Submits a signed transaction. A 3.x node responds only when the transaction is committed. */
   send(data: string): Promise<unknown>;
   /** Returns undefined if the transaction is not in the node's ledger. */
@@ -51,6 +65,13 @@ const hash = z
   .transform((text) => text.replace(/^0x/, ""));
 const data = z.string().regex(/^(0x)?([0-9a-f]{2})*$/, "not hexadecimal data");
 const events = z.array(z.object({ data })).transform((logs) => logs.map((log) => log.data));
+
+/** 2.9 writes an absent address as zeros, and 3.x as empty text. */
+const nonZero = z
+  .string()
+  .optional()
+  .transform((text) => (/^(0x)?0*$/.test(text ?? "") ? undefined : text));
+const callFields = { from: nonZero, to: nonZero, contractAddress: nonZero, input: nonZero };
 
 /** 3.x returns some objects as a string that contains JSON. */
 function embedded<Schema extends z.ZodType>(schema: Schema) {
@@ -92,7 +113,7 @@ const notInGroup = -40_009;
 
 /** Returns the RPC of a 2.9 node. */
 export function rpc29(transport: Transport, groupId: number): NodeRpc {
-  const query = <Schema extends z.ZodType>(method: string, schema: Schema, ...params: string[]) =>
+  const query = <Schema extends z.ZodType>(method: string, schema: Schema, ...params: unknown[]) =>
     call(transport, method, [groupId, ...params], schema);
   const ledger = async () => {
     const [height, view, sealers, observers, sync] = await Promise.all([
@@ -126,12 +147,29 @@ export function rpc29(transport: Transport, groupId: number): NodeRpc {
       };
     },
     blockHash: (number) => query("getBlockHashByNumber", hash, `0x${number.toString(16)}`),
+    async block(number) {
+      const schema = z.object({ hash, parentHash: hash, timestamp: quantity, transactions: z.array(hash) });
+      const { parentHash, ...rest } = await query(
+        "getBlockByNumber",
+        schema,
+        `0x${number.toString(16)}`,
+        false,
+      );
+      return { ...rest, previousHash: number === 0 ? "" : parentHash };
+    },
     send: (signed) => query("sendRawTransaction", z.unknown(), signed),
     async receipt(transaction) {
-      const schema = z.object({ blockNumber: quantity, status: quantity, output: data, logs: events });
+      const schema = z.object({
+        blockNumber: quantity,
+        status: quantity,
+        output: data,
+        logs: events,
+        ...callFields,
+      });
       const found = await query("getTransactionReceipt", schema.nullable(), transaction);
       if (!found) return undefined;
-      return { block: found.blockNumber, status: found.status, output: found.output, events: found.logs };
+      const { blockNumber: block, status, output, logs, ...rest } = found;
+      return { block, status, output, events: logs, call: rest };
     },
   };
 }
@@ -201,9 +239,22 @@ export function rpcAir(transport: Transport): NodeRpc {
       };
     },
     blockHash: (number) => query("getBlockHashByNumber", hash, number),
+    async block(number) {
+      const parentInfo = z.array(z.object({ blockHash: hash }));
+      const schema = z.object({ hash, parentInfo, timestamp: count, transactions: z.array(hash) });
+      // The flags are `onlyHeader` and `onlyTxHash`.
+      const { parentInfo: parents, ...rest } = await query("getBlockByNumber", schema, number, false, true);
+      return { ...rest, previousHash: parents[0]?.blockHash ?? "" };
+    },
     send: (signed) => query("sendTransaction", z.unknown(), signed, false),
     async receipt(transaction) {
-      const schema = z.object({ blockNumber: count, status: z.int(), output: data, logEntries: events });
+      const schema = z.object({
+        blockNumber: count,
+        status: z.int(),
+        output: data,
+        logEntries: events,
+        ...callFields,
+      });
       // A 3.x node responds with an error for an unknown transaction.
       const found = await query("getTransactionReceipt", schema.nullable(), transaction, false).catch(
         (error: unknown) => {
@@ -211,8 +262,8 @@ export function rpcAir(transport: Transport): NodeRpc {
         },
       );
       if (!found) return undefined;
-      const { blockNumber: block, status, output, logEntries } = found;
-      return { block, status, output, events: logEntries };
+      const { blockNumber: block, status, output, logEntries, ...rest } = found;
+      return { block, status, output, events: logEntries, call: rest };
     },
   };
 }

@@ -1,0 +1,36 @@
+import type * as pulumi from "@pulumi/pulumi";
+import type { Host } from "../../src/runtime/host.js";
+import type { BuildImageSpec } from "../../src/steps/images/specs.js";
+import type { BuiltImage } from "../../src/topology/images/catalogue.js";
+import { onlyAfter } from "../revision.js";
+import type { CheckedStack } from "../stack.js";
+import { step } from "../step.js";
+
+/** Returns the input of `build-image`. @param servers the servers that must have the image afterwards */
+export function buildSpec(
+  { name, reference, architecture, build }: BuiltImage,
+  servers: readonly Host[],
+): BuildImageSpec {
+  return { name, reference, architecture, build, servers };
+}
+
+/**
+ * Builds the stack's images after the preflight and before any change, so that a compile error changes nothing.
+ * @param checked the preflight's output
+ * @returns the output of the last build, or `checked` if there is none
+ */
+export function buildImages(
+  { images, plan }: CheckedStack,
+  checked: pulumi.Output<string>,
+  opts: pulumi.CustomResourceOptions,
+): pulumi.Output<string> {
+  // One at a time: compilers use all CPUs, and a second build of the same source is then cached.
+  return images
+    .filter((image) => image.kind === "built")
+    .reduce((previous, image) => {
+      const isPlanned = plan.servers.some(({ name }) => name === image.build.builder?.name);
+      const spec = { ...buildSpec(image, []), ...(isPlanned ? { optional: true } : {}) };
+      const name = `${image.name}-${image.architecture}-build`;
+      return step(name, { step: "build-image", spec }, { ...opts, dependsOn: onlyAfter(previous) }).stdout;
+    }, checked);
+}

@@ -1,0 +1,178 @@
+import { chmodSync, mkdirSync, mkdtempSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { loadStack } from "../../config/load.js";
+import { secretPlaceholder } from "../../config/redact.js";
+import { referenceStack } from "../../topology/testing/stack.js";
+import { checkWithPackages } from "../check.js";
+import { readImageIds } from "../images/ids.js";
+
+type Files = Readonly<Record<string, string>>;
+
+const source: Files = { "cc/package.json": "{}", "cc/index.js": "one" };
+const index = '{"index": {"fields": [{"size": "desc"}], "partial_filter_selector": {"open": true}}}';
+const indexes = "cc/META-INF/statedb/couchdb/indexes";
+const prices = { name: "prices", policy: "OR('Org1MSP.member')" };
+
+/** Writes a project, and loads a stack with this chaincode. */
+function project(files: Files, chaincode: object = {}, references: object = {}) {
+  const directory = mkdtempSync(join(tmpdir(), "source-"));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory, path)), { recursive: true });
+    writeFileSync(join(directory, path), text);
+  }
+  const { fabric, ...stack } = referenceStack();
+  const channels = {
+    mychannel: { organizations: ["Org1", "Org5"], chaincodes: { mycc: { path: "cc", ...chaincode } } },
+  };
+  const raw = { ...stack, images: { references }, fabric: { ...fabric, channels } };
+  const loaded = loadStack(raw, { stack: "test", directory });
+  return {
+    directory,
+    id: async () => (await readImageIds(loaded, directory)).ids["mycc.mychannel"],
+    check: (imageIds = {}) => checkWithPackages(loaded, directory, "package", { imageIds }),
+  };
+}
+
+describe("the ID of a build", () => {
+  test.each<{ change: string; files?: Files; chaincode?: object; references?: object; same: boolean }>([
+    { change: "another checkout", same: true },
+    {
+      change: "local build output",
+      files: { "cc/node_modules/a/b.js": "", "cc/dist/a.js": "", "cc/.git/HEAD": "" },
+      same: true,
+    },
+    { change: "another builder", chaincode: { build: { server: "p1", network: "host" } }, same: true },
+    { change: "an edit", files: { "cc/index.js": "two" }, same: false },
+    { change: "an empty file", files: { "cc/lib/a.js": "" }, same: false },
+    { change: "a build argument", chaincode: { build: { args: { A: "1" } } }, same: false },
+    { change: "a base image", references: { "base-node": "registry.bank.internal/node:24" }, same: false },
+    {
+      change: "a Dockerfile",
+      chaincode: { build: { dockerfile: "../Dockerfile" } },
+      files: { Dockerfile: "" },
+      same: false,
+    },
+  ])("after $change is the same: $same", async ({ files, chaincode, references, same }) => {
+    const [before, after] = await Promise.all([
+      project(source).id(),
+      project({ ...source, ...files }, chaincode, references).id(),
+    ]);
+    expect(after).toMatch(/^[0-9a-f]{12}$/);
+    expect(after === before).toBe(same);
+  });
+
+  test.each([
+    { file: "notes.md", counts: false },
+    { file: "tmp/other.txt", counts: false },
+    { file: "tmp/keep.txt", counts: true },
+    { file: "META-INF/statedb/a.json", counts: true },
+  ])("with a .dockerignore, depends on $file: $counts", async ({ file, counts }) => {
+    const files = { ...source, "cc/.dockerignore": "*.md\r\ntmp\r\n!tmp/keep.txt\r\nMETA-INF\r\n" };
+    expect((await project(files).id()) !== (await project({ ...files, [`cc/${file}`]: "" }).id())).toBe(
+      counts,
+    );
+  });
+
+  test("depends on the executable bit and on links, but not on times, the umask or a link's target file", async () => {
+    const { directory, id } = project({ ...source, outside: "one" });
+    const file = join(directory, "cc/index.js");
+    const ids = [await id()];
+    for (const change of [
+      () => utimesSync(file, 1, 1),
+      () => chmodSync(file, 0o600),
+      () => chmodSync(file, 0o700),
+      () => symlinkSync("../outside", join(directory, "cc/link")),
+      () => writeFileSync(join(directory, "outside"), "two"),
+    ]) {
+      change();
+      ids.push(await id());
+    }
+    expect(ids.map((one) => ids.indexOf(one))).toEqual([0, 0, 0, 3, 4, 4]);
+  });
+});
+
+test.each([
+  { file: "go.mod", memoryMiB: 128 },
+  { file: "package.json", memoryMiB: 256 },
+  { file: "pom.xml", memoryMiB: 512 },
+  { file: "build.gradle.kts", memoryMiB: 512 },
+])("a path with $file is enough, and gets $memoryMiB MiB", async ({ file, memoryMiB }) => {
+  const { good } = await project({ [`cc/${file}`]: "" }).check();
+  expect(good?.plan.services.find(({ role }) => role === "chaincode")?.limits).toMatchObject({ memoryMiB });
+  expect(good?.plan.networks.fabric?.channels[0]?.chaincodes).toMatchObject([
+    { version: "1.0", policy: "/Channel/Application/Endorsement" },
+  ]);
+});
+
+test("index files and a collections file are used as they are", async () => {
+  const files = {
+    ...source,
+    [`${indexes}/size.json`]: index,
+    "private.json": JSON.stringify([prices], null, "\t"),
+  };
+  const { good } = await project(files, { collectionsFile: "private.json" }).check();
+  const [chaincode] = good?.plan.networks.fabric?.channels[0]?.chaincodes ?? [];
+  expect(chaincode?.collections).toEqual([prices]);
+  expect(gunzipSync(Buffer.from(chaincode?.packageBase64 ?? "", "base64")).toString()).toContain(index);
+});
+
+test.each<{ at: string; says: string; files?: Files; chaincode?: object }>([
+  { at: "mycc.path", says: "no such directory", chaincode: { path: "other" } },
+  { at: "mycc.path", says: "no such directory", chaincode: { path: "cc/index.js" } },
+  { at: "mycc.path", says: "has no go.mod or", files: { "lib/a": "" }, chaincode: { path: "lib" } },
+  { at: "mycc.path", says: "has no pom.xml", chaincode: { build: { type: "maven" } } },
+  { at: "mycc.path", says: "neither a source directory nor an image", chaincode: { path: undefined } },
+  {
+    at: "mycc.path",
+    says: "prebuilt image is also set",
+    chaincode: { image: "registry.bank.internal/cc:1" },
+  },
+  { at: "mycc.path", says: "not a CouchDB index", files: { [`${indexes}/a.json`]: "{" } },
+  { at: "mycc.path", says: "not a CouchDB index", files: { "cc/META-INF/statedb/couchdb/a.json": index } },
+  { at: "build.dockerfile", says: "no such file", chaincode: { build: { dockerfile: "Dockerfile" } } },
+  { at: "build.server", says: "unknown server", chaincode: { build: { server: "p9" } } },
+  {
+    at: "args.TOKEN",
+    says: "cannot hold a secret",
+    chaincode: { build: { args: { TOKEN: secretPlaceholder } } },
+  },
+  {
+    at: "args.GOPROXY",
+    says: "cannot hold a secret",
+    chaincode: { build: { args: { GOPROXY: "https://a:b@nexus" } } },
+  },
+  { at: "collectionsFile", says: "cannot be read", chaincode: { collectionsFile: "c.json" } },
+  {
+    at: "collectionsFile",
+    says: "not valid JSON",
+    files: { "c.json": "[" },
+    chaincode: { collectionsFile: "c.json" },
+  },
+  {
+    at: "collectionsFile",
+    says: "also set",
+    chaincode: { collectionsFile: "c.json", collections: [prices] },
+  },
+  {
+    at: "c.json:[0].blockToLiv",
+    says: "unknown key",
+    files: { "c.json": JSON.stringify([{ ...prices, blockToLiv: 1 }]) },
+    chaincode: { collectionsFile: "c.json" },
+  },
+])("one error at $at: $says", async ({ at, says, files, chaincode }) => {
+  const { findings } = await project({ ...source, ...files }, chaincode).check();
+  expect(findings.filter(({ severity }) => severity === "error")).toMatchObject([
+    { path: expect.stringContaining(at), message: expect.stringContaining(says) },
+  ]);
+});
+
+test("a deployed chaincode is planned with the same services if its source is missing", async () => {
+  const names = async (files: Files) =>
+    (await project(files).check({ "mycc.mychannel": "0123456789ab" })).good?.plan.services.map(
+      ({ name }) => name,
+    );
+  expect(await names({})).toEqual((await names({ ...source, [`${indexes}/size.json`]: index })) ?? []);
+});

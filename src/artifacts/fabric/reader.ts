@@ -1,0 +1,118 @@
+import { existsSync, statSync } from "node:fs";
+import { readdir, readFile } from "node:fs/promises";
+import { join, relative, resolve } from "node:path";
+import { manifests } from "../../config/fabric/chaincode-files.js";
+import type { ChaincodeSettings } from "../../config/fabric/schema.js";
+import { type Finding, formatPath } from "../../config/findings.js";
+import { chaincodeImage, type IndexFile } from "../../topology/fabric/chaincode-build.js";
+import { byName } from "../../topology/names.js";
+import type { Violation } from "../../topology/rules/rule.js";
+import type { PackageReader } from "../reader.js";
+
+type Problem = Violation & { readonly keys: readonly string[] };
+
+/** Checks the source directories of chaincodes, and reads their CouchDB indexes. */
+export const chaincodeSources: PackageReader = {
+  path: () => undefined,
+  async read({ fabric }, directory, _depth, { imageIds = {} }) {
+    const chaincodeIndexes: Record<string, IndexFile[]> = {};
+    const findings: Finding[] = [];
+    for (const [channel, { chaincodes }] of Object.entries(fabric?.channels ?? {}))
+      for (const [name, settings] of Object.entries(chaincodes)) {
+        if (settings.path === undefined || settings.image !== undefined) continue;
+        const root = resolve(directory, settings.path);
+        const image = chaincodeImage({ channel, name }, settings);
+        // Commands such as `status` take the build's ID from the state, and must work without the source.
+        if (!existsSync(root) && Object.hasOwn(imageIds, image)) continue;
+        const files = await readIndexFiles(root);
+        const problem = checkSource(root, settings) ?? checkIndexFiles(files, settings);
+        if (!problem) chaincodeIndexes[image] = files;
+        else {
+          const { keys, ...violation } = problem;
+          const path = formatPath(["fabric", "channels", channel, "chaincodes", name, ...keys]);
+          findings.push({ path, rule: "image-build", severity: "error", ...violation });
+        }
+      }
+    return { packages: { chaincodeIndexes }, findings };
+  },
+};
+
+function checkSource(root: string, { path = "", build }: ChaincodeSettings): Problem | undefined {
+  const entryAt = (file: string) => statSync(resolve(root, file), { throwIfNoEntry: false });
+  if (!existsSync(root) || !entryAt(".")?.isDirectory())
+    return {
+      keys: ["path"],
+      message: "there is no such directory",
+      found: path,
+      allowed: "the directory of the chaincode's source",
+      remedy: "correct the path, which is relative to Pulumi.yaml",
+    };
+  if (build?.dockerfile !== undefined)
+    return entryAt(build.dockerfile)?.isFile()
+      ? undefined
+      : {
+          keys: ["build", "dockerfile"],
+          message: `there is no such file in ${path}`,
+          found: build.dockerfile,
+          allowed: "a Dockerfile, relative to `path`",
+          remedy: "correct the path, or remove the key to use the built-in Dockerfile",
+        };
+  const expected = build?.type === undefined ? Object.values(manifests).flat() : manifests[build.type];
+  if (expected.some((file) => entryAt(file))) return undefined;
+  return {
+    keys: ["path"],
+    message: `the directory has no ${expected.join(" or ")}`,
+    found: path,
+    allowed: "the root of a Go module, an npm package, or a Maven or Gradle project",
+    remedy: "correct the path, or name your own Dockerfile in build.dockerfile",
+  };
+}
+
+async function readIndexFiles(root: string): Promise<IndexFile[]> {
+  const entries = await readdir(join(root, "META-INF", "statedb"), {
+    recursive: true,
+    withFileTypes: true,
+  }).catch(() => []);
+  const paths = entries
+    .filter((entry) => !entry.isDirectory() && !entry.name.startsWith("."))
+    .map((entry) => join(entry.parentPath, entry.name))
+    .sort(byName);
+  return Promise.all(
+    paths.map(async (path) => ({ name: relative(root, path), content: await readFile(path) })),
+  );
+}
+
+/** Where a peer looks for indexes (Fabric source, internal/ccmetadata/validators.go). */
+const indexPath = /^META-INF\/statedb\/couchdb\/(collections\/[\w-]+\/)?indexes\/[^/]+\.json$/;
+
+/** A peer only logs an index that it cannot create, and queries then fail or scan all documents. */
+function checkIndexFiles(files: readonly IndexFile[], { indexes }: ChaincodeSettings): Problem | undefined {
+  const invalid = files.find(({ name, content }) => !indexPath.test(name) || !isIndex(content));
+  if (invalid)
+    return {
+      keys: ["path"],
+      message: "not a CouchDB index that a peer would create",
+      found: invalid.name,
+      allowed: "JSON with index.fields, in META-INF/statedb/couchdb/[collections/NAME/]indexes/NAME.json",
+      remedy: "correct, move or delete the file",
+    };
+  const twice = Object.keys(indexes).find((index) =>
+    files.some(({ name }) => name.endsWith(`/${index}.json`)),
+  );
+  if (twice === undefined) return undefined;
+  return {
+    keys: ["indexes", twice],
+    message: "the source has an index file with the same name",
+    found: `${twice}.json`,
+    allowed: "each index either in the source or in the stack file",
+    remedy: "remove the key",
+  };
+}
+
+function isIndex(content: Uint8Array): boolean {
+  try {
+    return Array.isArray(JSON.parse(Buffer.from(content).toString()).index.fields);
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,275 @@
+import { isUtf8 } from "node:buffer";
+import { readFile } from "node:fs/promises";
+import { text } from "node:stream/consumers";
+import type { Command } from "commander";
+import type { RequestFailure } from "../../steps/fabric/organization-client.js";
+import { formatPolicy } from "../../topology/fabric/blocks/satisfied.js";
+import type { NormalPolicy } from "../../topology/fabric/definition.js";
+import { byName } from "../../topology/names.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand, Outcome, ParentCommand } from "../command.js";
+import type { StackRef } from "../operations/stack-ref.js";
+import { joinLines, quotedText } from "../output/output.js";
+import { table } from "../output/table.js";
+import {
+  asCaller,
+  type CallerOptions,
+  callerOptions,
+  membersOf,
+  onlyChannel,
+  selectCaller,
+  selectChannels,
+  selectNamed,
+} from "./caller.js";
+import { readOperations } from "./operations.js";
+
+interface CallOptions extends CallerOptions {
+  readonly transient?: string;
+  readonly endorsers?: string;
+}
+
+const callHelp = `
+The command connects through the organisation's server, so this machine needs no route to the peers. The private key
+stays on this machine. Put -- before an argument that starts with a hyphen.
+
+--transient names a file with a JSON object, or - for standard input. String values are passed as they are, and other
+values as JSON. Transient data is never logged or stored on the ledger.`;
+
+const list: CliCommand<CallerOptions> = {
+  name: "list",
+  summary: "List the chaincodes that are committed on the channels",
+  details: `
+Queries one peer of each channel. The list includes chaincodes that were committed outside the stack.
+
+Examples:
+  npx consortium chaincode list --stack prod
+  npx consortium chaincode list --stack prod --channel trade --json
+
+Exit status:
+  0  success
+  2  a channel could not be queried`,
+  needs: "stack",
+  configure: (command) => callerOptions().map((option) => command.addOption(option)),
+  json: "print the result as JSON [{channel, name, version, sequence, policy, collections}]",
+  async run({ place, options }) {
+    const operations = await readOperations(place);
+    const { queryAllCommitted } = await import("../../steps/fabric/lifecycle.js");
+    const found = selectChannels(operations, options).map((channel) =>
+      asCaller(selectCaller(operations, channel, options), async (client, target) =>
+        [...(await queryAllCommitted(client, target, channel.name))]
+          .sort(([a], [b]) => byName(a, b))
+          .map(([name, { sequence, content }]) => {
+            const { version, policy, collections } = JSON.parse(content) as Content;
+            const names = collections.map((one) => one.name);
+            return {
+              channel: channel.name,
+              name,
+              version,
+              sequence,
+              policy: policyText(policy),
+              collections: names,
+            };
+          }),
+      ),
+    );
+    const report = (await Promise.all(found)).flat();
+    const rows = report.map((one) => Object.values(one).map((value) => String(value) || "-"));
+    const header = ["CHANNEL", "CHAINCODE", "VERSION", "SEQUENCE", "POLICY", "COLLECTIONS"];
+    return {
+      report,
+      text: joinLines(rows.length > 0 ? table([header, ...rows]) : "No chaincode is committed"),
+    };
+  },
+};
+
+/** The content of a definition in normal form. */
+interface Content {
+  readonly version: string;
+  readonly policy: NormalPolicy;
+  readonly collections: readonly { readonly name: string }[];
+}
+
+function policyText(policy: NormalPolicy): string {
+  return typeof policy === "object" && "channel" in policy ? policy.channel : formatPolicy(policy);
+}
+
+function configureCall(command: Command): void {
+  command
+    .argument("<chaincode>", "chaincode name")
+    .argument("<function>", "function name")
+    .argument("[args...]", "its arguments")
+    .option("--transient <file>", "JSON file with transient data, or - for standard input");
+  for (const option of callerOptions()) command.addOption(option);
+}
+
+/** Selects the caller and builds the call. A chaincode that the stack does not manage needs `--channel`. */
+async function prepareCall(
+  place: StackRef,
+  options: CallOptions,
+  chaincode: string,
+  name: string,
+  args: readonly string[],
+) {
+  const transient = options.transient === undefined ? {} : parseTransient(await readInput(options.transient));
+  const operations = await readOperations(place);
+  const channels = selectChannels(operations, options);
+  if (options.channel === undefined)
+    selectNamed(
+      channels.flatMap((one) => one.chaincodes),
+      "chaincode",
+      chaincode,
+    );
+  const channel = onlyChannel(
+    channels.filter((one) => options.channel ?? one.chaincodes.some((own) => own.name === chaincode)),
+  );
+  const caller = selectCaller(operations, channel, options);
+  const subject = {
+    channel: channel.name,
+    chaincode,
+    function: name,
+    organization: caller.organization.name,
+    user: caller.user,
+  };
+  return { caller, subject, call: { channel: channel.name, chaincode, function: name, args, transient } };
+}
+
+function readInput(file: string): Promise<string> {
+  if (file === "-") return text(process.stdin);
+  // The name is not repeated, because it may be the data itself.
+  return readFile(file, "utf8").catch(() =>
+    Promise.reject(
+      new UsageError("--transient: the file cannot be read. Name a JSON file, or - for standard input"),
+    ),
+  );
+}
+
+/** Parses transient data. @throws UsageError that does not quote the data */
+export function parseTransient(json: string): Record<string, Uint8Array> {
+  const invalid = new UsageError(
+    '--transient: expected a JSON object, such as {"asset_properties": {"size": 5}}',
+  );
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(json, (_, value) => {
+      if (Number.isInteger(value) && !Number.isSafeInteger(value))
+        throw new UsageError(
+          "--transient: a number above 2^53 would be rounded; pass the enclosing value as a string",
+        );
+      return value;
+    });
+  } catch (error) {
+    throw error instanceof UsageError ? error : invalid;
+  }
+  if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) throw invalid;
+  return Object.fromEntries(
+    Object.entries(parsed).map(([key, value]) => [
+      key,
+      Buffer.from(typeof value === "string" ? value : JSON.stringify(value)),
+    ]),
+  );
+}
+
+/** Returns a result as text, or in base64 if it is binary. */
+function resultOf(bytes: Buffer) {
+  const report = isUtf8(bytes) ? { result: bytes.toString() } : { resultBase64: bytes.toString("base64") };
+  return { report, text: bytes.length === 0 ? "" : `${report.result ?? report.resultBase64}\n` };
+}
+
+/** Exit status 1 means that a repeated call would be rejected too, and that nothing was written. */
+function failed(subject: object, { failure, reason }: RequestFailure): Outcome {
+  const status = ["unreachable", "unknown-outcome", "chaincode-away"].includes(failure) ? 2 : 1;
+  return { report: { ...subject, error: reason }, notice: `consortium: ${quotedText(reason)}\n`, status };
+}
+
+const query: CliCommand<CallOptions> = {
+  name: "query",
+  summary: "Call a chaincode without submitting a transaction",
+  details: `
+Evaluates a function on one peer and prints its result. A binary result is printed in base64.
+${callHelp}
+
+Examples:
+  npx consortium chaincode query basic ReadAsset asset1 --stack prod
+  npx consortium chaincode query basic GetAllAssets --stack prod --org Org2 --user auditor
+
+Exit status:
+  0  success
+  1  the chaincode or the peer rejected the call
+  2  no peer or chaincode responded`,
+  needs: "stack",
+  configure: configureCall,
+  json: "print the result as JSON {channel, chaincode, function, organization, user, peer, result}",
+  async run({ place, options }, chaincode: string, name: string, args: readonly string[]) {
+    const { caller, subject, call } = await prepareCall(place, options, chaincode, name, args);
+    return asCaller(caller, async (client, target) => {
+      const response = await client.query(target, call);
+      if ("failure" in response) return failed(subject, response);
+      const { report, text: printed } = resultOf(response.payload);
+      return { report: { ...subject, peer: target.node.name, ...report }, text: printed };
+    });
+  },
+};
+
+const invoke: CliCommand<CallOptions> = {
+  name: "invoke",
+  summary: "Submit a transaction and wait until it is committed",
+  details: `
+Submits a transaction through a peer's gateway, which selects the endorsing peers as it does for an application. Prints
+the function's result on standard output, and the transaction's ID on standard error. The audit log records the
+function, but not its arguments.
+${callHelp}
+
+Examples:
+  npx consortium chaincode invoke basic TransferAsset asset1 Alice --stack prod
+  npx consortium chaincode invoke private CreateAsset --stack prod --transient asset.json
+
+Exit status:
+  0  the transaction is committed and valid
+  1  the call was rejected, or the transaction is invalid; the state is unchanged
+  2  no peer or chaincode responded, or the outcome is unknown`,
+  needs: "stack",
+  configure(command) {
+    configureCall(command);
+    command.option("--endorsers <organizations>", "comma-separated organisations that must endorse");
+  },
+  dryRun: "show the call without submitting it",
+  json: "print the result as JSON {channel, chaincode, function, organization, user, transactionId, block, status, result}",
+  async run({ place, options }, chaincode: string, name: string, args: readonly string[]) {
+    const { caller, subject, call } = await prepareCall(place, options, chaincode, name, args);
+    const members = membersOf(caller.operations, caller.channel);
+    const endorsing = (options.endorsers?.split(",") ?? []).map(
+      (one) => selectNamed(members, "organisation", one).mspId,
+    );
+    const apply = () =>
+      asCaller(caller, async (client, target): Promise<Outcome> => {
+        const submitted = await client.submit(target, call, endorsing);
+        if ("failure" in submitted) return failed(subject, submitted);
+        const { result, ...transaction } = submitted;
+        const notice = `transaction ${submitted.transactionId} is in block ${submitted.block}: ${submitted.status}\n`;
+        if (submitted.status !== "VALID")
+          return { report: { ...subject, ...transaction }, notice, status: 1 };
+        const { report, text: printed } = resultOf(result);
+        return { report: { ...subject, ...transaction, ...report }, text: printed, notice };
+      });
+    const planned = `stack ${place.stack}: submit ${name} to ${chaincode} on ${subject.channel}, as ${subject.user} of ${subject.organization}\n`;
+    return { report: subject, text: planned, change: { confirm: false, audit: subject, apply } };
+  },
+};
+
+export const chaincode: ParentCommand = {
+  name: "chaincode",
+  summary: "List, query and invoke chaincodes",
+  details: `
+To deploy or upgrade a chaincode, edit the stack file and run pulumi up (docs/guides/chaincode.md).
+
+Examples:
+  npx consortium chaincode list --stack prod
+  npx consortium chaincode invoke basic CreateAsset asset7 red 5 Alice 300 --stack prod
+  npx consortium chaincode query basic ReadAsset asset7 --stack prod
+
+Exit status:
+  0  success
+  1  the call was rejected
+  2  the command could not run`,
+  subcommands: [list, query, invoke],
+};

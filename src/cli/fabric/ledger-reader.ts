@@ -1,0 +1,60 @@
+import type { DescribedBlock } from "../../topology/model/ledger.js";
+import type { LedgerReader } from "../command-extension.js";
+import {
+  asCaller,
+  type Caller,
+  type CallerOptions,
+  callerOptions,
+  onlyChannel,
+  selectCaller,
+  selectChannels,
+} from "./caller.js";
+import { readOperations } from "./operations.js";
+
+/** `block` and `tx` for a Fabric network. */
+export const fabricLedgerReader: LedgerReader<CallerOptions> = {
+  key: "fabric",
+  title: "Fabric",
+  help: `
+Reads from one peer, with a client identity. The status is the peer's validation code. Private data appears as hashes.
+Without --channel, tx searches all channels.`,
+  examples: [],
+  options: callerOptions(),
+  async block(place, number, options) {
+    const operations = await readOperations(place);
+    const channel = onlyChannel(selectChannels(operations, options));
+    return fetchBlock(selectCaller(operations, channel, options), "GetBlockByNumber", number);
+  },
+  async blockOf(place, id, options) {
+    const operations = await readOperations(place);
+    for (const channel of selectChannels(operations, options)) {
+      const block = await fetchBlock(selectCaller(operations, channel, options), "GetBlockByTxID", id);
+      if (block) return block;
+    }
+    return undefined;
+  },
+};
+
+/** What a peer's block store reports for an unknown block or transaction (common/ledger/blkstorage/blockindex.go). */
+const notFound = /no such (block number|transaction ID)|entry not found in index/i;
+
+/** @param key a block number or transaction ID. Default: the latest block */
+async function fetchBlock(
+  caller: Caller,
+  query: string,
+  key: number | string | undefined,
+): Promise<DescribedBlock | undefined> {
+  // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
+  const { describeBlock } = await import("../../topology/fabric/blocks/describe.js");
+  const { payloadOf, queryPeerHeight, systemCall } = await import("../../steps/fabric/peers.js");
+  const channel = caller.channel.name;
+  return asCaller(caller, async (client, target) => {
+    const wanted = key ?? ((await queryPeerHeight(client, target, channel)) ?? 1) - 1;
+    const response = await client.query(
+      target,
+      systemCall("qscc", query, [channel, String(wanted)], channel),
+    );
+    if ("failure" in response && notFound.test(response.reason)) return undefined;
+    return describeBlock(payloadOf(client, target, query, response));
+  });
+}

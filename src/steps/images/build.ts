@@ -1,0 +1,168 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { pack } from "tar-stream";
+import { readArchive } from "../../artifacts/images/archive.js";
+import {
+  type ContextFile,
+  contextChecksum,
+  dockerfileName,
+  readBuildContext,
+} from "../../artifacts/images/build-context.js";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import type { Host } from "../../runtime/host.js";
+import { inParallel } from "../../runtime/in-parallel.js";
+import { lastLines, type ProcessResult } from "../../runtime/process.js";
+import type { BaseImage } from "../../topology/images/build.js";
+import type { Step } from "../step.js";
+import { type DockerCli, localDocker, remoteDocker } from "./docker-cli.js";
+import { loadImages } from "./load.js";
+import { progress } from "./progress.js";
+import { loadStream, readPlannedImage } from "./source.js";
+import type { BuildImageSpec } from "./specs.js";
+
+/** Servers that are queried or receive an image at the same time. */
+const concurrentServers = 8;
+
+/**
+ * Builds an image from source, and delivers it. An existing tag is never replaced, because it identifies the source.
+ * Images are not copied between servers, which may belong to different organisations.
+ */
+export const buildImage: Step<BuildImageSpec> = {
+  run: (spec) =>
+    ConnectionPool.during(async (pool) => {
+      const { name, reference, build, servers } = spec;
+      const dockerOn = async (server: Host) => remoteDocker(await pool.to(server), server.name);
+      const present = await inParallel(concurrentServers, servers, async (server) =>
+        hasImage(await dockerOn(server), reference),
+      );
+      const lacking = servers.filter((_, index) => !present[index]);
+      if (servers.length > 0 && lacking.length === 0) return { reference };
+      const builder = build.builder ? await dockerOn(build.builder) : localDocker;
+      const version = await builder.run(["version", "--format", "{{.Server.Version}}"]);
+      if (version.code !== 0 && spec.optional) return { reference };
+      if (version.code !== 0)
+        throw new Error(
+          `${name} cannot be built, because no Docker Engine responds on ${builder.place}:\n${lastLines(version.stderr, 3)}\n` +
+            "Start Docker there, or set build.server to a server of the stack",
+        );
+      if (build.repository !== undefined) await ensurePushed(builder, spec);
+      else await ensureBuilt(builder, spec);
+      if (lacking.length > 0) await deliver(builder, spec, lacking, pool);
+      return { reference };
+    }),
+};
+
+async function hasImage(docker: DockerCli, reference: string): Promise<boolean> {
+  return (await docker.run(["image", "inspect", "--format", "{{.Id}}", reference])).code === 0;
+}
+
+/** @throws Error with the command's last output unless it succeeded */
+function requireSuccess(
+  { place }: DockerCli,
+  what: string,
+  { code, stdout, stderr }: ProcessResult,
+  remedy = "",
+): void {
+  if (code !== 0)
+    throw new Error(
+      `${what} failed on ${place} with exit status ${code}:\n${lastLines(stderr || stdout, 5)}\n${remedy}`.trim(),
+    );
+}
+
+async function ensurePushed(builder: DockerCli, spec: BuildImageSpec): Promise<void> {
+  const { reference, architecture } = spec;
+  if ((await builder.run(["pull", "--platform", `linux/${architecture}`, reference])).code === 0) return;
+  await ensureBuilt(builder, spec);
+  const remedy = `If the registry requires a login, run docker login ${reference.split("/")[0]} there`;
+  requireSuccess(builder, `docker push ${reference}`, await builder.run(["push", reference]), remedy);
+}
+
+async function ensureBuilt(
+  builder: DockerCli,
+  { name, reference, architecture, build }: BuildImageSpec,
+): Promise<void> {
+  if (await hasImage(builder, reference)) return;
+  const { directory } = build.context;
+  const files = await readBuildContext(".", build.context);
+  if (contextChecksum(files) !== build.checksum)
+    throw new Error(`${directory} changed after planning. Run pulumi up again`);
+  for (const base of Object.values(build.bases)) await loadBaseImage(builder, base);
+  const args = [
+    ...Object.entries(build.args),
+    ...Object.entries(build.bases).map(([argument, base]) => [argument, base.reference]),
+  ];
+  const words = [
+    ...[
+      "build",
+      "--force-rm",
+      "--file",
+      dockerfileName,
+      "--tag",
+      reference,
+      "--platform",
+      `linux/${architecture}`,
+    ],
+    ...(build.network === undefined ? [] : ["--network", build.network]),
+    ...args.flatMap((entry) => ["--build-arg", entry.join("=")]),
+    "-",
+  ];
+  const started = Date.now();
+  progress(`${name}: building ${directory} on ${builder.place}`);
+  const log: string[] = [];
+  const onLine = (line: string) => log.push(line) > logLines && log.shift();
+  const { code } = await builder.run(words, { stdin: tarOf(files), onLine });
+  if (code !== 0)
+    throw new Error(
+      `the build of ${directory} failed on ${builder.place}:\n${lastLines(log.join("\n"), logLines)}`,
+    );
+  progress(`${name}: built in ${Math.round((Date.now() - started) / 1000)} s`);
+}
+
+/** Lines of a failed build's output to show. BuildKit ends with about 20 lines that follow the compiler's messages. */
+const logLines = 40;
+
+async function loadBaseImage(builder: DockerCli, { name, reference, archived }: BaseImage): Promise<void> {
+  if (!archived || (await hasImage(builder, reference))) return;
+  const stdin = loadStream(archived.archive, await readPlannedImage({ name, ...archived }), reference);
+  requireSuccess(builder, `loading ${archived.archive}`, await builder.run(["load", "--quiet"], { stdin }));
+}
+
+function tarOf(files: readonly ContextFile[]): Readable {
+  const archive = pack();
+  for (const { name, kind, content } of files) {
+    // BuildKit skips a file whose size and time equal those in an earlier context, so the time must not be constant.
+    const header = { name, mtime: new Date(), mode: kind === "file" ? 0o644 : 0o755 };
+    if (kind === "symlink") archive.entry({ ...header, type: "symlink", linkname: content.toString() });
+    else archive.entry(header, content);
+  }
+  archive.finalize();
+  return Readable.from(archive as AsyncIterable<Buffer>, { objectMode: false });
+}
+
+/** Loads the built image into servers. The archive is repacked, so that a builder cannot set other tags on them. */
+async function deliver(
+  builder: DockerCli,
+  { name, reference, architecture, build }: BuildImageSpec,
+  servers: readonly Host[],
+  pool: ConnectionPool,
+): Promise<void> {
+  const folder = await mkdtemp(join(tmpdir(), "consortium-image-"));
+  try {
+    const archive = join(folder, "image.tar");
+    requireSuccess(builder, `docker save ${reference}`, await builder.save(reference, archive));
+    const image = await readArchive(archive);
+    if (image.architecture !== architecture)
+      throw new Error(
+        `${name} was built for ${image.architecture}, but the servers are ${architecture}. Use base images for ${architecture}, or set build.server to such a server`,
+      );
+    const images = [{ name, id: image.id, reference, archive }];
+    const others = servers.filter((server) => server.name !== build.builder?.name);
+    await inParallel(concurrentServers, others, async (server) =>
+      loadImages(await pool.to(server), { step: "load-image", server, images }),
+    );
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}

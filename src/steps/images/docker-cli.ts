@@ -1,0 +1,62 @@
+import { open } from "node:fs/promises";
+import type { Readable } from "node:stream";
+import { limits } from "../../runtime/limits.js";
+import { Lines } from "../../runtime/lines.js";
+import { type ProcessResult, tryRun } from "../../runtime/process.js";
+import { type Connection, commandLine } from "../../runtime/ssh/index.js";
+
+/** The `docker` command on this machine or on a server. */
+export interface DockerCli {
+  /** `this machine` or `server NAME`. */
+  readonly place: string;
+  run(words: readonly string[], options?: RunOptions): Promise<ProcessResult>;
+  /** Runs `docker save` into a local file. */
+  save(reference: string, file: string): Promise<ProcessResult>;
+}
+
+interface RunOptions {
+  readonly stdin?: Readable;
+  /** Receives each line of both output streams. The result's output may then be empty. */
+  readonly onLine?: (line: string) => void;
+}
+
+/** With attestations, BuildKit stores an index instead of one image. */
+const env = { BUILDX_NO_DEFAULT_ATTESTATIONS: "1", BUILDKIT_PROGRESS: "plain" };
+const timeoutSeconds = limits.transferSeconds;
+
+/** The local `docker`, with the operator's context, proxy settings and registry logins. */
+export const localDocker: DockerCli = {
+  place: "this machine",
+  run: (words, options) => tryRun(["docker", ...words], { ...options, env, timeoutSeconds }),
+  save: (reference, file) => tryRun(["docker", "save", "--output", file, reference], { timeoutSeconds }),
+};
+
+/** Returns a server's `docker`. */
+export function remoteDocker(connection: Connection, server: string): DockerCli {
+  const command = (words: readonly string[]) =>
+    commandLine(["env", ...Object.entries(env).map((entry) => entry.join("=")), "docker", ...words]);
+  return {
+    place: `server ${server}`,
+    run(words, { stdin, onLine } = {}) {
+      const reader = () => {
+        const lines = new Lines(/[\r\n]/);
+        return (chunk: Buffer) => lines.push(chunk.toString()).map((line) => onLine?.(line));
+      };
+      const output = onLine ? { onStdout: reader(), onStderr: reader() } : {};
+      return connection.exec(command(words), { ...(stdin ? { stdin } : {}), ...output, timeoutSeconds });
+    },
+    async save(reference, file) {
+      const handle = await open(file, "w");
+      // Chunks may arrive before the previous write has finished.
+      let written: Promise<unknown> = Promise.resolve();
+      const onStdout = (chunk: Buffer) => (written = written.then(() => handle.appendFile(chunk)));
+      try {
+        const result = await connection.exec(command(["save", reference]), { onStdout, timeoutSeconds });
+        await written;
+        return result;
+      } finally {
+        await handle.close();
+      }
+    },
+  };
+}

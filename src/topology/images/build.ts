@@ -1,0 +1,45 @@
+import type { Host } from "../../runtime/host.js";
+
+/** The files that Docker receives for a build. Their content identifies the image. */
+export interface BuildContext {
+  /** Relative to the project directory. */
+  readonly directory: string;
+  /** A built-in Dockerfile, or the path of one relative to `directory`. */
+  readonly dockerfile: { readonly text: string } | { readonly file: string };
+  /** Patterns that apply before those in the directory's .dockerignore. */
+  readonly ignore: readonly string[];
+  /** Top-level directories that are included even if .dockerignore lists them. */
+  readonly include: readonly string[];
+}
+
+/** How to build an image from source. */
+export interface ImageBuild {
+  readonly context: BuildContext;
+  /** Names of the base images in the catalogue, by the build argument that receives the reference. */
+  readonly bases: Readonly<Record<string, string>>;
+  readonly args: Readonly<Record<string, string>>;
+  readonly network?: string | undefined;
+  /** The server that builds. Default: the operator's machine. */
+  readonly server?: string | undefined;
+  /** The repository to push to. Default: the image is loaded on each server. */
+  readonly repository?: string | undefined;
+  /** The architecture on a cluster. */
+  readonly architecture: string;
+}
+
+/** A base image. One from an archive is loaded under its reference. */
+export interface BaseImage {
+  readonly name: string;
+  readonly reference: string;
+  readonly archived?: { readonly archive: string; readonly id: string };
+}
+
+/** A build whose source was read. */
+export interface ResolvedBuild extends Omit<ImageBuild, "bases" | "server"> {
+  /** SHA-256 of the context's files and the Dockerfile. */
+  readonly checksum: string;
+  /** 12 hex digits that identify the checksum, the base images and the build arguments. */
+  readonly id: string;
+  readonly bases: Readonly<Record<string, BaseImage>>;
+  readonly builder?: Host | undefined;
+}

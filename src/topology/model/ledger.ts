@@ -1,0 +1,23 @@
+/** A block, as `npx consortium block` shows it. Hashes are hexadecimal. */
+export interface DescribedBlock {
+  /** The channel or group. */
+  readonly ledger: string;
+  readonly number: number;
+  readonly hash: string;
+  /** Empty for block 0. */
+  readonly previousHash: string;
+  /** ISO 8601. Absent if the network type has no block time. */
+  readonly time?: string;
+  readonly transactions: readonly DescribedTransaction[];
+}
+
+/** A transaction in a block. All text comes from clients and is untrusted. */
+export interface DescribedTransaction {
+  readonly id: string;
+  /** The network type's result code, e.g. `VALID`. */
+  readonly status: string;
+  /** The contract and function, in a few words. */
+  readonly summary: string;
+  /** The network type's own fields, as JSON values. */
+  readonly details: Readonly<Record<string, unknown>>;
+}

@@ -1,0 +1,18 @@
+import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { cachePath } from "../../src/cli/checkout.js";
+
+/**
+ * Returns the settings of a chaincode whose Dockerfile copies the lab's sample chaincode, so that it builds in a second.
+ * @param variant each value gives another build
+ */
+export function fromBinary(variant: string, build: object = {}): object {
+  const path = cachePath("sources", `binary-${variant}`);
+  mkdirSync(path, { recursive: true });
+  copyFileSync(cachePath("images", "parts", "mycc"), join(path, "chaincode"));
+  writeFileSync(
+    join(path, "Dockerfile"),
+    `FROM scratch\nCOPY chaincode /\nENV VARIANT=${variant}\nENTRYPOINT ["/chaincode"]\n`,
+  );
+  return { image: undefined, path, build: { dockerfile: "Dockerfile", ...build } };
+}
