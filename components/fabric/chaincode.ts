@@ -85,6 +85,7 @@ export function commitChaincode(
         member.joined,
         ...served.filter(({ owner }) => owner === member.organization.name).map(({ ready }) => ready),
       ],
+      written === undefined ? { previousResult: "in PULUMI_COMMAND_STDOUT" } : {},
     );
   });
   // An interrupted commit may be in the ledger but not in the state. After a rollback, the approvals then derive a new
@@ -103,7 +104,7 @@ export function commitChaincode(
       organizations: organizations.map(peersOf),
     },
     approved,
-    { beforeUpdate: [definitionPreview(channel, definition)] },
+    { hooks: { beforeUpdate: [definitionPreview(channel, definition)] } },
   );
   return { committed, sequence };
 }
@@ -132,6 +133,10 @@ function definitionPreview(channel: string, written: WrittenDefinition): pulumi.
         throw new Error(
           `fabric.channels.${channel}.chaincodes.${now.name}: ${refused}. ` +
             "This check compares the stack file with the last completed update. If a newer definition is committed on the channel, first run pulumi up with that definition",
+        );
+      if (now.init && !before.init)
+        await pulumi.log.warn(
+          `fabric.channels.${channel}.chaincodes.${now.name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${now.name} ${now.init.function}`,
         );
       for (const line of definitionChanges(before, now))
         await pulumi.log.info(`channel ${channel}: chaincode ${now.name}: ${line}`);

@@ -3,7 +3,7 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { step } from "../step.js";
+import { type StepArgs, step } from "../step.js";
 import type { AdminLocationInput } from "./locations.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
@@ -31,7 +31,7 @@ export type ChannelOperation = (
   by: ChannelOrganization,
   spec: object,
   dependsOn: readonly pulumi.Resource[],
-  hooks?: pulumi.ResourceHookBinding,
+  more?: Pick<StepArgs, "previousResult"> & { readonly hooks?: pulumi.ResourceHookBinding },
 ) => command.local.Command;
 
 /**
@@ -39,10 +39,10 @@ export type ChannelOperation = (
  * organisation.
  */
 export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
-  return (name, kind, { pki, place }, spec, dependsOn, hooks) =>
+  return (name, kind, { pki, place }, spec, dependsOn, { hooks, ...args } = {}) =>
     step(
       name,
-      { step: kind, spec: { place, channel, ...spec }, secrets: adminOf(pki) },
+      { step: kind, spec: { place, channel, ...spec }, secrets: adminOf(pki), ...args },
       { parent, dependsOn: [...dependsOn], ...(hooks ? { hooks } : {}) },
     );
 }

@@ -10,8 +10,8 @@ import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
-import { type CaDatabase, caDatabaseName, issuedIn } from "../../src/topology/fabric/pki/issued.js";
-import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { caDatabaseName, issuedIn } from "../../src/topology/fabric/pki/issued.js";
+import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
@@ -73,7 +73,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         ]),
     );
     const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
-    this.#caDatabase = caDatabase([...issued.certificates, ...identities], plan.networks.fabric.revoked, {
+    this.#caDatabase = caDatabase([...issued.certificates, ...identities], plan.networks.fabric, {
       parent: this,
       protect: keep,
     });
@@ -290,12 +290,20 @@ function caBundle(certificates: readonly pulumi.Input<string>[]): pulumi.Output<
   return pulumi.all([...certificates]).apply((known) => known.join(""));
 }
 
-/** Stores the {@link CaDatabase} in the state for the next run. @param certificates PEM */
+/** Stores the CA database in the state for the next run. @param certificates PEM */
 function caDatabase(
   certificates: pulumi.Input<string>[],
-  revoked: CaDatabase["revoked"],
+  { revoked, organizations }: FabricPlan,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.Resource {
   const all = pulumi.all(certificates).apply((known) => [...new Set(known)].sort());
-  return new pulumi.Stash(caDatabaseName, { input: { certificates: all, revoked } }, opts);
+  const trusted = organizations.flatMap(({ mspId, clientCas }) =>
+    clientCas ? [[mspId, [...clientCas.roots, ...clientCas.intermediates]]] : [],
+  );
+  const input = {
+    certificates: all,
+    revoked,
+    ...(trusted.length > 0 ? { clientCas: Object.fromEntries(trusted) } : {}),
+  };
+  return new pulumi.Stash(caDatabaseName, { input }, opts);
 }

@@ -40,7 +40,7 @@ export class Organization extends pulumi.ComponentResource {
     this.planned = organization;
     this.#plan = plan;
     const isOwn = ({ identity }: { readonly identity: string }) => domainOf(identity) === organization.domain;
-    this.pki = organizationPki(
+    const pki = organizationPki(
       {
         organization: organization.name,
         mspId: organization.mspId,
@@ -61,6 +61,7 @@ export class Organization extends pulumi.ComponentResource {
       },
       this,
     );
+    this.pki = { ...pki, clientCas: organization.clientCas };
     this.registerOutputs({ caPem: this.pki.caPem, tlsCaPem: this.pki.tlsCaPem });
   }
 

@@ -21,14 +21,15 @@ export function publishCrls(
   const { revoked, channels, ordering } = plan.networks.fabric;
   const quorum = plan.quorums.find(({ name }) => name === ordererQuorum);
   const owner = organizations.find(({ planned }) => planned.orderers.length > 0);
-  if (revoked.length === 0 || !quorum || !owner) return;
+  const revoking = organizations.filter(({ pki }) => pki.crls ?? pki.clientCas?.crls.length);
+  if (revoking.length === 0 || !quorum || !owner) return;
   const system = hasSystemChannel(ordering.consensus) ? [ordering.consensus.systemChannel] : [];
   const spec = {
     quorum: watchedQuorum(plan, quorum),
     orderers: ordererInputs(plan, organizations, target),
     managed: [...system, ...channels.map(({ name }) => name)],
     genesisHashes,
-    organizations: organizations.filter(({ pki }) => pki.crls).map(({ pki }) => bundleSpec(pki)),
+    organizations: revoking.map(({ pki }) => bundleSpec(pki)),
     serials: revoked.flatMap(({ serials }) => serials),
     deadlineSeconds: adminDeadlineSeconds,
   };

@@ -1,7 +1,13 @@
+import { clientCaFiles } from "./fabric/client-cas.js";
 import { chaincodeSources } from "./fabric/reader.js";
 import { signingRequests } from "./fabric/requests.js";
 import type { PackageReader } from "./reader.js";
 import { wefePackages } from "./wefe/reader.js";
 
 /** The readers of the network types' local files, such as source code or a vendor's package. */
-export const readers: readonly PackageReader[] = [chaincodeSources, signingRequests, wefePackages];
+export const readers: readonly PackageReader[] = [
+  chaincodeSources,
+  signingRequests,
+  clientCaFiles,
+  wefePackages,
+];

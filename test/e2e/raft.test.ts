@@ -81,6 +81,7 @@ beforeAll(async () => {
       path: source,
       collectionsFile: `${source}/collections.json`,
       policy: "OR('Org1MSP.peer')",
+      check: { function: "touch" },
     };
     Object.assign(mychannelOf(config).chaincodes ?? {}, { notes });
   });
@@ -144,6 +145,11 @@ describe("the first up", () => {
       { name: "mycc" },
       { name: "notes", sequence: 1, collections: ["notes"] },
     ]);
+  });
+
+  test("verify --write does not submit a check that writes", async () => {
+    const { code, stderr } = await stack.tryConsortium("verify", "--write", "--chaincode", "notes");
+    expect([code, stderr]).toEqual([2, expect.stringContaining("touch of notes writes to the ledger")]);
   });
 
   test("peer and osnadmin work in the shell, through the jump host, and the ledger has no transient data", async () => {

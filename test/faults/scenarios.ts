@@ -40,6 +40,7 @@ import { clusterChanged, imagesChanged, kafkaInPods, podsRolled } from "./scenar
 import { nodeLost, podsDeleted, volumesLost } from "./scenarios/kubernetes/lost.js";
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
+import { ownKeys } from "./scenarios/own-keys.js";
 import { persistence } from "./scenarios/persistence.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
@@ -113,6 +114,7 @@ export const scenarios: readonly Scenario[] = [
   kafkaInPods,
   ...revertScenarios,
   ...sourceScenarios,
+  ownKeys,
   ...stateScenarios,
   fiscoNodeKilled,
   fiscoSealersRestarted,

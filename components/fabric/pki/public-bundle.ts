@@ -1,4 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
+import type { ClientCas } from "../../../src/topology/fabric/blocks/index.js";
 
 /** The public certificates of an organisation, whether or not this stack holds its keys. */
 export interface PublicBundle {
@@ -9,9 +10,16 @@ export interface PublicBundle {
   readonly tlsCaPem: pulumi.Input<string>;
   /** Certificate revocation lists of its identity CA, PEM. Absent when nothing is revoked. */
   readonly crls?: pulumi.Input<readonly string[]> | undefined;
+  readonly clientCas?: ClientCas | undefined;
 }
 
 /** Converts a bundle to the format of step specs. */
-export function bundleSpec({ mspId, caPem, tlsCaPem, crls }: PublicBundle) {
-  return { mspId, caCertificate: caPem, tlsCaCertificate: tlsCaPem, ...(crls ? { crls } : {}) };
+export function bundleSpec({ mspId, caPem, tlsCaPem, crls, clientCas }: PublicBundle) {
+  return {
+    mspId,
+    caCertificate: caPem,
+    tlsCaCertificate: tlsCaPem,
+    ...(crls ? { crls } : {}),
+    ...(clientCas ? { clientCas } : {}),
+  };
 }

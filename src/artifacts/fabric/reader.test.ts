@@ -7,6 +7,7 @@ import { loadStack } from "../../config/load.js";
 import { secretPlaceholder } from "../../config/redact.js";
 import { referenceStack } from "../../topology/testing/stack.js";
 import { checkWithPackages } from "../check.js";
+import { dockerfileName, readBuildContext } from "../images/build-context.js";
 import { readImageIds } from "../images/ids.js";
 
 type Files = Readonly<Record<string, string>>;
@@ -123,6 +124,7 @@ test.each<{ at: string; says: string; files?: Files; chaincode?: object }>([
   { at: "mycc.path", says: "no such directory", chaincode: { path: "other" } },
   { at: "mycc.path", says: "no such directory", chaincode: { path: "cc/index.js" } },
   { at: "mycc.path", says: "has no go.mod or", files: { "lib/a": "" }, chaincode: { path: "lib" } },
+  { at: "mycc.path", says: "this is the project directory", chaincode: { path: "." } },
   { at: "mycc.path", says: "has no pom.xml", chaincode: { build: { type: "maven" } } },
   { at: "mycc.path", says: "neither a source directory nor an image", chaincode: { path: undefined } },
   {
@@ -169,10 +171,28 @@ test.each<{ at: string; says: string; files?: Files; chaincode?: object }>([
   ]);
 });
 
-test("a deployed chaincode is planned with the same services if its source is missing", async () => {
-  const names = async (files: Files) =>
-    (await project(files).check({ "mycc.mychannel": "0123456789ab" })).good?.plan.services.map(
-      ({ name }) => name,
-    );
-  expect(await names({})).toEqual((await names({ ...source, [`${indexes}/size.json`]: index })) ?? []);
+test.each<Files>([{}, { "cc/README.md": "" }, { ...source, [`${indexes}/size.json`]: "{" }])(
+  "a deployed chaincode is planned with the same services if its source is only %j",
+  async (files) => {
+    const names = async (present: Files) =>
+      (await project(present).check({ "mycc.mychannel": "0123456789ab" })).good?.plan.services.map(
+        ({ name }) => name,
+      );
+    expect(await names(files)).toEqual((await names({ ...source, [`${indexes}/size.json`]: index })) ?? []);
+  },
+);
+
+test("a linked META-INF is refused", async () => {
+  const { directory, check } = project({ ...source, "shared/statedb/couchdb/indexes/size.json": index });
+  symlinkSync("../shared", join(directory, "cc/META-INF"));
+  expect((await check()).findings).toContainEqual(
+    expect.objectContaining({ remedy: "replace the link with a copy" }),
+  );
+});
+
+test("a context omits the project directory and .env files", async () => {
+  const { directory } = project({ ...source, "cc/.env": "", "cc/deploy/id_ed25519": "" });
+  const context = { directory: "..", dockerfile: { text: "" }, ignore: ["**/.env"], include: [] };
+  const files = await readBuildContext(join(directory, "cc/deploy"), context);
+  expect(files.map(({ name }) => name)).toEqual([dockerfileName, "index.js", "package.json"]);
 });

@@ -1,4 +1,4 @@
-import { existsSync, statSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import { manifests } from "../../config/fabric/chaincode-files.js";
@@ -14,7 +14,7 @@ type Problem = Violation & { readonly keys: readonly string[] };
 /** Checks the source directories of chaincodes, and reads their CouchDB indexes. */
 export const chaincodeSources: PackageReader = {
   path: () => undefined,
-  async read({ fabric }, directory, _depth, { imageIds = {} }) {
+  async read({ fabric }, directory, depth, { imageIds = {} }) {
     const chaincodeIndexes: Record<string, IndexFile[]> = {};
     const findings: Finding[] = [];
     for (const [channel, { chaincodes }] of Object.entries(fabric?.channels ?? {}))
@@ -22,10 +22,10 @@ export const chaincodeSources: PackageReader = {
         if (settings.path === undefined || settings.image !== undefined) continue;
         const root = resolve(directory, settings.path);
         const image = chaincodeImage({ channel, name }, settings);
-        // Commands such as `status` take the build's ID from the state, and must work without the source.
-        if (!existsSync(root) && Object.hasOwn(imageIds, image)) continue;
         const files = await readIndexFiles(root);
-        const problem = checkSource(root, settings) ?? checkIndexFiles(files, settings);
+        const problem = checkSource(root, directory, settings) ?? checkIndexFiles(root, files, settings);
+        // Commands such as `status` take the build's ID from the state, and must work whatever the source is.
+        if (problem && depth === "package" && Object.hasOwn(imageIds, image)) continue;
         if (!problem) chaincodeIndexes[image] = files;
         else {
           const { keys, ...violation } = problem;
@@ -37,7 +37,11 @@ export const chaincodeSources: PackageReader = {
   },
 };
 
-function checkSource(root: string, { path = "", build }: ChaincodeSettings): Problem | undefined {
+function checkSource(
+  root: string,
+  project: string,
+  { path = "", build }: ChaincodeSettings,
+): Problem | undefined {
   const entryAt = (file: string) => statSync(resolve(root, file), { throwIfNoEntry: false });
   if (!existsSync(root) || !entryAt(".")?.isDirectory())
     return {
@@ -46,6 +50,14 @@ function checkSource(root: string, { path = "", build }: ChaincodeSettings): Pro
       found: path,
       allowed: "the directory of the chaincode's source",
       remedy: "correct the path, which is relative to Pulumi.yaml",
+    };
+  if (root === resolve(project))
+    return {
+      keys: ["path"],
+      message: "this is the project directory, whose keys and state would be copied into the build",
+      found: path,
+      allowed: "a directory below, beside or above the project directory",
+      remedy: "move the chaincode or the Pulumi project into a subdirectory",
     };
   if (build?.dockerfile !== undefined)
     return entryAt(build.dockerfile)?.isFile()
@@ -78,7 +90,10 @@ async function readIndexFiles(root: string): Promise<IndexFile[]> {
     .map((entry) => join(entry.parentPath, entry.name))
     .sort(byName);
   return Promise.all(
-    paths.map(async (path) => ({ name: relative(root, path), content: await readFile(path) })),
+    paths.map(async (path) => ({
+      name: relative(root, path),
+      content: await readFile(path).catch(() => Buffer.alloc(0)),
+    })),
   );
 }
 
@@ -86,7 +101,23 @@ async function readIndexFiles(root: string): Promise<IndexFile[]> {
 const indexPath = /^META-INF\/statedb\/couchdb\/(collections\/[\w-]+\/)?indexes\/[^/]+\.json$/;
 
 /** A peer only logs an index that it cannot create, and queries then fail or scan all documents. */
-function checkIndexFiles(files: readonly IndexFile[], { indexes }: ChaincodeSettings): Problem | undefined {
+function checkIndexFiles(
+  root: string,
+  files: readonly IndexFile[],
+  { indexes }: ChaincodeSettings,
+): Problem | undefined {
+  const linked = files.find(
+    ({ name }) =>
+      !existsSync(join(root, name)) || realpathSync(join(root, name)) !== join(realpathSync(root), name),
+  );
+  if (linked)
+    return {
+      keys: ["path"],
+      message: "an index file is behind a symbolic link, so a change to it would not be detected",
+      found: linked.name,
+      allowed: "regular files under META-INF",
+      remedy: "replace the link with a copy",
+    };
   const invalid = files.find(({ name, content }) => !indexPath.test(name) || !isIndex(content));
   if (invalid)
     return {

@@ -46,6 +46,8 @@ export async function readBuildContext(project: string, context: BuildContext): 
     for (const entry of entries.sort((a, b) => byName(a.name, b.name))) {
       const name = prefix + entry.name;
       const path = join(root, name);
+      // The project directory holds keys and state backups, and changes with every command.
+      if (path === resolve(project)) continue;
       if (isIgnored(name) && !(entry.isDirectory() && mayHoldException(name))) continue;
       if (entry.isDirectory()) await walk(`${name}/`);
       else if (entry.isSymbolicLink())

@@ -19,11 +19,11 @@ const print = { format: "table", policy: "accept", operator: [] } as const;
 test("the table shows the ports and allowed sources of each selected server", async () => {
   const shown = renderFirewalls(await selectFirewalls(place, { ...options, server: ["zk1", "o?"] }), print);
   expect(shown).toBe(`SERVER  ADDRESS        PORT  SERVICE                    FROM
-o1      198.51.100.18  22    ssh                        operator (any), p1, p2, p3
+o1      198.51.100.18  22    ssh                        operator (any), k1, k2, k3, k4, p1, p2, p3
                        7050  orderer0.example.com grpc  clients (any), p1, p2, p3
-o2      198.51.100.19  22    ssh                        operator (any), p1, p2, p3
+o2      198.51.100.19  22    ssh                        operator (any), k1, k2, k3, k4, p1, p2, p3
                        7050  orderer1.example.com grpc  clients (any), p1, p2, p3
-o3      198.51.100.20  22    ssh                        operator (any), p1, p2, p3
+o3      198.51.100.20  22    ssh                        operator (any), k1, k2, k3, k4, p1, p2, p3
                        7050  orderer2.example.com grpc  clients (any), p1, p2, p3
 zk1     198.51.100.11  22    ssh                        operator (any), k1, k2, k3, k4, zk2, zk3
                        2181  zookeeper1 client          k1, k2, k3, k4, zk2, zk3

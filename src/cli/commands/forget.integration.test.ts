@@ -72,7 +72,8 @@ test.each([
       address: target.host,
       ssh: target,
     }));
-    const dials = [{ name: "k1", address: "127.0.0.1", ports: [{ port: listener.target.port }] }];
+    const dials = [{ name: "k1", address: "127.0.0.1", ports: [] }];
+    const services = [{ ports: [{ address: "0.0.0.0", port: listener.target.port }] }];
     const step = (urn: string, commands: object, spec: object) => ({
       urn,
       type: "command:local:Command",
@@ -80,7 +81,16 @@ test.each([
     });
     const resources = [
       step("::teardown", { delete: "run teardown" }, { servers }),
-      step("::preflight", { create: "run preflight" }, { servers: [{ server: { name: "k2" }, dials }] }),
+      step(
+        "::preflight",
+        { create: "run preflight" },
+        {
+          servers: [
+            { server: servers[0], services, dials: [] },
+            { server: servers[1], dials },
+          ],
+        },
+      ),
     ];
     const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
     const planned = servers.filter(({ name }) => retained.includes(name));

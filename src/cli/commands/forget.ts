@@ -159,7 +159,7 @@ async function probeLostServer(target: SshTarget, witnesses: readonly Witness[])
   };
 }
 
-/** A server from which another one is probed, with the service ports that it connects to there. */
+/** A server from which another one is probed, with the ports to probe there. */
 interface Witness extends Host {
   readonly endpoints: readonly { readonly address: string; readonly port: number }[];
 }
@@ -174,12 +174,15 @@ function witnessesOf(state: StateExport, server: string, planned: readonly Host[
     .flatMap(({ spec }) => (spec.servers ?? []) as PreflightSpec[]);
   const dialled = (from: string, to: string) =>
     preflights.find((spec) => spec.server.name === from)?.dials.find(({ name }) => name === to);
+  const own = preflights.find((spec) => spec.server.name === server);
+  // Every service port counts, also one that only applications use. The advertised address may differ from the SSH host.
+  const listening =
+    own?.services.flatMap(({ ports }) => ports.filter(({ address }) => !address.startsWith("127."))) ?? [];
+  const ports = own ? [...new Set([own.server.ssh.port, ...listening.map(({ port }) => port)])] : [];
+  const endpoints = ports.map((port) => ({ address: own?.server.address ?? "", port }));
   const others = serversIn(state)
     .filter(({ name }) => name !== server)
-    .map((host) => {
-      const { address = "", ports = [] } = dialled(host.name, server) ?? {};
-      return { ...host, endpoints: ports.map(({ port }) => ({ address, port })) };
-    });
+    .map((host) => ({ ...host, endpoints }));
   const connected = others.filter(({ name }) => dialled(name, server) ?? dialled(server, name));
   const isRetained = ({ name, ssh }: Host) =>
     planned.some((one) => one.name === name && keyOf(one.ssh) === keyOf(ssh));
@@ -205,8 +208,12 @@ async function probeFrom(
   });
   try {
     return { reached: await Promise.any([banner(), ...services]) };
-  } catch {
-    return "no response";
+  } catch (error) {
+    // A witness that prohibits forwarding has not probed anything.
+    const isProhibited = (error as AggregateError).errors.some((one) =>
+      /AllowTcpForwarding/.test(messageOf(one)),
+    );
+    return isProhibited ? "witness down" : "no response";
   } finally {
     await connection.close();
   }

@@ -14,6 +14,7 @@ import type { Change, CliCommand } from "../command.js";
 import { commandHooks } from "../networks.js";
 import { type CommandContext, quorumWithClient } from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
+import { requireDeployedSources } from "../operations/pending-builds.js";
 import { streamPulumi } from "../operations/pulumi.js";
 import { prepareRebuild, waitUntilRebuilt } from "../operations/rebuild-member.js";
 import { planReplacement, type Replacement } from "../operations/replacement.js";
@@ -79,6 +80,7 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
     const service = selectService(context.plan, pattern);
     const quorum = quorumOf(service, context);
     await operationsOf(context.plan).requireDurableVolumes([service]);
+    await requireDeployedSources(place);
     const found = await assessMember(service, quorum, context, place, options);
     const report: ReplaceReport = { stack: place.stack, ...found, done: false };
     process.stderr.write(intentText(place.stack, found));

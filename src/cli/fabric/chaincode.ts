@@ -185,7 +185,8 @@ const query: CliCommand<CallOptions> = {
   name: "query",
   summary: "Call a chaincode without submitting a transaction",
   details: `
-Evaluates a function on one peer and prints its result. A binary result is printed in base64.
+Evaluates a function on one peer and prints its result. A binary result is printed in base64. Control characters are
+escaped; --json gives the exact value.
 ${callHelp}
 
 Examples:

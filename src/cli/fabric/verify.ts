@@ -14,7 +14,7 @@ Compares the hash of each channel's highest block, and the response to each chai
 peer is queried through a server of its own organisation, with a client identity of that organisation.
 
 --write submits the first \`check\` of each channel as a transaction. It is endorsed, ordered and committed, and changes
-no state, because a check is read-only.`;
+no state. A check that would write is not submitted.`;
 
 /** The result of verifying one channel. */
 export interface ChannelReport {
@@ -105,7 +105,7 @@ function submitTest(
   return asCaller(selectCaller(operations, channel, {}), async (client, target) => {
     const outcome = await poll(
       { pauseMs: 1000 },
-      () => client.submit(target, test, []),
+      () => client.submit(target, { ...test, readOnly: true }, []),
       (one) =>
         deadline.left === 0 ||
         ("failure" in one ? /chaincode response/.test(one.reason) : !/CONFLICT/.test(one.status)),

@@ -91,3 +91,14 @@ test.each<{ title: string; bar: Partial<PeerResponse>; reason?: string }>([
     reason ? [expect.stringContaining(reason)] : [],
   );
 });
+
+test.each([
+  { subject: "node4", reasons: 1 },
+  { subject: "certificate node4 tls", reasons: 0 },
+])("a warning about $subject gives $reasons reasons to keep volumes", ({ subject, reasons }) => {
+  const services = [{ name: "node4", server: "s1", container: "prod-peer0" }];
+  const findings = [{ level: "warn", subject, says: "is catching up" } as const];
+  expect(reasonsToKeepVolumes(services, { servers: { s1: server("running") } }, { findings })).toHaveLength(
+    reasons,
+  );
+});

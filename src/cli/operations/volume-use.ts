@@ -79,10 +79,12 @@ export function reasonsToKeepVolumes(
       `not running: ${down.map(({ name }) => name).join(", ")}. An unused volume may hold the last copy of their data, so recover them first. To delete the data of a destroyed stack, use npx consortium purge`,
     ];
   const problems = status.findings
-    .filter(({ level, alarm = "" }) => level === "bad" && !capacityAlarms.includes(alarm))
+    .filter(({ alarm = "" }) => !capacityAlarms.includes(alarm))
+    // A node that is catching up, or has no vote yet, may have only a warning.
+    .filter(({ level, subject }) => level === "bad" || services.some(({ name }) => name === subject))
     .map(({ subject, says }) => `${subject}: ${says}`);
   if (problems.length === 0) return [];
   return [
-    `the network is unhealthy (${problems.join("; ")}). An unused volume may hold data that a node lacks, so repeat the command when npx consortium status passes`,
+    `the network is unhealthy (${problems.join("; ")}). An unused volume may hold data that a node lacks, so repeat the command when npx consortium status no longer reports this`,
   ];
 }

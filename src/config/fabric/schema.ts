@@ -90,6 +90,18 @@ const user = z
   )
   .meta({ description: "`NAME` is short for `{ name: NAME }`." });
 
+/** A CA outside the stack, such as Fabric CA, whose certificates are clients of an organisation. */
+const clientCa = z.strictObject({
+  certificateFile: text.meta({
+    description: "PEM file with the root CA and any intermediate CAs, relative to the project directory.",
+    examples: ["ca/users.pem"],
+  }),
+  crlFile: text.optional().meta({
+    description: "PEM file with the CRLs of these CAs. A revocation that has reached a channel is permanent.",
+    examples: ["ca/users.crl"],
+  }),
+});
+
 /** An organisation that runs peers. */
 const organization = z.strictObject({
   mspId: mspId.optional().meta({
@@ -121,6 +133,10 @@ const organization = z.strictObject({
   }),
   users: z.array(user).prefault(["User1"]).meta({
     description: "Client identities in addition to Admin. Revoke a user before you remove or rename it.",
+  }),
+  clientCas: z.array(clientCa).default([]).meta({
+    description:
+      "The organisation's own CAs. Their certificates with OU=client are clients on its channels. They cannot be admins, peers or orderers.",
   }),
 });
 

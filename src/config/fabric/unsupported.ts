@@ -41,9 +41,10 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key; all organisations of a network must be in one stack",
   },
   {
-    feature: "certificates from Fabric CA or an existing CA",
+    feature: "node and admin certificates from Fabric CA or an existing CA",
     paths: ["fabric.ca|cas", `${organization}.ca|fabricCa`, "fabric.ordering.organization.ca|fabricCa"],
-    remedy: "remove the key; the stack creates each organisation's CAs and issues the certificates",
+    remedy:
+      "remove the key; the stack creates each organisation's CAs. To trust your CA for clients, set `clientCas`",
   },
   {
     feature: "keys in a hardware security module",

@@ -68,22 +68,22 @@ test.each([
   {
     committed: definition(3),
     wanted: definition(2),
-    reason: "sequence 2 is lower than the committed sequence 3; raise sequence to 4",
+    reason: "sequence 2 is lower than the committed sequence 3; raise sequence to 4, or remove it",
   },
   {
     committed: definition(3),
     wanted: definition(3, "2.0"),
-    reason: "sequence 3 is committed with different content (version); raise sequence to 4",
+    reason: "sequence 3 is committed with different content (version); raise sequence to 4, or remove it",
   },
   {
     committed: definition(3),
     wanted: definition(5),
-    reason: "sequence 5 leaves a gap: the committed sequence is 3; set sequence to 4",
+    reason: "sequence 5 leaves a gap: the committed sequence is 3; set sequence to 4, or remove it",
   },
   {
     committed: undefined,
     wanted: definition(2),
-    reason: "sequence 2 leaves a gap: the committed sequence is none; set sequence to 1",
+    reason: "sequence 2 leaves a gap: the committed sequence is none; set sequence to 1, or remove it",
   },
 ])("approval and commit are both rejected with the reason $reason", ({ committed, wanted, reason }) => {
   const refusal = { action: "refuse", reason };

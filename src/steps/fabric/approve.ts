@@ -1,10 +1,17 @@
 import { pollUntil } from "../../runtime/poll.js";
-import { desiredDefinition, withSequence } from "../../topology/fabric/definition.js";
+import {
+  type DefinedChaincode,
+  type Definition,
+  desiredDefinition,
+  withSequence,
+} from "../../topology/fabric/definition.js";
 import { approveAction } from "./actions.js";
 import { retryableFailures } from "./failures.js";
 import { approve, queryApproved, queryCommitted, usesPackage } from "./lifecycle.js";
-import { adminStep } from "./organization-client.js";
+import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { callOf } from "./peers.js";
 import type { ApproveSpec } from "./specs.js";
+import type { Target } from "./targets.js";
 
 /** Approves the definition for the organisation, unless it is already approved with the same package. */
 export const approveChaincode = adminStep(
@@ -16,6 +23,8 @@ export const approveChaincode = adminStep(
       const committed = await queryCommitted(client, own, channel, written.name);
       const chaincode = withSequence(written, committed);
       const desired = { ...desiredDefinition(chaincode), packageId };
+      if (written.sequence === undefined && committed && chaincode.sequence > committed.sequence)
+        await requireOwnDefinition(client, own, { channel, chaincode }, committed);
       const approved = await queryApproved(client, own, channel, chaincode);
       const action = approveAction(desired, {
         committed,
@@ -43,3 +52,31 @@ export const approveChaincode = adminStep(
     return { approved: sent ? "now" : "before", sequence };
   },
 );
+
+/**
+ * Checks that a derived sequence may supersede the committed definition.
+ * @throws Error if that would undo a definition that the stack did not approve, or skip `init`
+ */
+async function requireOwnDefinition(
+  client: OrganizationClient,
+  own: Target,
+  { channel, chaincode: { name, init } }: { readonly channel: string; readonly chaincode: DefinedChaincode },
+  committed: Definition,
+): Promise<void> {
+  // A step that is created or replaced has no previous result, and so applies the stack file.
+  const { sequence: approved = Infinity } = JSON.parse(process.env.PULUMI_COMMAND_STDOUT || "{}") as {
+    sequence?: number;
+  };
+  if (committed.sequence > approved)
+    throw client.error(
+      `sequence ${committed.sequence} of ${name} was committed outside this stack, and differs from the stack file`,
+      `copy its version, policy and collections from npx consortium chaincode list into the stack file. To restore the stack's definition instead, run: pulumi up --replace '**::${channel}-${name}-approve-*'`,
+    );
+  if (!init || committed.sequence > 1) return;
+  const response = await client.query(own, callOf(channel, name, { function: "isInitialized", args: [] }));
+  if ("failure" in response && response.failure === "not-initialized")
+    throw client.error(
+      `init of ${name} has not succeeded yet, and is called only for the first definition`,
+      `restore the version, policy and collections until it has succeeded. Or remove \`init\`, and call it with npx consortium chaincode invoke`,
+    );
+}

@@ -20,6 +20,7 @@ import {
   transactionOf,
   unexpectedLifecycleWrites,
   updateEnvelope,
+  writtenBy,
 } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
 import type { Step } from "../step.js";
@@ -190,6 +191,11 @@ export class OrganizationClient {
     const prepared = gateway.EndorseResponse.deserializeBinary(response).getPreparedTransaction();
     if (!prepared) return { failure: "other", reason: "the gateway returned no transaction" };
     const { responses, result } = endorsementsIn(prepared);
+    if (call.readOnly && responses.some((one) => writtenBy(one).length > 0))
+      throw this.error(
+        `${call.function} of ${call.chaincode} writes to the ledger, so it was not submitted`,
+        "use a read-only function as the chaincode's `check`",
+      );
     const transaction = transactionOf(proposal, responses, this.#identity) ?? new Uint8Array();
     const unknown = (error: unknown): RequestFailure => ({
       failure: "unknown-outcome",

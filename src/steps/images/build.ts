@@ -73,9 +73,12 @@ function requireSuccess(
 
 async function ensurePushed(builder: DockerCli, spec: BuildImageSpec): Promise<void> {
   const { reference, architecture } = spec;
-  if ((await builder.run(["pull", "--platform", `linux/${architecture}`, reference])).code === 0) return;
-  await ensureBuilt(builder, spec);
   const remedy = `If the registry requires a login, run docker login ${reference.split("/")[0]} there`;
+  const pulled = await builder.run(["pull", "--platform", `linux/${architecture}`, reference]);
+  // After any other error the tag may exist, and a second build of the same source can differ.
+  if (pulled.code === 0 || !/manifest unknown|name unknown|not found|does not exist/i.test(pulled.stderr))
+    return requireSuccess(builder, `docker pull ${reference}`, pulled, remedy);
+  await ensureBuilt(builder, spec);
   requireSuccess(builder, `docker push ${reference}`, await builder.run(["push", reference]), remedy);
 }
 

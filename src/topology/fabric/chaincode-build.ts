@@ -42,7 +42,8 @@ RUN for api in contract-api:contractapi chaincode:shim; do \\
       [ -z "$module" ] || go build -trimpath "$module/\${api#*:}" || true; \\
     done
 COPY . .
-RUN go build -trimpath -ldflags "-s -w" -o /chaincode .
+RUN [ "$(go list -f '{{.Name}}' .)" = main ] || { echo "the directory has no main package; use your own Dockerfile"; exit 1; }
+RUN go build -trimpath -tags timetzdata -ldflags "-s -w" -o /chaincode .
 
 FROM scratch
 COPY --from=build /chaincode /chaincode
@@ -57,6 +58,7 @@ WORKDIR /src
 COPY . .
 RUN if [ -f package-lock.json ] || [ -f npm-shrinkwrap.json ]; then npm ci --no-audit; else npm install --no-audit; fi
 RUN npm run build --if-present && npm prune --omit=dev --no-audit && rm -f .npmrc
+RUN [ -x node_modules/.bin/fabric-chaincode-node ] || { echo "package.json must list fabric-shim in dependencies"; exit 1; }
 
 FROM $BUILDER
 WORKDIR /chaincode
@@ -72,7 +74,7 @@ FROM $BUILDER AS build
 WORKDIR /src
 COPY . .
 RUN ${command}
-RUN cp "$(ls -S ${output}/*.jar | head -n 1)" /chaincode.jar
+RUN cp "$(ls -S ${output}/*.jar */${output}/*.jar 2>/dev/null | head -n 1)" /chaincode.jar
 
 FROM $RUNTIME
 COPY --from=build /chaincode.jar /chaincode.jar
@@ -91,18 +93,19 @@ const recipes: Readonly<Record<BuildType, Recipe>> = {
   maven: {
     dockerfile: java("mvn --batch-mode --no-transfer-progress -Dmaven.test.skip=true package", "target"),
     bases: { BUILDER: "base-maven", RUNTIME: "base-jre" },
-    ignore: ["target"],
+    ignore: ["target", "*/target"],
     memoryMiB: 512,
   },
   gradle: {
     dockerfile: java("gradle --no-daemon shadowJar", "build/libs"),
     bases: { BUILDER: "base-gradle", RUNTIME: "base-jre" },
-    ignore: ["build", ".gradle"],
+    ignore: ["build", "*/build", ".gradle"],
     memoryMiB: 512,
   },
 };
 
-const alwaysIgnored = [".git", ".idea", ".vscode", "**/.DS_Store"];
+/** Local files, and files that may hold secrets. Images reach the servers of every organisation. */
+const alwaysIgnored = [".git", ".idea", ".vscode", "**/.DS_Store", "**/.env"];
 
 /** A chaincode with its place in the stack file. */
 export interface NamedChaincode {

@@ -68,3 +68,14 @@ test.each([
     expect(rules).toEqual(refused ? ["organization-in-channel"] : []);
   },
 );
+
+test.each([
+  { members: { Org1MSP: "org1.example.com" }, rules: ["client-ca-in-channel"] },
+  { members: { Org5MSP: "org5.example.com" }, rules: [] },
+])("removing Org1's client CA while a former channel has $members reports $rules", ({ members, rules }) => {
+  const state = [
+    stored("fabric-ca-database", { input: { clientCas: { Org1MSP: [ca.certificate] } } }),
+    stored("fabric-former-channels", { input: { old: { members } } }),
+  ];
+  expect(checkFormerChannels(plan, state).map(({ rule }) => rule)).toEqual(rules);
+});

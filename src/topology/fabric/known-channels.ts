@@ -112,7 +112,35 @@ export const organizationInChannel: Rule<{ readonly plan: PlanWithFabric; readon
   },
 };
 
+export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly state: State }> = {
+  id: "client-ca-in-channel",
+  severity: "error",
+  holds: "a client CA can be removed only while the stack file lists all channels of its organisation",
+  source: "project rule: the other channels would keep trusting the CA",
+  check({ plan, state }, at) {
+    const before = issuedIn(state).clientCas ?? {};
+    const former = Object.entries(formerChannels(plan, state)).filter(
+      ([channel]) => !isPlanned(plan, channel),
+    );
+    return plan.networks.fabric.organizations.flatMap(({ name, mspId, clientCas }) => {
+      const kept = [...(clientCas?.roots ?? []), ...(clientCas?.intermediates ?? [])].map(
+        (one) => summarize(one).key,
+      );
+      const removed = (before[mspId] ?? []).map(summarize).find(({ key }) => !kept.includes(key));
+      const channels = former.filter(([, { members }]) => mspId in members).map(([channel]) => channel);
+      if (!removed || channels.length === 0) return [];
+      return at(["organizations", name, "clientCas"], {
+        message: `the clients of ${removed.name} would stay valid in channels that are no longer in the stack file`,
+        found: channels.join(", "),
+        allowed: "a removal while the stack file lists these channels",
+        remedy:
+          "restore the CA, add the channels again and run pulumi up. Then remove the CA, run pulumi up, and remove the channels",
+      });
+    });
+  },
+};
+
 /** Checks that the stack file still lists the organisations of channels that were removed from it. */
 export function checkFormerChannels(plan: PlanWithFabric, state: State): readonly Finding[] {
-  return runRules([organizationInChannel], { plan, state }, ["fabric"]);
+  return runRules([organizationInChannel, clientCaInChannel], { plan, state }, ["fabric"]);
 }

@@ -30,6 +30,7 @@ function planOrganizations(
 ): PlannedOrganization[] {
   return everyOrganization(context.fabric).map(({ name, mspId, domain, users }) => {
     const own = peers.filter((peer) => peer.organization === name);
+    const clientCas = new Map(Object.entries(context.packages.clientCas ?? {})).get(name);
     return {
       name,
       mspId,
@@ -40,6 +41,7 @@ function planOrganizations(
       orderers: orderers.filter(({ owner }) => owner === name).map((orderer) => orderer.name),
       users,
       ...enrollmentsOf(context, name),
+      ...(clientCas ? { clientCas } : {}),
     };
   });
 }

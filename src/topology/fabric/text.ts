@@ -2,7 +2,7 @@ import { formatSize } from "../../config/units.js";
 import type { NetworkText } from "../network-type.js";
 import { code, markdownTable } from "../plan-text/markdown.js";
 import { hasSystemChannel, isByzantine, usesBrokers } from "./ordering/traits.js";
-import { fingerprintOf } from "./pki/issued.js";
+import { fingerprintOf, summarize } from "./pki/issued.js";
 import type {
   BftPlan,
   Enrollment,
@@ -40,7 +40,7 @@ function organizations({ ordering, organizations: members }: FabricPlan): string
   ];
   return markdownTable(
     ["organisation", "MSP", "domain", "keys", "orderers", "peers", "anchors", "users"],
-    all.map(({ name, mspId, domain, owner, orderers, peers, anchors, users, enrollments }) => [
+    all.map(({ name, mspId, domain, owner, orderers, peers, anchors, users, enrollments, clientCas }) => [
       name,
       mspId,
       domain,
@@ -48,7 +48,12 @@ function organizations({ ordering, organizations: members }: FabricPlan): string
       orderers.join(", "),
       peers.join(", "),
       anchors.map(({ host, port }) => `${host}:${port}`).join(", "),
-      users.map((user) => userText(user, enrollments?.[user])).join(", "),
+      [
+        ...users.map((user) => userText(user, enrollments?.[user])),
+        ...(clientCas?.roots ?? [])
+          .map(summarize)
+          .map(({ name, key }) => `clients of CA ${code(name)} (${key.slice(0, 19)})`),
+      ].join(", "),
     ]),
   );
 }

@@ -3,7 +3,7 @@ import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fab
 import type { CollectionSettings } from "../../config/fabric/schema.js";
 import type { Lifetime } from "../model/lifetime.js";
 import type { Networks, Plan } from "../model/plan.js";
-import type { Batch, PolicyOverrides } from "./blocks/index.js";
+import type { Batch, ClientCas, PolicyOverrides } from "./blocks/index.js";
 import type { CertificateNames } from "./certificate-names.js";
 
 /** A host name or IP address with a port. */
@@ -29,6 +29,7 @@ export interface PlannedOrganization {
   readonly users: readonly string[];
   /** The users that have attributes or their own key, by name. Absent if there are none. */
   readonly enrollments?: Readonly<Record<string, Enrollment>>;
+  readonly clientCas?: ClientCas;
 }
 
 /** What a user's certificate holds in addition to its name. */
@@ -190,5 +191,7 @@ declare module "../context.js" {
     readonly fabric?: EndpointHistory;
     /** The public keys (PEM) of users' CSRs, by the path in the stack file. */
     readonly requestedKeys?: Readonly<Record<string, string>>;
+    /** By organisation. */
+    readonly clientCas?: Readonly<Record<string, ClientCas>>;
   }
 }

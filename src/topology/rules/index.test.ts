@@ -25,6 +25,8 @@ test("exactly these warnings can be accepted", () => {
     "compose-file-twice",
     "compose-source-twice",
     "consenter-surplus",
+    "csr-revoked",
+    "earlier-key-valid",
     "edition-limit",
     "fisco-accepts-nothing",
     "fisco-agency-nodes",

@@ -7,6 +7,10 @@ class Notes extends Contract {
     await stub.putPrivateData("notes", key, stub.getTransient().get("note"));
   }
 
+  async touch({ stub }) {
+    await stub.putState("touched", Buffer.from("yes"));
+  }
+
   async read({ stub }, key) {
     return (await stub.getPrivateData("notes", key)).toString();
   }

@@ -76,6 +76,13 @@ const builds: readonly Episode[] = [
       const list = async () => JSON.stringify(await containers(testEnv.stack.name, testEnv.hosts));
       const before = await list();
       await writeSource("tlsProps()\n", "missing()\n");
+      const rebuild = await testEnv.stack.tryConsortium(
+        "replace",
+        "orderer1.example.com",
+        "--with-data",
+        "--yes",
+      );
+      findings.expectOutput(rebuild.stderr, "not the deployed one");
       await testEnv.configure(changeOrdererLogLevel);
       findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "undefined: missing");
       findings.expect((await list()) === before, "a container changed");
@@ -162,6 +169,11 @@ const definitions: readonly Episode[] = [
         );
         if (code !== 0) throw new Error(stderr);
       }
+      await testEnv.configurePermanently(withMycc(fromBinary("edited")));
+      findings.expectOutput(
+        await testEnv.pulumiError("up", "--skip-preview"),
+        "was committed outside this stack",
+      );
       const remedy = /--replace '([^']+)'/.exec((await stack.tryConsortium("drift")).stdout)?.[1];
       findings.expect(remedy !== undefined, "drift reports no remedy");
       await testEnv.up("--replace", remedy ?? "");

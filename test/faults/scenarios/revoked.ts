@@ -127,16 +127,20 @@ async function steal({ stack }: TestEnvironment, names: readonly string[]): Prom
   }));
 }
 
-/** Queries every peer on each channel. Also queries Org5's peers without a channel, to test their local MSP. */
-async function expectAccess(
+/** Queries every peer on each channel. With `localMsp`, also queries Org5's peers without a channel. */
+export async function expectAccess(
   { testEnv, findings }: ScenarioContext,
   identities: readonly Credentials[],
   channels: readonly string[],
   expected: "granted" | "denied",
+  localMsp = true,
 ): Promise<void> {
   const targets = (await testEnv.operations()).organizations.flatMap((organization) =>
     peersOf(organization).flatMap((node) =>
-      [...channels, ...(organization.name === "Org5" ? [""] : [])].map((channel) => ({ node, channel })),
+      [...channels, ...(localMsp && organization.name === "Org5" ? [""] : [])].map((channel) => ({
+        node,
+        channel,
+      })),
     ),
   );
   for (const identity of identities)

@@ -14,17 +14,15 @@ export { verifySuccessor } from "./history.js";
 export { commonName, crlsSignedBy, type Identity, unknownCertificate, unknownKey } from "./identity.js";
 export { consensusTypeIn, consentersOf, membershipIn, setConsensusType } from "./membership.js";
 export type { Scope } from "./merge.js";
-export { mspsOf, type PublicOrganization } from "./msp.js";
+export { type ClientCas, mspsOf, type PublicOrganization } from "./msp.js";
 export { type ChannelChange, nextChange, organizationGroups, planChanges } from "./next-change.js";
 export {
   parseImplicitMeta,
   parseSignaturePolicy,
-  type Rule,
   type SignatureTree,
 } from "./policy-text.js";
 export { type Anchor, type ChannelConfig, readChannelConfig } from "./read.js";
 export {
-  implicitGate,
   isSatisfied,
   minimalSigners,
   type Signer,
@@ -48,6 +46,7 @@ export {
   proposalOf,
   transactionOf,
   unexpectedLifecycleWrites,
+  writtenBy,
 } from "./transaction.js";
 export { configUpdate } from "./update.js";
 export { withoutOrderer } from "./without-orderer.js";

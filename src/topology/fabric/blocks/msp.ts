@@ -13,6 +13,14 @@ export interface PublicOrganization {
   readonly tlsCaCertificate: string;
   /** Certificate revocation lists of its identity CA, one PEM block each. Default: none. */
   readonly crls?: readonly string[];
+  readonly clientCas?: ClientCas;
+}
+
+/** An organisation's other CAs, which may issue only client certificates. Each item is one PEM block. */
+export interface ClientCas {
+  readonly roots: readonly string[];
+  readonly intermediates: readonly string[];
+  readonly crls: readonly string[];
 }
 
 /** Type number of Fabric's X.509 membership provider. */
@@ -20,7 +28,7 @@ const fabricProvider = 0;
 
 /**
  * Builds an organisation's MSP with NodeOUs. A certificate's OU determines whether an identity is a client, peer, admin
- * or orderer, under any of the organisation's CAs. No admin certificates are listed.
+ * or orderer. With client CAs, only the stack's CA may issue the last three. No admin certificates are listed.
  * @throws Error when a certificate is not one PEM block.
  */
 export function mspConfig({
@@ -28,13 +36,21 @@ export function mspConfig({
   caCertificate,
   tlsCaCertificate,
   crls = [],
+  clientCas: { roots, intermediates, crls: clientCrls } = { roots: [], intermediates: [], crls: [] },
 }: PublicOrganization): msp.MSPConfig {
-  const unit = (name: string) => create(msp.FabricOUIdentifier, { organizationalUnitIdentifier: name });
+  const ca = pemBytes(caCertificate, `CA certificate of ${mspId}`);
+  const bytesOf = (pem: string) => pemBytes(pem, `client CA of ${mspId}`);
+  const unit = (name: string) =>
+    create(msp.FabricOUIdentifier, {
+      organizationalUnitIdentifier: name,
+      certificate: roots.length > 0 && name !== "client" ? ca : undefined,
+    });
   const config = create(msp.FabricMSPConfig, {
     name: mspId,
-    rootCertsList: [pemBytes(caCertificate, `CA certificate of ${mspId}`)],
+    rootCertsList: [ca, ...roots.map(bytesOf)],
+    intermediateCertsList: intermediates.map(bytesOf),
     tlsRootCertsList: [pemBytes(tlsCaCertificate, `TLS CA certificate of ${mspId}`)],
-    revocationListList: crls.map((crl) => Buffer.from(crl)),
+    revocationListList: [...crls, ...clientCrls].map((crl) => Buffer.from(crl)),
     cryptoConfig: create(msp.FabricCryptoConfig, {
       signatureHashFamily: "SHA2",
       identityIdentifierHashFunction: "SHA256",
@@ -51,18 +67,25 @@ export function mspConfig({
 }
 
 /**
- * Merges the in-scope root CAs and all CRLs of `desired` into a channel's serialised MSP. Other roots, intermediates,
- * admins, NodeOUs and all existing CRLs are preserved, so a revocation is permanent.
+ * Merges the in-scope CAs and all CRLs of `desired` into a channel's serialised MSP. Other CAs, admins and all existing
+ * CRLs are preserved, so a revocation is permanent. NodeOUs change only together with the client CAs.
  * @returns `present` itself when nothing changes
  */
 export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scope): Uint8Array {
   const [merged, planned] = [readMsp(present), readMsp(desired)];
   const before = Buffer.from(merged.serializeBinary());
-  const roots = (list: "RootCAs" | "TLSRootCAs") => {
+  const roots = (list: "RootCAs" | "IntermediateCAs" | "TLSRootCAs") => {
     const settingOf = (one: Uint8Array) => certificateSetting(planned, list, one);
     return mergeList(certificateLists(merged)[list], certificateLists(planned)[list], settingOf, inScope);
   };
+  const rootCount = merged.getRootCertsList().length;
   merged.setRootCertsList(roots("RootCAs"));
+  merged.setIntermediateCertsList(roots("IntermediateCAs"));
+  const trusted = merged.getRootCertsList_asU8().map(keyFingerprint);
+  const [, ...clientRoots] = planned.getRootCertsList_asU8().map(keyFingerprint);
+  // A client CA is never trusted without the restriction, which ends only when the last other root is removed.
+  if (clientRoots.some((one) => trusted.includes(one)) || (rootCount > 1 && trusted.length === 1))
+    merged.setFabricNodeOus(planned.getFabricNodeOus());
   merged.setTlsRootCertsList(roots("TLSRootCAs"));
   const kept = merged.getRevocationListList_asB64();
   merged.setRevocationListList([

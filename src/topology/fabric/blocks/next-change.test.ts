@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { type Managed, nextRevisions, updateScope } from "../managed.js";
 import { channelRoot, type Genesis } from "./channel-groups.js";
+import { mergeMsp, mspConfig, mspSettings } from "./msp.js";
 import { planChanges } from "./next-change.js";
 import { settingsOf } from "./settings.js";
 import { bftChannel, genesis, organization, raftChannel } from "./testing/network.js";
@@ -156,3 +157,17 @@ test.each([raftChannel, bftChannel])(
     ).toEqual(["consenters get new hosts: a.example, b.example"]);
   },
 );
+
+test("a client CA is trusted only together with the restriction of the other roles, and both end together", () => {
+  const plain = organization("Org1MSP");
+  const clientCas = { roots: [organization("Org5MSP").tlsCaCertificate], intermediates: [], crls: [] };
+  const [without, trusting] = [plain, { ...plain, clientCas }].map((one) => mspConfig(one).serializeBinary());
+  assert(without && trusting);
+  const onlyRoots = (name: string) => name.includes("/RootCAs/");
+  expect(Object.fromEntries(mspSettings(trusting))["MSP/Org1MSP/NodeOUs"]).toMatch(
+    /^admin: OU=admin of CA \w+, client: OU=client, orderer: OU=orderer of CA \w+, peer: OU=peer of CA \w+$/,
+  );
+  expect(mergeMsp(without, trusting, onlyRoots)).toEqual(trusting);
+  expect(mergeMsp(trusting, without, onlyRoots)).toEqual(without);
+  expect(mergeMsp(trusting, without, (name) => !onlyRoots(name))).toBe(trusting);
+});

@@ -13,6 +13,8 @@ export interface ChaincodeCall {
   readonly args: readonly (string | Uint8Array)[];
   /** Marks the initialisation call, which must precede all others. */
   readonly isInit?: true;
+  /** Set if the call must not be submitted when it would write. */
+  readonly readOnly?: true;
   /** Input that the endorsers receive, but that is not part of the transaction. */
   readonly transient?: Readonly<Record<string, Uint8Array>>;
 }
@@ -77,6 +79,16 @@ export function unexpectedLifecycleWrites(
   endorsement: peer.ProposalResponse,
 ): string | undefined {
   if (call.chaincode !== "_lifecycle") return undefined;
+  const written = writtenBy(endorsement);
+  const allowed = call.function.startsWith("Approve") ? `_lifecycle/_implicit_org_${mspId}` : "_lifecycle";
+  const others = written.filter((one) => one !== allowed);
+  return others.length === 0
+    ? undefined
+    : `its result of ${call.function} also writes to ${others.join(", ")}`;
+}
+
+/** Returns the namespaces and collections that an endorsed call writes to. */
+export function writtenBy(endorsement: peer.ProposalResponse): string[] {
   const payload = peer.ProposalResponsePayload.deserializeBinary(endorsement.getPayload_asU8());
   const results = peer.ChaincodeAction.deserializeBinary(payload.getExtension_asU8()).getResults_asU8();
   const { TxReadWriteSet, kvrwset } = ledger.rwset;
@@ -84,7 +96,7 @@ export function unexpectedLifecycleWrites(
     ("getWritesList" in set ? set.getWritesList() : set.getHashedWritesList()).length +
       set.getMetadataWritesList().length >
     0;
-  const written = TxReadWriteSet.deserializeBinary(results)
+  return TxReadWriteSet.deserializeBinary(results)
     .getNsRwsetList()
     .flatMap((set) => [
       ...(writes(kvrwset.KVRWSet.deserializeBinary(set.getRwset_asU8())) ? [set.getNamespace()] : []),
@@ -93,11 +105,6 @@ export function unexpectedLifecycleWrites(
         .filter((one) => writes(kvrwset.HashedRWSet.deserializeBinary(one.getHashedRwset_asU8())))
         .map((one) => `${set.getNamespace()}/${one.getCollectionName()}`),
     ]);
-  const allowed = call.function.startsWith("Approve") ? `_lifecycle/_implicit_org_${mspId}` : "_lifecycle";
-  const others = written.filter((one) => one !== allowed);
-  return others.length === 0
-    ? undefined
-    : `its result of ${call.function} also writes to ${others.join(", ")}`;
 }
 
 /**

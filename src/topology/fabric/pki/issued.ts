@@ -15,6 +15,8 @@ export interface CaDatabase {
   /** PEM, sorted. */
   readonly certificates: readonly string[];
   readonly revoked: readonly Revocation[];
+  /** The client CAs of the last update, PEM by MSP ID. Absent if there were none. */
+  readonly clientCas?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
 /** A private key of an identity in the state. */
@@ -71,6 +73,7 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
   return {
     certificates: [...certificates].sort(),
     revoked: recorded?.revoked ?? [],
+    clientCas: recorded?.clientCas,
     keys,
     enforced: storedSteps<{ serials: string[] }>(state, "publish-crls").flatMap(({ spec }) => spec.serials),
     orderers: storedSteps<{ orderers: { name: string }[] }>(state, "configure-channel").flatMap(({ spec }) =>

@@ -6,7 +6,7 @@ import type { Plan } from "../../model/plan.js";
 import type { NetworkRules } from "../../network-type.js";
 import { type Rule, runRules } from "../../rules/rule.js";
 import { genesisSettingsRule, migrationRequiredRule } from "../genesis-settings.js";
-import { organizationInChannel } from "../known-channels.js";
+import { clientCaInChannel, organizationInChannel } from "../known-channels.js";
 import { bftFindings, bftRuleGroup } from "../ordering/bft/rules.js";
 import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
 import { raftFindings, raftRuleGroup } from "../ordering/raft/rules.js";
@@ -80,6 +80,7 @@ const stateRules: readonly RuleDescription[] = [
   migrationRequiredRule,
   ...revocationRules,
   organizationInChannel,
+  clientCaInChannel,
 ];
 
 /** Rules about a Fabric network. */

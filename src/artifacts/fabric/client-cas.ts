@@ -1,0 +1,123 @@
+import { verify, X509Certificate } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { AsnConvert } from "@peculiar/asn1-schema";
+import * as x509 from "@peculiar/asn1-x509";
+import { type Finding, formatPath } from "../../config/findings.js";
+import type { ClientCas } from "../../topology/fabric/blocks/index.js";
+import { fingerprintOf } from "../../topology/fabric/pki/issued.js";
+import type { PackageReader } from "../reader.js";
+
+/** An invalid file of a client CA. The message is that of the finding. */
+class InvalidFile extends Error {}
+
+const expected = {
+  certificateFile: "a PEM root CA with its intermediate CAs, each with a Subject Key Identifier",
+  crlFile: "PEM CRLs of the CAs in certificateFile, each with an Authority Key Identifier",
+};
+
+/** Reads the organisations' client CAs. An MSP that Fabric cannot set up would lock the organisation out. */
+export const clientCaFiles: PackageReader = {
+  path: () => undefined,
+  async read({ fabric }, directory) {
+    const clientCas: Record<string, ClientCas> = {};
+    const findings: Finding[] = [];
+    const known = new Set<string>();
+    for (const [organization, settings] of Object.entries(fabric?.organizations ?? {})) {
+      const own: X509Certificate[] = [];
+      const crls: string[] = [];
+      for (const [index, entry] of settings.clientCas.entries()) {
+        const read = async <T>(
+          key: keyof typeof expected,
+          parse: (text: string) => T,
+        ): Promise<T | undefined> => {
+          const file = entry[key];
+          if (file === undefined) return undefined;
+          const text = await readFile(resolve(directory, file), "utf8").catch(() => undefined);
+          try {
+            if (text === undefined) throw new InvalidFile("the file cannot be read");
+            return parse(text);
+          } catch (error) {
+            findings.push({
+              path: formatPath(["fabric", "organizations", organization, "clientCas", index, key]),
+              rule: text === undefined ? "file" : "malformed",
+              severity: "error",
+              message: error instanceof InvalidFile ? error.message : "the file cannot be decoded",
+              found: file,
+              allowed: expected[key],
+              remedy: "correct the path or the file (docs/guides/applications.md#trust-your-own-ca)",
+            });
+            return undefined;
+          }
+        };
+        const cas = await read("certificateFile", (text) => parseCas(text, known));
+        own.push(...(cas ?? []));
+        crls.push(...((cas && (await read("crlFile", (text) => parseCrls(text, cas)))) ?? []));
+      }
+      const roots = own.filter((ca) => isIssuer(ca, ca));
+      const intermediates = own.filter((ca) => !roots.includes(ca)).map(String);
+      if (own.length > 0) clientCas[organization] = { roots: roots.map(String), intermediates, crls };
+    }
+    return { packages: { clientCas }, findings };
+  },
+};
+
+/** Returns the content of each PEM block with this label. @throws InvalidFile if there is none */
+function blocksOf(text: string, label: string): Buffer[] {
+  if (text.includes("PRIVATE KEY"))
+    throw new InvalidFile("the file holds a private key, which must stay with the CA");
+  const blocks = [...text.matchAll(new RegExp(`-----BEGIN ${label}-----([^-]+)`, "g"))];
+  if (blocks.length === 0) throw new InvalidFile(`the file has no BEGIN ${label} block`);
+  return blocks.map(([, body = ""]) => Buffer.from(body, "base64"));
+}
+
+const isIssuer = (ca: X509Certificate, other: X509Certificate) =>
+  other.issuer === ca.subject && other.verify(ca.publicKey);
+
+const extensionOf = (list: readonly x509.Extension[] | undefined, id: string) =>
+  list?.find(({ extnID }) => extnID === id);
+
+/** Returns a CA's Subject Key Identifier in hex. */
+function keyIdOf(ca: X509Certificate): string | undefined {
+  const { extensions } = AsnConvert.parse(ca.raw, x509.Certificate).tbsCertificate;
+  const found = extensionOf(extensions, x509.id_ce_subjectKeyIdentifier);
+  return found && Buffer.from(AsnConvert.parse(found.extnValue, x509.KeyIdentifier).buffer).toString("hex");
+}
+
+/** @param known the keys of the CAs that were read before. This function adds to it */
+function parseCas(text: string, known: Set<string>): X509Certificate[] {
+  const cas = blocksOf(text, "CERTIFICATE").map((der) => new X509Certificate(der));
+  for (const ca of cas) {
+    const name = ca.subject.replaceAll("\n", ", ");
+    const key = fingerprintOf(ca.publicKey);
+    if (!ca.ca) throw new InvalidFile(`${name} is not a CA`);
+    if (keyIdOf(ca) === undefined) throw new InvalidFile(`${name} has no Subject Key Identifier`);
+    if (!cas.some((one) => isIssuer(one, ca)))
+      throw new InvalidFile(`the issuer of ${name} is not in the file`);
+    // Its clients could otherwise act for two organisations.
+    if (known.has(key)) throw new InvalidFile(`${name} is listed twice in the stack`);
+    known.add(key);
+  }
+  return cas;
+}
+
+/** Fabric ignores a CRL of another CA, and rejects every identity if a CRL has no Authority Key Identifier. */
+function parseCrls(text: string, cas: readonly X509Certificate[]): string[] {
+  return blocksOf(text, "X509 CRL").map((der) => {
+    const {
+      tbsCertList,
+      tbsCertListRaw = new ArrayBuffer(0),
+      signature,
+    } = AsnConvert.parse(der, x509.CertificateList);
+    const authority = extensionOf(tbsCertList.crlExtensions, x509.id_ce_authorityKeyIdentifier);
+    const keyId =
+      authority && AsnConvert.parse(authority.extnValue, x509.AuthorityKeyIdentifier).keyIdentifier;
+    if (!keyId) throw new InvalidFile("a CRL has no Authority Key Identifier");
+    const ca = cas.find((one) => keyIdOf(one) === Buffer.from(keyId.buffer).toString("hex"));
+    const isSigned = (hash: string) =>
+      ca && verify(hash, Buffer.from(tbsCertListRaw), ca.publicKey, Buffer.from(signature));
+    if (!["sha256", "sha384", "sha512"].some(isSigned))
+      throw new InvalidFile("a CRL is not signed by a CA in certificateFile");
+    return `-----BEGIN X509 CRL-----\n${der.toString("base64").replace(/.{1,64}/g, "$&\n")}-----END X509 CRL-----\n`;
+  });
+}
