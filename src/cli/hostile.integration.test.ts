@@ -48,7 +48,9 @@ const stack = "hostile";
 
 /** The arguments of each command. `exec` is excluded, because it passes output through byte for byte. */
 const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
+  block: () => ["0"],
   certs: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
+  chaincode: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
   check: () => [],
   drift: () => [],
   github: () => ["may-tear-down", "--stack", "dev"],
@@ -68,10 +70,12 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   replace: () => ["--dry-run", "kafka1"],
   restart: () => ["--dry-run", "kafka1"],
   sdk: (folder) => ["Org1", "--out", join(folder, "sdk")],
+  shell: () => ["Org1", "--", "true"],
   start: () => ["--dry-run", "kafka1"],
   stats: () => [],
   status: () => ["kafka1"],
   stop: () => ["--dry-run", "kafka1"],
+  tx: () => ["0".repeat(64)],
   validate: (folder) => [join(folder, hostile)],
   verify: () => [],
   volumes: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
