@@ -119,10 +119,11 @@ test("install, init and up lead from an empty directory to a transaction", async
     "network",
     `npx consortium init --servers ${address} --scan --user deploy --key-file ~/.ssh/id_ed25519 --organizations Bank --mirror ${mirror.address} --mirror-ca ${mirror.caFile} --chaincode-image ${mirror.address}/mycc:1.0`,
   );
-  await succeed(
-    "network",
-    `sed -i 's/# init: .*/init: {function: init, args: [A, "10"]}/; s/# check: .*/check: {function: query, args: [A]}/' Pulumi.dev.yaml`,
-  );
+  const stackFile = join(home, "network/Pulumi.dev.yaml");
+  const edited = (await readFile(stackFile, "utf8"))
+    .replace(/# init: .*/, 'init: {function: init, args: [A, "10"]}')
+    .replace(/# check: .*/, "check: {function: query, args: [A]}");
+  await writeFile(stackFile, edited);
   await succeed("network", "npx consortium images pin --stack dev");
   await succeed("network", "pulumi login file://$HOME && pulumi stack init dev");
   expect(await up("network")).toEqual({ created: expect.any(Number) });

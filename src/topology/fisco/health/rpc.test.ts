@@ -237,12 +237,14 @@ describe("a 3.x node", () => {
   test("returns a receipt only for a committed transaction, and rejects a malformed one", async () => {
     const receiptOf = (response: string) => nodeWith({ getTransactionReceipt: response }).receipt(hash);
     const receipt = { blockNumber: 9, status: 0, output: "0x01", logEntries: [{ data: "0x02" }] };
-    expect(await receiptOf(reply({ ...receipt, from: "0x0a", to: "", input: "0x" }))).toEqual({
+    expect(
+      await receiptOf(reply({ ...receipt, from: "0x0a", to: "100a", contractAddress: "", input: "0x" })),
+    ).toEqual({
       block: 9,
       status: 0,
       output: "0x01",
       events: ["0x02"],
-      call: { from: "0x0a" },
+      call: { from: "0x0a", to: "0x100a" },
     });
     expect(await receiptOf(failure(3008, "GetTransactionReceiptByHash"))).toBeUndefined();
     await expect(receiptOf(reply({ ...receipt, output: "0xzz" }))).rejects.toThrow("not hexadecimal data");

@@ -66,11 +66,11 @@ const hash = z
 const data = z.string().regex(/^(0x)?([0-9a-f]{2})*$/, "not hexadecimal data");
 const events = z.array(z.object({ data })).transform((logs) => logs.map((log) => log.data));
 
-/** 2.9 writes an absent address as zeros, and 3.x as empty text. */
+/** 2.9 writes an absent address as zeros, and 3.x as empty text. 3.x returns `to` as it was sent, with or without `0x`. */
 const nonZero = z
   .string()
   .optional()
-  .transform((text) => (/^(0x)?0*$/.test(text ?? "") ? undefined : text));
+  .transform((text = "") => (/^(0x)?0*$/.test(text) ? undefined : text.replace(/^(0x)?/, "0x")));
 const callFields = { from: nonZero, to: nonZero, contractAddress: nonZero, input: nonZero };
 
 /** 3.x returns some objects as a string that contains JSON. */
