@@ -11,7 +11,6 @@ import { issuedIn, summarize } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
 import { hasFabric } from "../src/topology/fabric/types.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
-import { openSslCa } from "./support/client-ca.js";
 import { stored, testCa } from "./support/test-ca.js";
 
 const directory = mkdtempSync(join(tmpdir(), "csr-"));
@@ -41,9 +40,9 @@ const publicKey = openssl("pkey -in own.key -pubout");
 const enrolled = enroll(original.certificate, { attributes: { role: "auditor" }, publicKey }, ca.key);
 const revocation = { identity, key: summarize(enrolled).key, date: "2026-01-02T03:04:05Z", serials: [] };
 
-function check(users: readonly object[], clientCas: readonly object[] = []) {
+function check(users: readonly object[]) {
   const stack = referenceStack();
-  Object.assign(stack.fabric.organizations.Org1 ?? {}, { users, clientCas });
+  Object.assign(stack.fabric.organizations.Org1 ?? {}, { users });
   return checkWithPackages(loadStack(stack, { stack: "prod", directory }), directory, "package");
 }
 
@@ -119,34 +118,4 @@ test.each([
     stored("fabric-ca-database", { input: { certificates: [enrolled], revoked } }),
   ];
   expect(reconcileRevocations(plan, issuedIn(state)).findings.map(({ rule }) => rule)).toEqual(rules);
-});
-
-const own = openSslCa(join(directory, "pki"));
-const other = openSslCa(join(directory, "other"));
-for (const name of ["ann", "bob"]) own.issue(name, "client");
-other.issue("ann", "client");
-const { certificateFile } = own;
-
-test.each([
-  { entries: [{ certificateFile, crlFile: own.revoke("ann") }], says: undefined },
-  { entries: [{ certificateFile: "pki/users.pem" }], says: "the issuer of CN=users is not in the file" },
-  { entries: [{ certificateFile: "pki/ann.pem" }], says: "CN=ann, OU=client is not a CA" },
-  {
-    entries: [{ certificateFile: "pki/root.key" }],
-    says: "the file holds a private key, which must stay with the CA",
-  },
-  { entries: [{ certificateFile }, { certificateFile }], says: "CN=users is listed twice in the stack" },
-  {
-    entries: [{ certificateFile, crlFile: own.revoke("bob", "-md sha256") }],
-    says: "a CRL has no Authority Key Identifier",
-  },
-  {
-    entries: [{ certificateFile, crlFile: other.revoke("ann") }],
-    says: "a CRL is not signed by a CA in certificateFile",
-  },
-])("the error for a client CA is: $says", async ({ entries, says }) => {
-  const { findings } = await check([], entries);
-  expect(findings.filter(({ severity }) => severity === "error").map(({ message }) => message)).toEqual(
-    says ? [says] : [],
-  );
 });

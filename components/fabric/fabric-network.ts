@@ -10,7 +10,8 @@ import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js
 import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookeeper.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
-import { caDatabaseName, issuedIn } from "../../src/topology/fabric/pki/issued.js";
+import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
+import { type CaDatabase, caDatabaseName, issuedIn } from "../../src/topology/fabric/pki/issued.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
@@ -73,7 +74,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         ]),
     );
     const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
-    this.#caDatabase = caDatabase([...issued.certificates, ...identities], plan.networks.fabric, {
+    this.#caDatabase = caDatabase(issued, identities, plan.networks.fabric, {
       parent: this,
       protect: keep,
     });
@@ -290,20 +291,16 @@ function caBundle(certificates: readonly pulumi.Input<string>[]): pulumi.Output<
   return pulumi.all([...certificates]).apply((known) => known.join(""));
 }
 
-/** Stores the CA database in the state for the next run. @param certificates PEM */
+/** Stores the CA database in the state for the next run. @param identities this run's certificates, PEM */
 function caDatabase(
-  certificates: pulumi.Input<string>[],
-  { revoked, organizations }: FabricPlan,
+  issued: CaDatabase,
+  identities: pulumi.Input<string>[],
+  fabric: FabricPlan,
   opts: pulumi.CustomResourceOptions,
 ): pulumi.Resource {
-  const all = pulumi.all(certificates).apply((known) => [...new Set(known)].sort());
-  const trusted = organizations.flatMap(({ mspId, clientCas }) =>
-    clientCas ? [[mspId, [...clientCas.roots, ...clientCas.intermediates]]] : [],
-  );
-  const input = {
-    certificates: all,
-    revoked,
-    ...(trusted.length > 0 ? { clientCas: Object.fromEntries(trusted) } : {}),
-  };
+  const certificates = pulumi
+    .all([...issued.certificates, ...identities])
+    .apply((known) => [...new Set(known)].sort());
+  const input = { certificates, revoked: fabric.revoked, ...recordClientCas(fabric, issued) };
   return new pulumi.Stash(caDatabaseName, { input }, opts);
 }

@@ -4,8 +4,8 @@ import { resolve } from "node:path";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { type Finding, formatPath } from "../../config/findings.js";
-import type { ClientCas } from "../../topology/fabric/blocks/index.js";
-import { fingerprintOf } from "../../topology/fabric/pki/issued.js";
+import { type ClientCas, serialsInCrl } from "../../topology/fabric/blocks/index.js";
+import { fingerprintOf, summarize } from "../../topology/fabric/pki/issued.js";
 import type { PackageReader } from "../reader.js";
 
 /** An invalid file of a client CA. The message is that of the finding. */
@@ -77,6 +77,9 @@ const isIssuer = (ca: X509Certificate, other: X509Certificate) =>
 const extensionOf = (list: readonly x509.Extension[] | undefined, id: string) =>
   list?.find(({ extnID }) => extnID === id);
 
+const keyTypeOf = ({ publicKey }: X509Certificate) =>
+  publicKey.asymmetricKeyDetails?.namedCurve ?? publicKey.asymmetricKeyType ?? "unknown";
+
 /** Returns a CA's Subject Key Identifier in hex. */
 function keyIdOf(ca: X509Certificate): string | undefined {
   const { extensions } = AsnConvert.parse(ca.raw, x509.Certificate).tbsCertificate;
@@ -92,6 +95,12 @@ function parseCas(text: string, known: Set<string>): X509Certificate[] {
     const key = fingerprintOf(ca.publicKey);
     if (!ca.ca) throw new InvalidFile(`${name} is not a CA`);
     if (keyIdOf(ca) === undefined) throw new InvalidFile(`${name} has no Subject Key Identifier`);
+    if (!["rsa", "prime256v1", "secp384r1", "secp521r1"].includes(keyTypeOf(ca)))
+      throw new InvalidFile(
+        `${name} has a key of type ${keyTypeOf(ca)}; Fabric needs RSA, P-256, P-384 or P-521`,
+      );
+    if (ca.keyUsage?.every((usage) => ![x509.id_kp_serverAuth, x509.anyExtendedKeyUsage].includes(usage)))
+      throw new InvalidFile(`${name} has an extended key usage without serverAuth, which Fabric rejects`);
     if (!cas.some((one) => isIssuer(one, ca)))
       throw new InvalidFile(`the issuer of ${name} is not in the file`);
     // Its clients could otherwise act for two organisations.
@@ -101,7 +110,7 @@ function parseCas(text: string, known: Set<string>): X509Certificate[] {
   return cas;
 }
 
-/** Fabric ignores a CRL of another CA, and rejects every identity if a CRL has no Authority Key Identifier. */
+/** Fabric ignores a CRL of another CA, and rejects every identity if it cannot decode a CRL's Authority Key Identifier. */
 function parseCrls(text: string, cas: readonly X509Certificate[]): string[] {
   return blocksOf(text, "X509 CRL").map((der) => {
     const {
@@ -109,15 +118,28 @@ function parseCrls(text: string, cas: readonly X509Certificate[]): string[] {
       tbsCertListRaw = new ArrayBuffer(0),
       signature,
     } = AsnConvert.parse(der, x509.CertificateList);
-    const authority = extensionOf(tbsCertList.crlExtensions, x509.id_ce_authorityKeyIdentifier);
-    const keyId =
-      authority && AsnConvert.parse(authority.extnValue, x509.AuthorityKeyIdentifier).keyIdentifier;
-    if (!keyId) throw new InvalidFile("a CRL has no Authority Key Identifier");
+    const [authority, second] = (tbsCertList.crlExtensions ?? []).filter(
+      ({ extnID }) => extnID === x509.id_ce_authorityKeyIdentifier,
+    );
+    const parsed = authority && AsnConvert.parse(authority.extnValue, x509.AuthorityKeyIdentifier);
+    const keyId = parsed?.keyIdentifier;
+    if (!authority || !keyId) throw new InvalidFile("a CRL has no Authority Key Identifier");
+    if (second || !Buffer.from(AsnConvert.serialize(parsed)).equals(Buffer.from(authority.extnValue.buffer)))
+      throw new InvalidFile("a CRL's Authority Key Identifier is repeated, or is not in DER");
     const ca = cas.find((one) => keyIdOf(one) === Buffer.from(keyId.buffer).toString("hex"));
     const isSigned = (hash: string) =>
       ca && verify(hash, Buffer.from(tbsCertListRaw), ca.publicKey, Buffer.from(signature));
     if (!["sha256", "sha384", "sha512"].some(isSigned))
       throw new InvalidFile("a CRL is not signed by a CA in certificateFile");
-    return `-----BEGIN X509 CRL-----\n${der.toString("base64").replace(/.{1,64}/g, "$&\n")}-----END X509 CRL-----\n`;
+    const pem = `-----BEGIN X509 CRL-----\n${der.toString("base64").replace(/.{1,64}/g, "$&\n")}-----END X509 CRL-----\n`;
+    const serials = serialsInCrl(pem, String(ca)).map((serial) => BigInt(`0x${serial}`).toString(16));
+    const revoked = cas.find(
+      (one) => ca && isIssuer(ca, one) && serials.includes(summarize(String(one)).serial),
+    );
+    if (revoked)
+      throw new InvalidFile(
+        `a CRL revokes ${summarize(String(revoked)).name}, which is still in certificateFile`,
+      );
+    return pem;
   });
 }

@@ -79,3 +79,9 @@ test.each([
   ];
   expect(checkFormerChannels(plan, state).map(({ rule }) => rule)).toEqual(rules);
 });
+
+test("a channel cannot be removed while a failed update has left a removed client CA in it", () => {
+  const clientCas = { roots: [ca.certificate], intermediates: [], crls: [] };
+  const state = [updated("old", [{ ...org9, mspId: "Org1MSP", clientCas }], ["Org1MSP"])];
+  expect(checkFormerChannels(plan, state).map(({ rule }) => rule)).toEqual(["client-ca-in-channel"]);
+});

@@ -4,6 +4,7 @@ import type { StoredResource } from "../model/stored-resource.js";
 import { type Rule, runRules } from "../rules/rule.js";
 import type { Genesis } from "./blocks/index.js";
 import type { Managed } from "./managed.js";
+import { clientCasOf } from "./pki/client-cas.js";
 import { domainOf, issuedIn, summarize } from "./pki/issued.js";
 import type { PlanWithFabric } from "./types.js";
 
@@ -122,11 +123,19 @@ export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly s
     const former = Object.entries(formerChannels(plan, state)).filter(
       ([channel]) => !isPlanned(plan, channel),
     );
-    return plan.networks.fabric.organizations.flatMap(({ name, mspId, clientCas }) => {
-      const kept = [...(clientCas?.roots ?? []), ...(clientCas?.intermediates ?? [])].map(
-        (one) => summarize(one).key,
-      );
-      const removed = (before[mspId] ?? []).map(summarize).find(({ key }) => !kept.includes(key));
+    // The CA database is written first, so a failed run may have left a removed CA in a channel.
+    const leaving = updatesIn(state)
+      .filter(({ channel, kind }) => kind !== "system" && !isPlanned(plan, channel))
+      .flatMap(({ wanted }) => [...wanted.organizations, ...wanted.ordering.organizations]);
+    return plan.networks.fabric.organizations.flatMap((organization) => {
+      const { name, mspId } = organization;
+      const kept = clientCasOf(organization).map((one) => summarize(one).key);
+      const removed = [
+        ...(before[mspId] ?? []),
+        ...leaving.filter((one) => one.mspId === mspId).flatMap(clientCasOf),
+      ]
+        .map(summarize)
+        .find(({ key }) => !kept.includes(key));
       const channels = former.filter(([, { members }]) => mspId in members).map(([channel]) => channel);
       if (!removed || channels.length === 0) return [];
       return at(["organizations", name, "clientCas"], {

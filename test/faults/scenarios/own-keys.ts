@@ -17,11 +17,12 @@ const expectClient = (
   name: string,
   user: { certificate: string; key: string },
   accepted: boolean,
+  channels = ["mychannel"],
 ) =>
   expectAccess(
     stage,
     [{ ...user, name, mspId: "Org5MSP" }],
-    ["mychannel"],
+    channels,
     accepted ? "granted" : "denied",
     false,
   );
@@ -55,9 +56,13 @@ export const ownKeys = episodeScenario(
         await setOrg5(stage, { clientCas: [{ certificateFile, crlFile: revoke("ann") }] });
         await testEnv.up();
         await setOrg5(stage, { clientCas: [{ certificateFile }] });
+        await testEnv.configurePermanently(({ "consortium:fabric": fabric }) => {
+          fabric.channels = { ...fabric.channels, later: { organizations: ["Org1", "Org5"] } };
+        });
         await testEnv.up();
-        await expectClient(stage, "ann, after the CRL was removed from the stack file,", ann, false);
-        await expectClient(stage, "bob", bob, true);
+        const both = ["mychannel", "later"];
+        await expectClient(stage, "ann, after the CRL was removed from the stack file,", ann, false, both);
+        await expectClient(stage, "bob", bob, true, both);
         await testEnv.stack.consortium("drift");
         await setOrg5(stage, { clientCas: [] });
         await testEnv.up();

@@ -13,9 +13,10 @@ export function isSignedByOrderer(bytes: Uint8Array, configBlock: Uint8Array): b
     const config = msp.FabricMSPConfig.deserializeBinary(
       msp.MSPConfig.deserializeBinary(bytesOf(group, "MSP")).getConfig_asU8(),
     );
-    return [...config.getRootCertsList_asU8(), ...config.getIntermediateCertsList_asU8()].map(
-      (pem) => new X509Certificate(pem),
-    );
+    // With client CAs, the NodeOU names the only CA that may issue orderers.
+    const only = config.getFabricNodeOus()?.getOrdererOuIdentifier()?.getCertificate_asU8();
+    const all = [...config.getRootCertsList_asU8(), ...config.getIntermediateCertsList_asU8()];
+    return (only?.length ? [only] : all).map((pem) => new X509Certificate(pem));
   });
   const block = common.Block.deserializeBinary(bytes);
   const header = block.getHeader();

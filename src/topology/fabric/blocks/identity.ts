@@ -101,6 +101,12 @@ export function crlsSignedBy(config: msp.FabricMSPConfig, caCertificate: string)
   });
 }
 
+/** Returns the serial numbers (hex) that a CRL revokes. There are none unless this CA signed it. Both are PEM. */
+export function serialsInCrl(crl: string, caCertificate: string): string[] {
+  const [parsed, ca] = [parseCrl(Buffer.from(crl)), parse(caCertificate)];
+  return ca && parsed ? serialsRevokedBy(ca, [parsed]) : [];
+}
+
 /** Verifies a signature against a certificate's key. */
 export function verifySignature(content: Uint8Array, signature: Uint8Array, certificate: string): boolean {
   const signer = parse(certificate);

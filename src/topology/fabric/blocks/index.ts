@@ -11,7 +11,14 @@ export { channelCreation } from "./creation.js";
 export { genesisBlock } from "./genesis.js";
 export { group } from "./group.js";
 export { verifySuccessor } from "./history.js";
-export { commonName, crlsSignedBy, type Identity, unknownCertificate, unknownKey } from "./identity.js";
+export {
+  commonName,
+  crlsSignedBy,
+  type Identity,
+  serialsInCrl,
+  unknownCertificate,
+  unknownKey,
+} from "./identity.js";
 export { consensusTypeIn, consentersOf, membershipIn, setConsensusType } from "./membership.js";
 export type { Scope } from "./merge.js";
 export { type ClientCas, mspsOf, type PublicOrganization } from "./msp.js";

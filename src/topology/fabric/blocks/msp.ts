@@ -84,8 +84,15 @@ export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scop
   const trusted = merged.getRootCertsList_asU8().map(keyFingerprint);
   const [, ...clientRoots] = planned.getRootCertsList_asU8().map(keyFingerprint);
   // A client CA is never trusted without the restriction, which ends only when the last other root is removed.
-  if (clientRoots.some((one) => trusted.includes(one)) || (rootCount > 1 && trusted.length === 1))
+  if (clientRoots.some((one) => trusted.includes(one)) || (rootCount > 1 && trusted.length === 1)) {
+    // Fabric requires the restriction to name one of the MSP's own certificates, which a renewal does not replace.
+    for (const [, unit] of nodeUnits(planned)) {
+      const stored =
+        merged.getRootCertsList_asU8()[trusted.indexOf(keyFingerprint(unit?.getCertificate_asU8() ?? ""))];
+      if (stored && unit?.getCertificate_asU8().length) unit.setCertificate(stored);
+    }
     merged.setFabricNodeOus(planned.getFabricNodeOus());
+  }
   merged.setTlsRootCertsList(roots("TLSRootCAs"));
   const kept = merged.getRevocationListList_asB64();
   merged.setRevocationListList([

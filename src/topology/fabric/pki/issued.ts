@@ -17,6 +17,8 @@ export interface CaDatabase {
   readonly revoked: readonly Revocation[];
   /** The client CAs of the last update, PEM by MSP ID. Absent if there were none. */
   readonly clientCas?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** CRLs that list every certificate that a client CA has ever revoked, PEM. Absent if there is none. */
+  readonly clientCrls?: readonly string[] | undefined;
 }
 
 /** A private key of an identity in the state. */
@@ -74,6 +76,7 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
     certificates: [...certificates].sort(),
     revoked: recorded?.revoked ?? [],
     clientCas: recorded?.clientCas,
+    clientCrls: recorded?.clientCrls,
     keys,
     enforced: storedSteps<{ serials: string[] }>(state, "publish-crls").flatMap(({ spec }) => spec.serials),
     orderers: storedSteps<{ orderers: { name: string }[] }>(state, "configure-channel").flatMap(({ spec }) =>

@@ -7,6 +7,7 @@ import { withCrlFile } from "../material.js";
 import { isByzantine } from "../ordering/traits.js";
 import type { Enrollment, FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
 import { attributesIn } from "./certificate.js";
+import { clientCaRules, withRecordedCrls } from "./client-cas.js";
 import {
   type CertificateSummary,
   domainOf,
@@ -75,10 +76,12 @@ export function reconcileRevocations(
   const written = plan.networks.fabric;
   const certificates = issued.certificates.map(summarize);
   const revoked = mergeRevocations([...issued.revoked, ...written.revoked], certificates);
-  const fabric = { ...written, revoked };
+  const fabric = withRecordedCrls({ ...written, revoked }, issued);
   return {
     plan: withLocalCrls({ ...plan, networks: { ...plan.networks, fabric } }, fabric),
-    findings: runRules(rules, { stack: plan.stack, written, issued, certificates, revoked }, ["fabric"]),
+    findings: runRules(rules, { stack: plan.stack, written, fabric, issued, certificates, revoked }, [
+      "fabric",
+    ]),
   };
 }
 
@@ -99,6 +102,8 @@ interface Subject {
   readonly stack: string;
   /** As in the stack file. */
   readonly written: FabricPlan;
+  /** With the revocations from the Pulumi state. */
+  readonly fabric: FabricPlan;
   readonly issued: Issued;
   readonly certificates: readonly CertificateSummary[];
   /** The revocations from both the Pulumi state and the stack file. */
@@ -287,7 +292,7 @@ const revokedConsenter: Rule<Subject> = {
     ),
 };
 
-const rules = [
+const rules: readonly Rule<Subject>[] = [
   userNotRevoked,
   attributeNotRevoked,
   requestRevoked,
@@ -295,6 +300,7 @@ const rules = [
   earlierKeyValid,
   revocationMismatch,
   revokedConsenter,
+  ...clientCaRules,
 ];
 
 /** Rules that compare the stack file with the certificates in the state. */
