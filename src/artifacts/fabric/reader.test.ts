@@ -183,8 +183,8 @@ test.each<Files>([{}, { "cc/README.md": "" }, { ...source, [`${indexes}/size.jso
 );
 
 test("a linked META-INF is refused", async () => {
-  const { directory, check } = project({ ...source, "shared/statedb/couchdb/indexes/size.json": index });
-  symlinkSync("../shared", join(directory, "cc/META-INF"));
+  const { directory, check } = project({ ...source, "linked/statedb/couchdb/indexes/size.json": index });
+  symlinkSync("../linked", join(directory, "cc/META-INF"));
   expect((await check()).findings).toContainEqual(
     expect.objectContaining({ remedy: "replace the link with a copy" }),
   );
