@@ -1,3 +1,4 @@
+import { Resource, secret } from "@pulumi/pulumi";
 import { createNetworks } from "./components/networks.js";
 import { loadCheckedStack } from "./components/stack.js";
 import { flowsOutput } from "./src/topology/flows.js";
@@ -7,5 +8,10 @@ const stack = await loadCheckedStack();
 // preview's time. Limit them only after the imports, because some packages read their own stack trace while loading.
 if (!process.env.PULUMI_DEBUG_PROMISE_LEAKS)
   Object.assign(Error, { stackTraceLimit: 2, prepareStackTrace: undefined });
-/** The stack outputs: `StackOutputs`, plus the traffic that each server's firewall must allow in addition to SSH. */
-export default { ...createNetworks(stack), flows: flowsOutput(stack.plan.flows) };
+// The SDK also stores a stack trace with each resource. They were a tenth of the state, and held the operator's paths.
+Object.assign(Resource, { stackTrace: () => [] });
+/**
+ * The stack outputs: `StackOutputs`, plus the traffic that each server's firewall must allow in addition to SSH. That
+ * list is marked as secret only because Pulumi would otherwise print hundreds of lines after every update.
+ */
+export default { ...createNetworks(stack), flows: secret(flowsOutput(stack.plan.flows)) };

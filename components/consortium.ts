@@ -59,7 +59,7 @@ export class Consortium extends pulumi.ComponentResource {
       process.exit(32);
     }
     const loaded = loadStack(raw, { stack, directory: process.cwd() });
-    const checked = { ...(await checkedStack(withFindings(loaded, findings))), secretEnv };
+    const checked = { ...(await checkedStack(withFindings(loaded, findings), raw)), secretEnv };
     // Nothing is awaited after this point, so the second of two concurrent calls is rejected.
     if (created !== undefined)
       throw runError(

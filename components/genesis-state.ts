@@ -12,7 +12,7 @@ import {
 import type { Plan } from "../src/topology/model/plan.js";
 import { runStep } from "./quorum/run-step.js";
 import { runError } from "./run-error.js";
-import { type StepArgs, step } from "./step.js";
+import { appliedSpec, runsOnce, type StepArgs, step } from "./step.js";
 
 /** The genesis handling that is specific to a network type. */
 export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
@@ -68,7 +68,7 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
     const planned = kind.of(plan);
     if (planned === undefined) throw new Error(`the plan has no network for ${name}`);
     const desired = record(planned);
-    const frozen = { parent: this, protect: plan.data === "keep", ignoreChanges: ["create", "environment"] };
+    const frozen = { parent: this, protect: plan.data === "keep", ...runsOnce };
     const created = step(
       first.name,
       { step: first.step, spec: { ...first.spec, founding: desired } },
@@ -123,8 +123,7 @@ function verifyInPreview(name: string, proof: StepArgs): pulumi.ResourceHook {
 
 /** Reads the genesis record from the bootstrap step's original inputs, which `ignoreChanges` preserves. */
 function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<Values> {
-  return created.environment.apply((environment) => {
-    const spec = environment?.CONSORTIUM_STEP;
+  return appliedSpec(created).apply((spec) => {
     if (spec === undefined)
       throw new Error("the network's bootstrap step in the state has no genesis record");
     return (JSON.parse(spec) as { readonly founding: Values }).founding;

@@ -12,6 +12,7 @@ import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./n
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
+import { summarize } from "./summary.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
 /** The network types, in creation order. */
@@ -52,18 +53,22 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
     stack: { ...stack, plan },
     secretEnv: secretEnvMaterial(stack.secretEnv ?? new Map(), parent ? { parent } : {}),
     founded: (id) => networks.reduce((known, { network }) => network.afterGenesisCheck?.(known) ?? known, id),
-    revision: (network, checked) =>
-      revision(
+    revision: (network, checked) => {
+      const opts = parent ? { parent } : {};
+      const { published, isRecorded } = revision(
         {
           plan,
           record: stack.record,
           previous,
           network,
-          checked: buildImages(stack, checked, parent ? { parent } : {}),
+          checked: buildImages(stack, checked, opts),
           certificates: issued,
         },
-        parent ? { parent } : {},
-      ),
+        opts,
+      );
+      summarize({ plan, settings: stack.settings, previous, isRecorded }, opts);
+      return published;
+    },
   };
   const stateParent = holder
     ? { name: holder.key, parent: holder.network, before: { parent } }

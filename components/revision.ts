@@ -11,7 +11,7 @@ import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { sha256 } from "../src/topology/sha256.js";
 import { failRun, runStep } from "./quorum/run-step.js";
 import { runError } from "./run-error.js";
-import { setStateCheck, step } from "./step.js";
+import { appliedSpec, setStateCheck, step, withoutDependency } from "./step.js";
 
 /** Only three servers store the revision, so that a small change does not connect to all of them. */
 function storesOf(plan: Plan): RecordLocation {
@@ -74,11 +74,11 @@ export interface RevisionArgs {
   readonly certificates: pulumi.Output<unknown>;
 }
 
-/** Records the update's revision in the state and on the servers or cluster. Every change must wait for the result. */
+/** Records the update's revision in the state and on the servers or cluster. Every change must wait for `published`. */
 export function revision(
   { plan, record, previous, network, checked, certificates }: RevisionArgs,
   opts: pulumi.CustomResourceOptions,
-): pulumi.Resource {
+): { readonly published: pulumi.Resource; readonly isRecorded: pulumi.Output<boolean> } {
   // The two steps below also run this check in a hook, so it finishes before this update writes its own revision.
   setStateCheck(async () => {
     if (defersCheck(plan, record.digest, previous)) await checkRevision(plan, previous);
@@ -92,7 +92,10 @@ export function revision(
     { ...opts, dependsOn: onlyAfter(checked) },
   );
   const spec = { ...stores, revision: next.stdout };
-  return step("revision-publish", { step: "publish-revision", spec }, opts);
+  return {
+    published: step("revision-publish", { step: "publish-revision", spec }, opts),
+    isRecorded: appliedSpec(next).apply((applied = "") => applied.includes(record.digest)),
+  };
 }
 
 /**
@@ -109,16 +112,4 @@ export async function onlyAfter(output: pulumi.Output<string>): Promise<pulumi.R
 export async function onlyAfterAll(steps: readonly command.local.Command[]): Promise<pulumi.Resource[]> {
   await Promise.all(steps.map(({ stdout }) => onlyAfter(stdout)));
   return [];
-}
-
-/** Returns the value of an output, or undefined if it is unknown. */
-export async function withoutDependency<T>(output: pulumi.Output<T>): Promise<T | undefined> {
-  let value: T | undefined;
-  // Unlike `apply`, `isSecret` also settles for an unknown output.
-  await pulumi.isSecret(
-    output.apply((known) => {
-      value = known;
-    }),
-  );
-  return value;
 }

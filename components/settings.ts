@@ -102,6 +102,14 @@ export function hideSecretEnv(
   );
 }
 
+/** Replaces every value that the stack file does not show by a placeholder. @param written as for {@link hideSecretEnv} */
+export function maskUnwritten(value: unknown, written: unknown): unknown {
+  if (typeof value !== "object" || value === null)
+    return String(value) === String(written) ? value : secretPlaceholder;
+  const masked = Object.entries(value).map(([key, one]) => [key, maskUnwritten(one, Object(written)[key])]);
+  return Array.isArray(value) ? masked.map(([, one]) => one) : Object.fromEntries(masked);
+}
+
 function isEnvValue(path: Path): boolean {
   const map = schemaAt(stackSchema, path.slice(0, -1));
   return map !== undefined && unwrap(map) === environment;

@@ -43,17 +43,20 @@ import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import { checkArchivedImages } from "../src/topology/rules/archived-images.js";
 import { lockFindings } from "../src/topology/rules/images.js";
+import { comparableSettings } from "../src/topology/summary/settings.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
 import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
 import type { SecretEnv } from "./service/material.js";
-import { hideSecretEnv } from "./settings.js";
+import { hideSecretEnv, maskUnwritten } from "./settings.js";
 import { prepareStepCommands } from "./step.js";
 
 /** A validated stack, with its plan and resolved images. */
 export interface CheckedStack {
   readonly plan: Plan;
+  /** The settings as the summary compares them, without secrets. */
+  readonly settings: unknown;
   /** Passwords from vendor packages, by their names in the plan. */
   readonly secrets: PackageSecrets;
   readonly images: readonly ResolvedImage[];
@@ -106,12 +109,14 @@ export async function loadCheckedStack(): Promise<CheckedStack> {
   // The SDK exports this function, but omits it from its type declarations.
   const { isConfigSecret } = pulumi.runtime as unknown as { isConfigSecret(key: string): boolean };
   const secretEnv = new Map<string, pulumi.Input<string>>();
-  const raw = Object.entries(rawConfiguration()).map(([key, value]) => {
+  const shown = rawConfiguration();
+  const raw = Object.entries(shown).map(([key, value]) => {
     if (!isConfigSecret(`${namespace}${key}`)) return [key, value];
     const written = readStackFile(stackFilePath(where.stack)).raw[key];
+    shown[key] = maskUnwritten(value, written);
     return [key, hideSecretEnv(value, written, [key], secretEnv)];
   });
-  return { ...(await checkedStack(loadStack(Object.fromEntries(raw), where))), secretEnv };
+  return { ...(await checkedStack(loadStack(Object.fromEntries(raw), where), shown)), secretEnv };
 }
 
 /** Returns the default path of a stack's file. Pulumi does not tell a program which file it has read. */
@@ -123,9 +128,10 @@ function stackFilePath(stack: string): string {
 
 /**
  * Validates and plans the loaded stack. Also reads and checks its vendor packages and image archives.
+ * @param shown the configuration that `loaded` was parsed from, with placeholders for its secrets
  * @throws SettingsError with all findings; pulumi.RunError if the local OpenSSH client is too old.
  */
-export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
+export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise<CheckedStack> {
   const { stack } = loaded;
   try {
     const sources = await readImageIds(loaded, process.cwd());
@@ -172,6 +178,7 @@ export async function checkedStack(loaded: LoadedStack): Promise<CheckedStack> {
     const { credentials } = settings.images;
     return {
       plan,
+      settings: comparableSettings(written, shown),
       secrets,
       images,
       previous,

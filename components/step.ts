@@ -3,6 +3,14 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { ownResources } from "../src/topology/model/component.js";
+import {
+  exceedsVariable,
+  hasSpecOnStdin,
+  onStdin,
+  specIn,
+  updateVariable,
+} from "../src/topology/model/step-input.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { runError } from "./run-error.js";
 
@@ -12,7 +20,7 @@ export interface StepArgs {
   readonly step: string;
   /** Name of the step that runs, with the same input, when the resource is deleted. */
   readonly onDelete?: string;
-  /** Non-secret input. Previews show it, and changing it reruns the step. */
+  /** Non-secret input. Changing it reruns the step. */
   readonly spec: pulumi.Input<unknown>;
   /** Keys and passwords, passed on stdin. */
   readonly secrets?: pulumi.Input<unknown>;
@@ -22,6 +30,9 @@ export interface StepArgs {
 
 /** The script paths in the command lines of older states, by resource name and step name. */
 let storedScripts = new Map<string, string>();
+
+/** The outputs of the steps in the state, by resource name. */
+let storedOutputs = new Map<string, StoredResource["outputs"]>();
 
 /**
  * Prepares {@link stepCommand} for this run.
@@ -35,6 +46,11 @@ export function prepareStepCommands(previous: readonly StoredResource[]): void {
       `the package "consortium" cannot be resolved from ${process.cwd()}. Install it under that name. In a checkout of consortium, set "name" in package.json back to "consortium"`,
     );
   }
+  storedOutputs = new Map(
+    ownResources(previous)
+      .filter(({ type }) => type === "command:local:Command")
+      .map(({ name, outputs }) => [name, outputs]),
+  );
   storedScripts = new Map(
     previous.flatMap(({ name, outputs }) => {
       const [, script, step] = /^node (\S*steps\/run\.mjs) (\S+)$/.exec(String(outputs?.create)) ?? [];
@@ -78,6 +94,76 @@ export function withStateCheck(hooks: pulumi.ResourceHookBinding = {}): pulumi.R
   };
 }
 
+/** Returns the value of an output, or undefined if it is unknown. */
+export async function withoutDependency<T>(output: pulumi.Output<T>): Promise<T | undefined> {
+  let value: T | undefined;
+  // Unlike `apply`, `isSecret` also settles for an unknown output.
+  await pulumi.isSecret(
+    output.apply((known) => {
+      value = known;
+    }),
+  );
+  return value;
+}
+
+/** Hides a step's input in `--diff`. It has hundreds of lines, and the summary names the setting that changed it. */
+export const hiddenInput = { hideDiffs: ["environment", "stdin"] };
+
+/**
+ * Returns the properties that run a command with a step's input.
+ *
+ * When the input changes, so does a counter in the `update` command, because `--diff` prints all properties of a
+ * resource whose differences are all hidden. An unchanged step keeps its stored properties, and does not run again.
+ * @param name the resource's name
+ * @param create undefined for a resource that acts only when it is deleted
+ */
+export function stepInput(
+  name: string,
+  create: string | undefined,
+  args: Omit<StepArgs, "step" | "onDelete">,
+) {
+  const spec = pulumi.jsonStringify(args.spec);
+  const secrets = args.secrets === undefined ? undefined : pulumi.secret(pulumi.jsonStringify(args.secrets));
+  const stored = storedOutputs.get(name);
+  const [storedStdin, storedUpdate] = [String(stored?.stdin ?? ""), stored?.update as string | undefined];
+  const last = args.previousResult ? String(stored?.stdout ?? "") : "";
+  const form = Promise.all([withoutDependency(spec), secrets ? withoutDependency(secrets) : ""]).then(
+    ([specText, secretsText]) => {
+      const wasLarge = hasSpecOnStdin(stored);
+      const isSame =
+        specText !== undefined &&
+        create === stored?.create &&
+        specText === specIn(stored) &&
+        secretsText === (wasLarge ? (storedStdin.split("\n")[1] ?? "") : storedStdin);
+      // A result can stay large after the spec has shrunk, for example the history of a removed CRL.
+      const isLarge = isSame
+        ? wasLarge
+        : wasLarge || exceedsVariable(specText ?? "") || exceedsVariable(last);
+      return { isLarge, isSame };
+    },
+  );
+  const property = <T>(of: (known: Awaited<typeof form>) => pulumi.Input<T> | undefined) =>
+    form.then(of) as Promise<T>;
+  const count = Number(/# (\d+)$/.exec(storedUpdate ?? "")?.[1] ?? 0) + 1;
+  return {
+    ...(create === undefined ? {} : { create }),
+    environment: { CONSORTIUM_STEP: property<string>(({ isLarge }) => (isLarge ? onStdin : spec)) },
+    stdin: property<string>(({ isLarge, isSame }) =>
+      isLarge
+        ? pulumi
+            .all([spec, secrets ?? ""])
+            .apply((lines) => (isSame ? storedStdin : [...lines, last].join("\n")))
+        : secrets,
+    ),
+    addPreviousOutputInEnv: property<boolean>(({ isLarge }) => !isLarge && args.previousResult !== undefined),
+    update: property<string>(({ isLarge, isSame }) =>
+      isSame || !stored
+        ? storedUpdate
+        : `${isLarge ? `${updateVariable}=1 ` : ""}${create ?? "true"} # ${count}`,
+    ),
+  };
+}
+
 /**
  * Registers a step resource. It runs when it is new or when its spec or secrets differ from the last successful run. A
  * failed step runs again on the next `up`.
@@ -87,16 +173,28 @@ export function step(
   args: StepArgs,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
+  const { update, ...input } = stepInput(name, stepCommand(args.step, name), args);
   return new command.local.Command(
     name,
     {
-      create: stepCommand(args.step, name),
+      ...input,
+      ...(opts.ignoreChanges ? {} : { update }),
       ...(args.onDelete === undefined ? {} : { delete: stepCommand(args.onDelete) }),
-      environment: { CONSORTIUM_STEP: pulumi.jsonStringify(args.spec) },
-      ...(args.secrets === undefined ? {} : { stdin: pulumi.secret(pulumi.jsonStringify(args.secrets)) }),
-      addPreviousOutputInEnv: args.previousResult !== undefined,
       logging: command.local.Logging.Stderr,
     },
-    { ...opts, hooks: withStateCheck(opts.hooks) },
+    { ...opts, ...hiddenInput, hooks: withStateCheck(opts.hooks) },
+  );
+}
+
+/** The options of a step that never runs again, whatever its input. */
+export const runsOnce = { ignoreChanges: ["create", "environment", "stdin"] };
+
+/** Returns the spec, as JSON, with which a step has run last. */
+export function appliedSpec(run: command.local.Command): pulumi.Output<string | undefined> {
+  // An unset stdin is unknown during preview, so it is read only if it holds the spec.
+  return run.environment.apply((environment) =>
+    hasSpecOnStdin({ environment })
+      ? run.stdin.apply((stdin) => specIn({ environment, stdin }))
+      : pulumi.output(specIn({ environment })),
   );
 }

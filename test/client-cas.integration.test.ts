@@ -135,16 +135,6 @@ test("a CA that issued one of the stack's identities is refused, but not another
   expect((await update([{ certificateFile: other.certificateFile }], before)).rules).toEqual([]);
 });
 
-test("a CRL that would exceed the size of a step's input is refused", async () => {
-  const entry = (serial: number) => `R\t300101000000Z\t260101000000Z\t${4096 + serial}\tunknown\t/CN=a\n`;
-  writeFileSync(
-    join(directory, "other/index"),
-    Array.from({ length: 1500 }, (_, nth) => entry(nth)).join(""),
-  );
-  const large = { certificateFile: other.certificateFile, crlFile: other.revoke("ann") };
-  expect((await update([large], {})).rules).toEqual(["client-ca-size"]);
-});
-
 const clientCas = { roots: [read("pki/root.pem")], intermediates: [read("pki/users.pem")], crls: [] };
 
 test("after the stack's CA is renewed, the restriction of the roles names the certificate in the channel", () => {

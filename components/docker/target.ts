@@ -27,6 +27,7 @@ import { onlyAfterAll } from "../revision.js";
 import { bridge, changesSubnet } from "../server/bridge.js";
 import { type RegistryLogin, Server } from "../server/server.js";
 import { teardown } from "../server/teardown.js";
+import { reportContainers } from "../service/changes.js";
 import type { Material } from "../service/material.js";
 import {
   createContainer,
@@ -35,7 +36,6 @@ import {
   describeContainer,
 } from "../service/service.js";
 import { step } from "../step.js";
-import { announceChanges } from "./changes.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
@@ -61,6 +61,7 @@ export class DockerTarget implements DeploymentTarget {
     this.#previous = stack.previous;
     const { plan, login, mirrorCa } = stack;
     this.#keep = plan.data === "keep";
+    reportContainers(plan, stack.previous);
     const id = `${stateParent.name}-id`;
     this.network = {
       stack: plan.stack,
@@ -185,7 +186,6 @@ export class DockerTarget implements DeploymentTarget {
         material: new Map([...material, ...this.#secretEnv]),
         sidecars: own.map((one) => one.described.spec),
       });
-      void announceChanges(service, described, this.#previous);
       const volumes = dataVolumes(service, network, server, {
         parent,
         protect: this.#keep,
@@ -244,7 +244,6 @@ export class DockerTarget implements DeploymentTarget {
     { parent, after, hooks }: Omit<ServiceOptions, "material">,
   ): docker.Container {
     const server = this.server(service.server);
-    void announceChanges(service, described, this.#previous);
     const volumes = dataVolumes(service, this.network, server, {
       parent,
       protect: this.#keep,

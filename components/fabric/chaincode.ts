@@ -9,6 +9,9 @@ import {
   withSequence,
 } from "../../src/topology/fabric/definition.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { reportTransactions } from "../summary.js";
+import { lastRun } from "./channel-configuration.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
 
@@ -39,6 +42,7 @@ export function commitChaincode(
   organizations: readonly JoinedOrganization[],
   served: readonly ChaincodeServerGate[],
   adminStep: ChannelOperation,
+  previous: readonly StoredResource[],
 ): { readonly committed: command.local.Command; readonly sequence: pulumi.Input<number> } {
   const { name, version, sequence: written, policy, init, collections } = chaincode;
   const definition = {
@@ -51,7 +55,8 @@ export function commitChaincode(
   };
   const [firstOrganization] = organizations;
   if (!firstOrganization) throw new Error(`channel ${channel} has no organisation`);
-  const approved = organizations.map((member) => {
+  const subject = `chaincode ${name} on ${channel}`;
+  const approvals = organizations.map((member) => {
     const peers = member.peers.map(fabricNode);
     const installed = adminStep(
       `${channel}-${name}-install-${member.organization.name}`,
@@ -65,8 +70,12 @@ export function commitChaincode(
       },
       [member.running.formed],
     );
+    const approval = `${channel}-${name}-approve-${member.organization.name}`;
+    const approved = lastRun<{ readonly packageId: string }, unknown>(previous, approval)?.spec.packageId;
+    if (approved !== chaincode.packageId)
+      reportTransactions(subject, [`${approved ? "a new" : "the"} package is approved`], [member.pki.mspId]);
     return adminStep(
-      `${channel}-${name}-approve-${member.organization.name}`,
+      approval,
       "approve-chaincode",
       member,
       {
@@ -93,8 +102,15 @@ export function commitChaincode(
   const sequence =
     written ??
     pulumi
-      .all(approved.map(({ stdout }) => stdout))
+      .all(approvals.map(({ stdout }) => stdout))
       .apply((results) => Math.max(...results.map((one) => Number(JSON.parse(one || "{}").sequence ?? 1))));
+  const before = lastRun<CommitSpec, unknown>(previous, `${channel}-${name}-commit`)?.spec.chaincode;
+  const report = (lines: readonly string[]) =>
+    reportTransactions(
+      subject,
+      lines,
+      organizations.map(({ pki }) => pki.mspId),
+    );
   const committed = adminStep(
     `${channel}-${name}-commit`,
     "commit-chaincode",
@@ -103,8 +119,8 @@ export function commitChaincode(
       chaincode: { name, version, sequence, policy, collections, ...(init ? { init } : {}) },
       organizations: organizations.map(peersOf),
     },
-    approved,
-    { hooks: { beforeUpdate: [definitionPreview(channel, definition)] } },
+    approvals,
+    { hooks: before ? { beforeUpdate: [definitionPreview(channel, before, definition, report)] } : {} },
   );
   return { committed, sequence };
 }
@@ -118,15 +134,15 @@ export function peersOf({ pki, peers }: ChannelMember) {
  * Returns a hook that previews changes to a chaincode definition. The hook fails if the new definition is not a valid
  * successor of the committed one in the state. Without this check, the approvals would fail midway through the update.
  */
-function definitionPreview(channel: string, written: WrittenDefinition): pulumi.ResourceHook {
+function definitionPreview(
+  channel: string,
+  before: CommitSpec["chaincode"],
+  written: WrittenDefinition,
+  report: (lines: readonly string[]) => void,
+): pulumi.ResourceHook {
   return new pulumi.ResourceHook(
     `${channel}-${written.name}-definition`,
-    async ({ oldInputs }) => {
-      const { CONSORTIUM_STEP: spec } = (oldInputs?.environment ?? {}) as {
-        readonly CONSORTIUM_STEP?: string;
-      };
-      if (spec === undefined) return;
-      const { chaincode: before } = JSON.parse(spec) as CommitSpec;
+    async () => {
       const now = withSequence(written, desiredDefinition(before));
       const refused = cannotFollow(desiredDefinition(now), desiredDefinition(before));
       if (refused !== undefined)
@@ -138,8 +154,7 @@ function definitionPreview(channel: string, written: WrittenDefinition): pulumi.
         await pulumi.log.warn(
           `fabric.channels.${channel}.chaincodes.${now.name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${now.name} ${now.init.function}`,
         );
-      for (const line of definitionChanges(before, now))
-        await pulumi.log.info(`channel ${channel}: chaincode ${now.name}: ${line}`);
+      report(definitionChanges(before, now));
     },
     { onDryRun: true },
   );

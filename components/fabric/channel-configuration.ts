@@ -12,10 +12,11 @@ import {
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { specIn } from "../../src/topology/model/step-input.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { runStep } from "../quorum/run-step.js";
-import { step } from "../step.js";
+import { runsOnce, step } from "../step.js";
 import { channelPreview } from "./channel-preview.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
 import { adminDeadlineSeconds, endpointOf } from "./locations.js";
@@ -71,7 +72,7 @@ export function channelConfiguration(
   const [owner] = ordering.organizations;
   if (!owner) throw new Error("no organisation runs an orderer");
   const orderers = ordererInputs(plan, ordering.organizations, target);
-  const frozen = { parent, protect: plan.data === "keep", ignoreChanges: ["create", "environment"] };
+  const frozen = { parent, protect: plan.data === "keep", ...runsOnce };
   const first = hasSystemChannel(plan.networks.fabric.ordering.consensus)
     ? undefined
     : ordering.migrated.apply((migrated) =>
@@ -84,7 +85,7 @@ export function channelConfiguration(
                 secrets: { sender: administrators(owner, signers).sender },
               },
               // Not protected, or `destroy --exclude-protected` would retain the orderers. The block can be fetched again.
-              { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
+              { parent, dependsOn: [ordering.formed], ...runsOnce },
             )
           : step(
               `${channel}-genesis`,
@@ -107,7 +108,7 @@ export function channelConfiguration(
       },
       secrets: { sender: adminOf(owner.pki) },
     },
-    { parent, dependsOn: [ordering.formed], ignoreChanges: [...frozen.ignoreChanges, "stdin"] },
+    { parent, dependsOn: [ordering.formed], ...runsOnce },
   );
   const genesisHash = hashIn(pinned.stdout);
   const { baseline, history } = earlierUpdates(args);
@@ -182,12 +183,9 @@ function nodeIdentities({ planned, pki }: Organization) {
 /** Returns the spec and result of a step's last successful run. */
 export function lastRun<Spec, Result>(previous: readonly StoredResource[], step: string) {
   const stored = previous.find(({ type, name }) => type === "command:local:Command" && name === step);
-  const { environment, stdout } = (stored?.outputs ?? {}) as {
-    environment?: { CONSORTIUM_STEP: string };
-    stdout?: string;
-  };
-  return environment && stdout
-    ? { spec: JSON.parse(environment.CONSORTIUM_STEP) as Spec, result: JSON.parse(stdout) as Result }
+  const [spec, stdout] = [specIn(stored?.outputs), stored?.outputs.stdout];
+  return spec && stdout
+    ? { spec: JSON.parse(spec) as Spec, result: JSON.parse(String(stdout)) as Result }
     : undefined;
 }
 

@@ -9,6 +9,7 @@ import {
   channelFacts,
   previewUpdate,
 } from "../../src/topology/fabric/channel-changes.js";
+import { reportTransactions } from "../summary.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {
   /** A `Genesis` whose certificates and CRLs are Pulumi inputs. */
@@ -24,14 +25,14 @@ export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel"
 }
 
 /**
- * Returns hooks that list a channel's changed settings during preview and update. They reject changes that the stack
+ * Returns hooks that report a channel's changed settings to the summary. They reject changes that the stack
  * cannot sign and Fabric versions that the channel cannot use. They do not contact the orderers, because the orderers
  * may be down or have expired certificates until this update completes.
  */
 export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBinding {
   const { channel, kind, history, signers } = args;
   const known = knownPart(args.wanted, "");
-  const logProgress = (line: string) => pulumi.log.info(`channel ${channel}: ${line}`);
+  const subject = `channel ${channel}`;
   const changes = async () => {
     if (!history) return;
     const desired = known() as Genesis;
@@ -41,15 +42,17 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
       cannotChangeBrokers(before, now) ??
       cannotSign(before, now, signers);
     if (refused !== undefined) throw new Error(`channel ${channel}: ${refused}`);
-    for (const line of previewUpdate(history, desired, kind, signers)) await logProgress(line);
+    const update = previewUpdate(history, desired, kind, signers);
+    reportTransactions(subject, update.lines, update.signers);
     if (before.version !== now.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
   };
   const reset = async () => {
     await changes();
-    if (!(await args.isNew))
-      await logProgress(
-        "all managed settings are reset to the values in the stack file, including any that were changed manually",
-      );
+    if (await args.isNew) return;
+    const line = history
+      ? "all managed settings are reset to the values in the stack file, including any that were changed manually"
+      : "created, or reset to the values in the stack file, including any that were changed manually";
+    reportTransactions(subject, [line], []);
   };
   return {
     beforeCreate: [new pulumi.ResourceHook(`${channel}-reset`, reset, { onDryRun: true })],

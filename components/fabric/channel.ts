@@ -9,6 +9,7 @@ import type { DeploymentTarget } from "../deployment-target.js";
 import { onlyAfterAll } from "../revision.js";
 import { serviceReady } from "../service/ready.js";
 import { step } from "../step.js";
+import { reportTransactions } from "../summary.js";
 import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.js";
 import { channelConfiguration, lastRun, type OrderingService } from "./channel-configuration.js";
 import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
@@ -93,8 +94,12 @@ export class Channel extends pulumi.ComponentResource {
       const before = lastRun<AnchorsSpec, unknown>(args.ordering.previous, named)?.spec;
       const revision = revisions[member.organization.name]?.revision;
       if (before && (before.revision ?? 0) !== revision)
-        void pulumi.log.info(
-          `channel ${name}: Application/${member.pki.mspId}/AnchorPeers: set to ${addressList(anchors)} by its admin`,
+        reportTransactions(
+          `channel ${name}`,
+          [
+            `Application/${member.pki.mspId}/AnchorPeers: ${addressList(before.anchors)} → ${addressList(anchors)}`,
+          ],
+          [member.pki.mspId],
         );
       last = step(
         named,
@@ -110,7 +115,10 @@ export class Channel extends pulumi.ComponentResource {
 
     const chaincodes = channel.chaincodes.map((chaincode) => {
       const served = chaincodeContainers(chaincode, args, this);
-      return { ...chaincode, ...commitChaincode(chaincode, members, served, adminStep) };
+      return {
+        ...chaincode,
+        ...commitChaincode(chaincode, members, served, adminStep, args.ordering.previous),
+      };
     });
 
     this.smoke = adminStep(

@@ -19,7 +19,7 @@ import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
 import { onlyAfter } from "../revision.js";
-import { step } from "../step.js";
+import { runsOnce, step } from "../step.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
@@ -282,7 +282,7 @@ function reconnectOrderers(
   const orderers = plan.quorums.find(({ name }) => name === ordererQuorum);
   if (!orderers) return [];
   const quorum = { ...watchedQuorum(plan, orderers), stack: network.stack, network: network.id };
-  const once = { ...opts, ignoreChanges: ["create", "environment"] };
+  const once = { ...opts, ...runsOnce };
   return [step(`${ordererQuorum}-reconnect`, { step: "restart-members", spec: { quorum } }, once)];
 }
 

@@ -10,6 +10,7 @@ import { accountAddress } from "../../src/topology/fisco/transactions.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { Material } from "../service/material.js";
+import { trackedKey } from "../summary.js";
 
 interface ChainKeysArgs {
   readonly plan: FiscoPlan;
@@ -67,8 +68,9 @@ export class ChainKeys extends pulumi.ComponentResource {
         const own = { parent: this, protect: protect && permanent };
         const source =
           key === "secp256k1"
-            ? new random.RandomBytes(resource, { length: 32 }, own).hex
-            : new tls.PrivateKey(resource, { algorithm: "RSA", rsaBits: 2048 }, own).privateKeyPem;
+            ? new random.RandomBytes(resource, { length: 32 }, trackedKey(resource, own)).hex
+            : new tls.PrivateKey(resource, { algorithm: "RSA", rsaBits: 2048 }, trackedKey(resource, own))
+                .privateKeyPem;
         return [id, source];
       }),
     );

@@ -13,6 +13,7 @@ import { onlyAfter } from "../revision.js";
 import type { Material } from "../service/material.js";
 import { contentOf } from "../service/service.js";
 import { step } from "../step.js";
+import { reportTransactions } from "../summary.js";
 import type { ChainKeys } from "./chain-keys.js";
 
 export interface ChainNodesArgs {
@@ -159,5 +160,5 @@ async function simulate(spec: object): Promise<void> {
   const printed = await stepOutput({ step: "fisco-simulate", spec });
   const { changes } = JSON.parse(printed) as { readonly changes?: readonly string[] };
   if (!changes) await pulumi.log.warn("fisco: no node responds, so changes of membership cannot be listed");
-  for (const change of changes ?? []) await pulumi.log.info(`fisco: ${change}`);
+  reportTransactions("fisco", changes ?? [], ["the chain's admin account"]);
 }

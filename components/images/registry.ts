@@ -1,9 +1,11 @@
 import { isIP } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { hashSync } from "bcryptjs";
 import { registryMaterial, registryUsername } from "../../src/topology/images/registry.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { sha256 } from "../../src/topology/sha256.js";
 import { CertificateAuthority, profiles } from "../pki/certificate-authority.js";
 import type { Material } from "../service/material.js";
 
@@ -50,8 +52,16 @@ export class RegistryAccess extends pulumi.ComponentResource {
       [registryMaterial.ca, ca.certificatePem],
       [registryMaterial.certificate, pair.certificatePem],
       [registryMaterial.key, pair.keyPem],
-      [registryMaterial.htpasswd, pulumi.interpolate`${registryUsername}:${password.bcryptHash}\n`],
+      [registryMaterial.htpasswd, password.result.apply(htpasswd)],
     ]);
     this.registerOutputs({ caPem: this.caPem });
   }
+}
+
+/**
+ * Returns the registry's password file. The registry verifies the hash for every request, which took a third of a first
+ * update at the provider's bcrypt cost of 10. A random password of 190 bits needs neither a high cost nor a random salt.
+ */
+function htpasswd(password: string): string {
+  return `${registryUsername}:${hashSync(password, `$2a$04$${sha256(`salt ${password}`).slice(0, 21)}.`)}\n`;
 }

@@ -1,15 +1,21 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
-import { objectName } from "../../src/runtime/kubernetes/names.js";
+import { objectName, specAnnotation } from "../../src/runtime/kubernetes/names.js";
+import { heldMembers } from "../../src/steps/gates/member.js";
 import { envKey, fileKey } from "../../src/topology/kubernetes/containers.js";
 import { claimLabels } from "../../src/topology/kubernetes/objects.js";
 import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
+import { hasOwnParent } from "../../src/topology/model/component.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
+import { storedSteps } from "../../src/topology/model/state.js";
+import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { sha256 } from "../../src/topology/sha256.js";
 import { type Material, requireMaterial, secretEnvDigest } from "../service/material.js";
 import { contentOf } from "../service/service.js";
+import { withoutDependency } from "../step.js";
+import { changes } from "../summary.js";
 import type { Namespace } from "./namespace.js";
 
 /** Context shared by all pods of a stack. */
@@ -21,6 +27,8 @@ export interface PodContext {
   readonly secretEnv: Material;
   /** The image pull Secret, if any. */
   readonly login: readonly pulumi.Resource[];
+  /** The result of {@link storedWorkloads}. */
+  readonly stored: ReadonlyMap<string, string>;
 }
 
 /** A pod whose PersistentVolumeClaims are registered, but whose workload and other objects are not yet. */
@@ -32,9 +40,34 @@ export interface DescribedPod {
   createDependencies(after: pulumi.Input<pulumi.Input<pulumi.Resource>[]>): pulumi.Resource[];
 }
 
+/** Returns the hash of each workload's pod by name, and reports the workloads that the plan no longer has. */
+export function storedWorkloads(
+  plan: ClusterPlan,
+  previous: readonly StoredResource[],
+): PodContext["stored"] {
+  const workloads = previous.filter(
+    ({ type, urn }) => /:(StatefulSet|Deployment)$/.test(type) && hasOwnParent({ urn }),
+  );
+  for (const { name, type } of workloads)
+    if (plan.cluster.pods.every((pod) => pod.name !== name))
+      changes.removed.push({ name, hasData: type.endsWith(":StatefulSet") });
+  // The pod of a StatefulSet is replaced by a later step, which may have failed.
+  const replaced = storedSteps<{ readonly pod: { readonly name: string }; readonly spec: string }>(
+    previous,
+    "replace-pod",
+  );
+  return new Map([
+    ...workloads.map(
+      ({ name, outputs }) =>
+        [name, String(Object(outputs.spec).template?.metadata?.annotations?.[specAnnotation])] as const,
+    ),
+    ...replaced.map(({ spec }) => [spec.pod.name, spec.spec] as const),
+  ]);
+}
+
 /** Describes a pod. @param options resource options of its PersistentVolumeClaims */
 export function describePod(
-  { plan, namespace, images, secretEnv, login }: PodContext,
+  { plan, namespace, images, secretEnv, login, stored }: PodContext,
   pod: PlannedPod,
   material: Material,
   options: { readonly parent: pulumi.Resource; readonly hooks?: pulumi.ResourceHookBinding },
@@ -86,6 +119,12 @@ export function describePod(
         sha256(JSON.stringify([pod.labels, podSpec(plan, pod, images), parts, ...annotations])).slice(0, 16),
       ),
   );
+  void withoutDependency(hash).then((known) => {
+    const running = stored.get(pod.name);
+    if (running === undefined) for (const { name } of services) changes.created.add(name);
+    else if (running !== known && !heldMembers().includes(pod.main.name))
+      changes.restarted.set(pod.main.name, []);
+  });
   const metadata = namespace.metadata(pod.name, pod.labels);
   return {
     claims,

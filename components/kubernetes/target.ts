@@ -36,7 +36,7 @@ import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { step } from "../step.js";
 import { Namespace, notAwaited } from "./namespace.js";
-import { describePod, type PodContext } from "./pod.js";
+import { describePod, type PodContext, storedWorkloads } from "./pod.js";
 
 /** The deployment target for a Kubernetes namespace. It needs no Kubernetes operator and defines no CRDs. */
 export class KubernetesTarget implements DeploymentTarget {
@@ -90,6 +90,7 @@ export class KubernetesTarget implements DeploymentTarget {
       namespace,
       images,
       secretEnv,
+      stored: storedWorkloads(plan, stack.previous),
       login: stack.login ? [pullSecret(stack.login, namespace)] : [],
     };
     const exposed = podsOf(plan).flatMap((pod) => {

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import { runError } from "../run-error.js";
+import { trackedKey } from "../summary.js";
 
 const p256 = { algorithm: "ECDSA", ecdsaCurve: "P256" };
 
@@ -54,7 +55,11 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     super("consortium:pki:Authority", name, {}, opts);
     this.#protect = args.protect;
     this.#lifetime = args.lifetime;
-    const key = new tls.PrivateKey(`${name}-key`, p256, { parent: this, protect: args.protect });
+    const key = new tls.PrivateKey(
+      `${name}-key`,
+      p256,
+      trackedKey(`${name}-key`, { parent: this, protect: args.protect }),
+    );
     const certificate = new tls.SelfSignedCert(
       `${name}-cert`,
       {
@@ -76,7 +81,7 @@ export class CertificateAuthority extends pulumi.ComponentResource {
 
   /** Keeps an unused key in the state, but unprotected. Deleting the key while it is protected would fail the run. */
   retire(resource: string): void {
-    new tls.PrivateKey(resource, p256, { parent: this, protect: false });
+    new tls.PrivateKey(resource, p256, trackedKey(resource, { parent: this, protect: false }));
   }
 
   /**
@@ -94,10 +99,12 @@ export class CertificateAuthority extends pulumi.ComponentResource {
   /** Issues a certificate. Renewal reuses the key, so that no channel needs an update. */
   issue(name: string, args: LeafArgs): KeyPair {
     const { generation = 1 } = args;
-    const key = new tls.PrivateKey(generation === 1 ? `${name}-key` : `${name}-key-${generation}`, p256, {
-      parent: this,
-      protect: this.#protect,
-    });
+    const resource = generation === 1 ? `${name}-key` : `${name}-key-${generation}`;
+    const key = new tls.PrivateKey(
+      resource,
+      p256,
+      trackedKey(resource, { parent: this, protect: this.#protect }),
+    );
     const request = new tls.CertRequest(
       `${name}-request`,
       {

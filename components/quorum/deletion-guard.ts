@@ -8,7 +8,7 @@ import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { allowed, type DeletionSpec, deletionSocket, programFile } from "../../src/steps/gates/deletion.js";
 import type { GateMember } from "../../src/steps/specs.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { stepCommand } from "../step.js";
+import { hiddenInput, stepCommand, stepInput } from "../step.js";
 import type { MemberUpdate, Workload } from "./member.js";
 import { failRun, resolvedValue } from "./run-step.js";
 
@@ -72,18 +72,17 @@ export class DeletionGuard {
       }),
     );
     running.resource.urn.apply(() => this.#phases.set(member.name, "done"));
+    const name = `${member.name}-quorum-check`;
     new command.local.Command(
-      `${member.name}-quorum-check`,
+      name,
       {
         delete: stepCommand("request-deletion"),
-        environment: {
-          CONSORTIUM_STEP: pulumi.jsonStringify({ network: this.#network, quorum: this.#quorum, member }),
-        },
+        ...stepInput(name, undefined, { spec: { network: this.#network, quorum: this.#quorum, member } }),
         triggers: [running.id],
-        addPreviousOutputInEnv: false,
         logging: command.local.Logging.None,
       },
       {
+        ...hiddenInput,
         parent: args.parent,
         dependsOn: [running.resource],
         deleteBeforeReplace: true,

@@ -3,8 +3,6 @@ import * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
-import { quorumRulesOf } from "../../src/topology/networks.js";
-import { unavoidableOutage } from "../../src/topology/quorum/may-restart.js";
 import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
 import type { QuorumOptions, RebuildDates } from "../deployment-target.js";
 import { Gates } from "../gates.js";
@@ -107,7 +105,6 @@ export class Quorum extends pulumi.ComponentResource {
       if (args.beforeStop) await runStep(args.beforeStop(member.name));
       await runStep(quorumStep("quorum-check", { member }));
     });
-    const announcement = announceOutage(quorum);
     for (const { service, server, create } of members) {
       const before = rollout.before(service.name);
       const member = gateMember(service, server);
@@ -144,7 +141,7 @@ export class Quorum extends pulumi.ComponentResource {
           ...secrets,
           previousResult: "in PULUMI_COMMAND_STDOUT",
         },
-        { parent: this, dependsOn: [container.resource], hooks: announcement },
+        { parent: this, dependsOn: [container.resource] },
       );
       rollout.inSync.set(service.name, inSync);
     }
@@ -165,16 +162,6 @@ export class Quorum extends pulumi.ComponentResource {
     this.refilled = this.formed.stdout.apply((result) => parseRebuildDates(result));
     this.registerOutputs({});
   }
-}
-
-/** Returns hooks for the in-sync gates that warn during preview if the quorum is too small for a rolling update. */
-function announceOutage(quorum: PlannedQuorum): pulumi.ResourceHookBinding {
-  const outage = unavoidableOutage(quorum, quorumRulesOf(quorum.kind));
-  if (outage === undefined) return {};
-  let warned: Promise<void> | undefined;
-  const warn = () =>
-    (warned ??= pulumi.log.warn(`${quorum.name}: replacing a member causes an outage (${outage})`));
-  return { beforeUpdate: [new pulumi.ResourceHook(`${quorum.name}-outage`, warn, { onDryRun: true })] };
 }
 
 /** Parses the rebuild dates from the output of the `formed` gate. The output is undefined under Pulumi's test mocks. */

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import * as pulumi from "@pulumi/pulumi";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
+import { onStdin } from "../../src/topology/model/step-input.js";
 import { runError } from "../run-error.js";
 import { type StepArgs, stepCommand } from "../step.js";
 
@@ -19,7 +20,7 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
   );
   return new Promise<string>((resolve, reject) => {
     const child = spawn("/bin/sh", ["-c", stepCommand(step)], {
-      env: { ...process.env, CONSORTIUM_STEP: specJson },
+      env: { ...process.env, CONSORTIUM_STEP: onStdin },
       stdio: ["pipe", "pipe", "pipe"],
     });
     let printed = "";
@@ -34,11 +35,11 @@ export async function stepOutput({ step, spec, secrets }: Omit<StepArgs, "previo
       else output += `${line}\n`;
     });
     child.stdin.on("error", () => undefined);
-    child.stdin.end(secretsJson);
+    child.stdin.end(`${specJson}\n${secretsJson}`);
     child.on("error", reject);
     child.on("close", (code) => {
       if (code === 0) resolve(printed);
-      else reject(new Error(output.trim() || `step ${step} exited with status ${code}`));
+      else reject(new Error(`${output}${printed}`.trim() || `step ${step} exited with status ${code}`));
     });
   });
 }

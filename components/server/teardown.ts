@@ -1,12 +1,13 @@
 import * as command from "@pulumi/command";
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
 import type { Host, SshHost } from "../../src/runtime/host.js";
 import { stepServer } from "../../src/steps/gates/member.js";
 import type { TeardownSpec } from "../../src/steps/teardown/teardown.js";
 import type { Plan } from "../../src/topology/model/plan.js";
+import { specIn } from "../../src/topology/model/step-input.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { stepCommand } from "../step.js";
+import { hiddenInput, stepCommand, stepInput } from "../step.js";
 
 export interface TeardownArgs {
   readonly plan: Plan;
@@ -35,8 +36,8 @@ export function teardown(
     `${name}-teardown`,
     {
       delete: stepCommand("teardown"),
-      environment: {
-        CONSORTIUM_STEP: pulumi.jsonStringify({
+      ...stepInput(`${name}-teardown`, undefined, {
+        spec: {
           step: "teardown",
           stack: network.stack,
           network: network.id,
@@ -45,12 +46,11 @@ export function teardown(
           registry,
           mirror,
           formerServers: former.length > 0 ? former : undefined,
-        }),
-      },
-      addPreviousOutputInEnv: false,
+        },
+      }),
       logging: command.local.Logging.Stderr,
     },
-    opts,
+    { ...opts, ...hiddenInput },
   );
 }
 
@@ -58,7 +58,7 @@ export function teardown(
 export function formerServers(current: readonly SshHost[], previous: readonly StoredResource[]): Host[] {
   const [text = "{}"] = previous
     .filter(({ outputs }) => String(outputs.delete).endsWith(" teardown"))
-    .flatMap(({ outputs }) => Object(outputs.environment).CONSORTIUM_STEP ?? []);
+    .flatMap(({ outputs }) => specIn(outputs) ?? []);
   const { servers = [], formerServers: earlier = [] }: Partial<TeardownSpec> = JSON.parse(text);
   return [...earlier, ...servers].filter(({ name }) => current.every((one) => one.name !== name));
 }

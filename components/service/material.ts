@@ -3,14 +3,13 @@ import * as random from "@pulumi/random";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { secretEnvPrefix } from "../../src/topology/overrides.js";
 import { sha256 } from "../../src/topology/sha256.js";
+import { secretEnvSalt as saltName } from "../summary.js";
 
 /** Certificates, keys and genesis blocks, indexed by the names by which the plan refers to them. */
 export type Material = ReadonlyMap<string, pulumi.Output<string>>;
 
 /** The secret environment values of the settings, by material name. */
 export type SecretEnv = ReadonlyMap<string, pulumi.Input<string>>;
-
-const saltName = "secret-env-salt";
 
 /** @param user the file or service that needs the material, for the error message */
 export function requireMaterial(material: Material, name: string, user: string): pulumi.Output<string> {

@@ -10,6 +10,7 @@ import { sha256 } from "../../src/topology/sha256.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
 import { withStateCheck } from "../step.js";
+import { withReport } from "./changes.js";
 import { type Material, requireMaterial, secretEnvDigest } from "./material.js";
 import { bindArgs, extraUlimits, healthcheckArgs, packageArgs } from "./package-args.js";
 
@@ -205,7 +206,7 @@ export function createContainer(
   return new docker.Container(service.container, described.args, {
     ...opts,
     provider: server.provider,
-    hooks: withStateCheck(opts.hooks),
+    hooks: withReport(service.container, described.args, withStateCheck(opts.hooks)),
     // Docker returns these fields in plain text, and the provider stores the response in the state.
     ...(service.secrets ? { additionalSecretOutputs: [...secretFields] } : {}),
     deleteBeforeReplace: true,

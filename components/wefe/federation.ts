@@ -19,7 +19,7 @@ import type { Workload } from "../quorum/member.js";
 import { dataGuard, guardedData } from "../service/data-guard.js";
 import type { Material } from "../service/material.js";
 import { serviceReady } from "../service/ready.js";
-import { step, stepCommand } from "../step.js";
+import { hiddenInput, step, stepCommand, stepInput } from "../step.js";
 
 /** The plan of a stack that has a federation. */
 export type PlanWithWefe = Plan & { readonly networks: Networks & { readonly wefe: WefePlan } };
@@ -223,10 +223,9 @@ function uploadedFiles(
   return new command.local.Command(
     name,
     {
-      create,
       delete: create.replace(/place-files$/, "remove-files"),
-      environment: {
-        CONSORTIUM_STEP: pulumi.jsonStringify({
+      ...stepInput(name, create, {
+        spec: {
           step: "place-files",
           stack: network.stack,
           name: "wefe",
@@ -237,21 +236,15 @@ function uploadedFiles(
           texts: placed,
           // The spec does not list the files inside the source directories, but the step must rerun when they change.
           digest: placement.digest,
+        },
+        ...(secret.length > 0 && {
+          secrets: { texts: Object.fromEntries(secret.map((text) => [text.path, content(text)])) },
         }),
-      },
-      ...(secret.length === 0
-        ? {}
-        : {
-            stdin: pulumi.secret(
-              pulumi.jsonStringify({
-                texts: Object.fromEntries(secret.map((text) => [text.path, content(text)])),
-              }),
-            ),
-          }),
+      }),
       // Deleting a replaced resource must not remove the files that its replacement uploaded.
       addPreviousOutputInEnv: true,
       logging: command.local.Logging.Stderr,
     },
-    { ...opts, dependsOn: [server.prepared, ...opts.dependsOn] },
+    { ...opts, ...hiddenInput, dependsOn: [server.prepared, ...opts.dependsOn] },
   );
 }

@@ -109,7 +109,11 @@ export async function removeBenchEnvironment(
   await removeHosts(hosts, logProgress);
 }
 
-async function removeHosts(names: readonly string[], logProgress: (line: string) => void): Promise<void> {
+/** Removes these hosts, if they exist. */
+export async function removeHosts(
+  names: readonly string[],
+  logProgress: (line: string) => void,
+): Promise<void> {
   const present = (await presentHosts(lab)).map(({ name }) => name).filter((name) => names.includes(name));
   if (present.length > 0) await downHosts(lab, present, logProgress);
 }

@@ -26,12 +26,18 @@ export async function measure(
 ): Promise<Measurement> {
   const read = () => inParallel(4, hosts, (host) => sshUse(lab, host));
   const before = await read();
+  const usage = await timed(work);
+  return { ...what, ...usage, ...sshUsageDelta(before, await read()) };
+}
+
+/** Measures the wall time of `work`, and the resource usage of the processes that it starts. */
+export async function timed(work: () => Promise<unknown>): Promise<Usage & { readonly seconds: number }> {
   const watch = new ProcessTreeMonitor(process.pid);
   const begun = performance.now();
   const seconds = await work()
     .then(() => (performance.now() - begun) / 1000)
     .finally(() => watch.stop());
-  return { ...what, seconds, ...watch.usage, ...sshUsageDelta(before, await read()) };
+  return { seconds, ...watch.usage };
 }
 
 /** Returns the increase between two readings, which list the hosts in the same order. */

@@ -17,6 +17,13 @@ export function parseRuns(text: string): number {
   return Number(text);
 }
 
+/** Parses `scale --servers 200`. @throws InvalidArgumentError unless it is 8 to 250 */
+export function parseServerCount(text: string): number {
+  if (!/^\d+$/.test(text) || Number(text) < 8 || Number(text) > 250)
+    throw new InvalidArgumentError("Use a whole number from 8 to 250.");
+  return Number(text);
+}
+
 function chosen<T extends string | number>(text: string, all: readonly T[]): T[] {
   const words = text.split(",").map((word) => word.trim());
   const unknown = words.find((word) => !all.some((one) => String(one) === word));

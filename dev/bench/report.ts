@@ -118,6 +118,11 @@ export function bytes(count: number): string {
   return `${(count / 1_000_000).toFixed(2)} MB`;
 }
 
+/** Renders a Markdown table. */
+export function tableOf(headings: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [headings, headings.map(() => "---"), ...rows].map(row).join("\n");
+}
+
 function row(cells: readonly string[]): string {
   return `| ${cells.join(" | ")} |`;
 }

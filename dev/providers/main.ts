@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { SshPool } from "../../src/runtime/ssh/pool.js";
 import { commandPackage } from "./command/package.js";
 import { dockerPackage } from "./docker/package.js";
+import { simulatedDocker, simulatedVariable } from "./docker/simulated.js";
 import { kubernetesPackage } from "./kubernetes/package.js";
 import { randomPackage } from "./random/package.js";
 import type { ProviderPackage } from "./rpc/kind.js";
@@ -24,8 +25,9 @@ const [directory = "", engineProcess = ""] = process.argv.slice(2);
 const pool = new SshPool();
 const version = (name: string) => SDK_VERSIONS[name] ?? "0.0.0";
 const command = commandPackage(version("command"), pool);
+const docker = dockerPackage(version("docker"), pool);
 const packages: Readonly<Record<string, ProviderPackage>> = {
-  docker: dockerPackage(version("docker"), pool),
+  docker: process.env[simulatedVariable] ? simulatedDocker(docker) : docker,
   command,
   kubernetes: kubernetesPackage(version("kubernetes")),
   random: randomPackage(version("random")),

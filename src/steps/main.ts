@@ -1,10 +1,13 @@
 /**
- * The steps by name. run.mjs runs one. A step reads its spec from CONSORTIUM_STEP and its secrets as
- * JSON from stdin. It exits with status 0 on success, or 1 with the reason and the remedy on stderr.
+ * The steps by name. run.mjs runs one. A step reports progress on stderr. It exits with status 0 and its result on
+ * stdout, or with 1 and the reason and the remedy on stdout: Pulumi shows stderr while the step runs, and would show a
+ * reason there a second time in the error.
  */
-import { text } from "node:stream/consumers";
+
 import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import { exceedsVariable, variableLimitBytes } from "../topology/model/step-input.js";
+import { readInput } from "./input.js";
 import { networkSteps } from "./networks.js";
 import { exitWithParent } from "./parent.js";
 import type { Step } from "./step.js";
@@ -41,15 +44,26 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   teardown: async () => (await import("./teardown/teardown.js")).teardown,
 };
 
-async function run(name: string | undefined): Promise<void> {
+async function run(name: string | undefined): Promise<string> {
   const load = name === undefined ? undefined : steps[name];
   if (!load) throw new Error(`unknown step "${name ?? ""}"; one of: ${Object.keys(steps).join(", ")}`);
-  const spec: unknown = JSON.parse(process.env.CONSORTIUM_STEP ?? "{}");
-  const input = process.stdin.isTTY ? "" : await text(process.stdin);
-  const secrets: unknown = input.trim() === "" ? {} : JSON.parse(input);
+  const { spec, secrets } = await readInput();
   const step = await load();
   const result = await step.run(spec as never, secrets as never);
-  if (result !== undefined) process.stdout.write(`${JSON.stringify(result)}\n`);
+  return result === undefined ? "" : `${JSON.stringify(result)}\n`;
+}
+
+/** Stops the progress output at the size limit of a variable, because the provider passes it to the next run in one. */
+function limitProgress(): void {
+  const write = process.stderr.write.bind(process.stderr);
+  let written = "";
+  process.stderr.write = (chunk: string | Uint8Array) => {
+    if (exceedsVariable(written)) return true;
+    const text = Buffer.from(chunk).subarray(0, variableLimitBytes / 2);
+    written += text;
+    const isCut = text.length < Buffer.byteLength(chunk) || exceedsVariable(written);
+    return write(isCut ? `${text}\n(further output is omitted)\n` : text);
+  };
 }
 
 /**
@@ -58,14 +72,13 @@ async function run(name: string | undefined): Promise<void> {
  */
 export function runStep(name: string | undefined, parent: number): void {
   exitWithParent(parent);
+  limitProgress();
   sanitizeStream(process.stdout);
   sanitizeStream(process.stderr);
+  // An open SSH connection must not keep a finished step alive.
+  const exit = (status: number, output: string) => process.stdout.write(output, () => process.exit(status));
   run(name).then(
-    // An open SSH connection must not keep a finished step alive.
-    () => process.exit(0),
-    (error: unknown) => {
-      process.stderr.write(`${messageOf(error)}\n`);
-      process.exit(1);
-    },
+    (result) => exit(0, result),
+    (error: unknown) => exit(1, `${messageOf(error)}\n`),
   );
 }

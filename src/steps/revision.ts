@@ -6,6 +6,7 @@
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import { scaled } from "../runtime/limits.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import { lastResult } from "./input.js";
 import { openRecordStore } from "./records/open.js";
 import type { RecordLocation, RecordReplica, RecordType } from "./records/record-store.js";
 import type { Step } from "./step.js";
@@ -102,7 +103,7 @@ export const checkRevision: Step<RevisionSpec> = {
 /** Rejects a stale state, then prints the next revision, which Pulumi stores. */
 export const nextRevision: Step<RevisionSpec> = {
   async run(spec): Promise<Revision> {
-    const revision = process.env.PULUMI_COMMAND_STDOUT;
+    const revision = lastResult();
     await withRevisionStores(spec, (stores) => requireCurrent({ ...spec, revision }, stores));
     return { serial: (parse(revision)?.serial ?? 0) + 1, timeMs: Date.now() };
   },

@@ -2,7 +2,7 @@ import type { Host } from "../runtime/host.js";
 import type { HostOrPod } from "../runtime/pod.js";
 import type { EngineRange } from "../topology/engine-range.js";
 /**
- * The input of each step: plain data in `CONSORTIUM_STEP` (shown in previews), with secrets separately on stdin. A step
+ * The input of each step: plain data, with the secrets separately (see topology/model/step-input.ts). A step
  * is a program that Pulumi runs as a local command. It connects to servers only over SSH with pinned host keys, and to
  * pods through the Kubernetes API.
  */

@@ -165,9 +165,9 @@ describe("a stack output", () => {
 
   test("that is not secret contains no secret", async () => {
     const open = Object.keys(outputs).filter(
-      (name) => ![...secretOutputs, "connectionProfiles"].includes(name),
+      (name) => ![...secretOutputs, "connectionProfiles", "flows"].includes(name),
     );
-    expect(open.sort()).toEqual(["certificates", "endpoints", "flows", "versions"]);
+    expect(open.sort()).toEqual(["certificates", "endpoints", "versions"]);
     for (const name of open) {
       const { secret, value } = await settled(outputs[name]);
       expect([name, secret]).toEqual([name, false]);

@@ -29,6 +29,7 @@ beforeAll(async () => {
           secrets: new Map(),
           images: Object.values(imageOf).map(image),
           previous: [],
+          settings: {},
           record: { digest: "", identities: [], imageIds: {} },
         },
         secretEnv: new Map(),

@@ -90,7 +90,11 @@ describe("a container", () => {
     const database = "couchdb-peer0.org1.example.com";
     expect(gates(`test-${database}`)).toEqual(["peers-Org1-ready"]);
     expect(gates("test-peer0.org1.example.com")).toEqual([`${database}-ready`, "peers-Org1-ready"]);
-    expect(named(`test-${database}`).beforeCreate).toEqual(["current-state", `${database}-may-be-made`]);
+    expect(named(`test-${database}`).beforeCreate).toEqual([
+      "current-state",
+      `${database}-may-be-made`,
+      "summary",
+    ]);
   });
 
   test.each([

@@ -44,7 +44,14 @@ async function update(agencies: FiscoInput["agencies"], previous: readonly Store
     "prod",
     async () => {
       const record = { digest: "", identities: [], imageIds: {} };
-      const created = createNetworks({ previous, record, plan, images: [image], secrets: new Map() });
+      const created = createNetworks({
+        settings: {},
+        previous,
+        record,
+        plan,
+        images: [image],
+        secrets: new Map(),
+      });
       outputs = await pulumi.runtime.serializeProperties("outputs", created);
     },
     old,

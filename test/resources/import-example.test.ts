@@ -54,6 +54,7 @@ test("a non-Fabric network and the stack-wide resources are children of the comp
     "preflight",
     "revision",
     "revision-publish",
+    "settings",
   ]);
   expect(below.flatMap(({ aliases }) => aliases)).toEqual([]);
 });

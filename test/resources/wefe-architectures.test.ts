@@ -110,10 +110,10 @@ test("a container's volumes are checked before the container is created, and its
   for (const { name, server, volumes, beforeCreate, data } of guarded)
     expect([name, beforeCreate, data]).toEqual(
       volumes.length === 0
-        ? [name, ["current-state"], undefined]
+        ? [name, ["current-state", "summary"], undefined]
         : [
             name,
-            ["current-state", `${server}-wefe-data-kept`],
+            ["current-state", `${server}-wefe-data-kept`, "summary"],
             { stack: "test", network: "0011223344556677", volumes },
           ],
     );

@@ -66,6 +66,7 @@ beforeAll(async () => {
   all = await underMocks("prod", async () => {
     const created = createNetworks({
       previous: [],
+      settings: {},
       record: { digest: "", identities: [], imageIds: {} },
       plan,
       images,

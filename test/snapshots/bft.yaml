@@ -63,7 +63,7 @@ docker:index/container:Container:
   bft-orderer2.example.com: 902b48f033ab23e2 spec 24a8b4edd547dba7
   bft-orderer3.example.com: 775d4755f92e8419 spec 47562aded63185cc
   bft-peer0.org1.example.com: f3143e212ca62358 spec 1125008e13227af1
-  bft-registry: f998f4adf997b228 spec 619d3725ec050597
+  bft-registry: d9a70541ecac86db spec 10518544e3558ddf
 docker:index/network:Network:
   bft-chaincode-on-s1: 2c622b328c02e461
   bft-chaincode-on-s3: 2c622b328c02e461

@@ -60,7 +60,7 @@ docker:index/container:Container:
   dev-orderer1.example.com: 0365d74f033b2f7c spec 92e0a840a35afb83
   dev-orderer2.example.com: 503e94e6a8b5f245 spec b9d602a126b43b80
   dev-peer0.org1.example.com: a10784555b32c173 spec 567c36b324070cac
-  dev-registry: 3e8ae318f716843c spec 04f2a31c4cac6e86
+  dev-registry: 463df2032afdd5cc spec bb631728a4c51bdf
 docker:index/network:Network:
   dev-chaincode-on-s2: 64de3d4c8fdc52ff
   dev-chaincode-on-s3: 64de3d4c8fdc52ff

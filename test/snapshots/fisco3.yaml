@@ -31,7 +31,7 @@ docker:index/container:Container:
   fisco3-node2: f48f05cc7fb11ec3 spec b652e6c2439fc816
   fisco3-node3: 52dcbd8f845926d5 spec 7d37437aa817619d
   fisco3-node4: 714f30644077138c spec 272294b311cd5bb6
-  fisco3-registry: 9df47654ea85b244 spec 2f8eaa6340ab6605
+  fisco3-registry: cc110cd83ee28ef6 spec 57622ce08d690f77
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-air-ee026edd-on-a1: 4ae54f077c4a1cd3
   fisco-bcos-air-ee026edd-on-a2: 4ae54f077c4a1cd3

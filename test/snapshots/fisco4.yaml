@@ -30,7 +30,7 @@ docker:index/container:Container:
   fisco4-node1: 1bc83da218fe15fd spec 5d3f475ecdc34632
   fisco4-node2: 009e916b499ec89e spec 188ca2e531554150
   fisco4-node3: 273856e9654ca980 spec 15e4c3e4cf10df90
-  fisco4-registry: 669d7d3b1b00bd19 spec 1f03822a244ecf4f
+  fisco4-registry: 33b89d28fc3a75d2 spec 9fda0faf3ee35504
 docker:index/remoteImage:RemoteImage:
   fisco-bcos-9f6b26a0-on-f1: cf75f76284a271f2
   fisco-bcos-9f6b26a0-on-f2: cf75f76284a271f2

@@ -81,7 +81,7 @@ docker:index/container:Container:
   kafka-orderer1.example.com: a1e54cddc4c577e5 spec fc2531526ed7759a
   kafka-orderer2.example.com: c5f08c12f46cf2db spec ae7590407ceab5a8
   kafka-peer0.org1.example.com: 83ea95267eec5f9d spec ce82400907a35a4f
-  kafka-registry: ce724986d5c98bcf spec 14383c465555da25
+  kafka-registry: eb1125dfc870751b spec e41369d1211d5106
   kafka-zookeeper1: d7392d39341abf58 spec 960b87195dcee223
   kafka-zookeeper2: 0e21afe10ecb0709 spec 3774177e5c346760
   kafka-zookeeper3: c815036bb6f5edaf spec a649a0489c6ed418

@@ -91,7 +91,7 @@ docker:index/container:Container:
   lab13-orderer1.example.com: 99299cdbae196800 spec 225aa2441dee9910
   lab13-orderer2.example.com: d0f00060a1b8f61f spec f1acb34d4085f0cf
   lab13-peer0.org1.example.com: 83f8c40e25f1fc47 spec 5519768ad4e2cb1a
-  lab13-registry: 340193727019d590 spec 85f019a3eb491092
+  lab13-registry: 0309de613fc64d32 spec 9431d170f6699744
   lab13-zookeeper1: 7a43e696a25c5fa4 spec de4b045552b655cf
   lab13-zookeeper2: 5dbaf90c1712a431 spec 0b171abe459e9f42
   lab13-zookeeper3: 3cd330bdd7454dd1 spec 9b70ab23dd1e4f49

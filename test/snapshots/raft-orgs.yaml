@@ -56,7 +56,7 @@ docker:index/container:Container:
   raft-orgs-orderer0.org1.example.com: b8130fcb368c474c spec c6a5117ad1ba309b
   raft-orgs-orderer1.example.com: d3f328bc60685857 spec 6feec95a40fcc9ed
   raft-orgs-peer0.org1.example.com: 28c885a73bfc681f spec f0f54e913df60693
-  raft-orgs-registry: 592cf7dbcf898e1e spec 8590ecf648e78fe1
+  raft-orgs-registry: 2ebf64f45248f504 spec 2cbda320eebfef02
 docker:index/network:Network:
   raft-orgs-chaincode-on-s1: 7395b9f133dad976
   raft-orgs-chaincode-on-s3: 7395b9f133dad976

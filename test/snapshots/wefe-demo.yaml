@@ -58,7 +58,7 @@ docker:index/container:Container:
   wefe-demo-fisco-console: 267eb6c70c67a92e spec 8a2c97c944c04357
   wefe-demo-node0: 73d5175508411048 spec 8c7ba9ffb6f56c42
   wefe-demo-node1: dfe9805417c5c8b1 spec 386228537eaa8a5a
-  wefe-demo-registry: 05fba0f7ef4bd54c spec 59fc54d17079101f
+  wefe-demo-registry: cf8bc9441641d5f6 spec 774d1d0c820f42a4
   wefe-demo-union-mongo: 11400efb53fd1013 spec ed8e01940ae2d85a
   wefe-demo-union-wefe-blockchain-data-sync: b94b5b1f18ebfa62 spec e53d203c1b709bf6
   wefe-demo-union-wefe-manager-service: 20205539cfc52484 spec 4dd828d4637d8724

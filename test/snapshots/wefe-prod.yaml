@@ -123,7 +123,7 @@ docker:index/container:Container:
   wefe-prod-node1: 20e3a238eb486132 spec 5ab5aca8386d7656
   wefe-prod-node2: e0d1c948b053a942 spec 3a53fa2625fcbf6f
   wefe-prod-node3: 9299f5fe8a0ea937 spec e6520e8abe5fe19c
-  wefe-prod-registry: 8b3c986d34714b70 spec 0ecceabbefe91eb7
+  wefe-prod-registry: 67e662f0a768df72 spec bb66211e8033748d
   wefe-prod-union-mongo: da7832ddbd91c700 spec e6fa1cf101687d4e
   wefe-prod-union-wefe-blockchain-data-sync: 1cb7904934d4c426 spec e062ddb67559f9d0
   wefe-prod-union-wefe-manager-service: e570a01449c0ce2b spec 780ca29c9ed0e372

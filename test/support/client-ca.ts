@@ -4,8 +4,12 @@ import { join } from "node:path";
 
 const newKey = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes";
 
-/** Creates a root CA and an intermediate CA with OpenSSL, as an organisation's own PKI. @param folder a new directory */
-export function openSslCa(folder: string) {
+/**
+ * Creates a root CA and an intermediate CA with OpenSSL, as an organisation's own PKI.
+ * @param folder a new directory
+ * @param revoked the number of certificates that the intermediate CA has already revoked
+ */
+export function openSslCa(folder: string, revoked = 0) {
   mkdirSync(folder, { recursive: true });
   const openssl = (line: string) => execFileSync("openssl", line.split(" "), { cwd: folder, stdio: "pipe" });
   const read = (file: string) => readFileSync(join(folder, file), "utf8");
@@ -14,7 +18,9 @@ export function openSslCa(folder: string) {
     `req -x509 ${newKey} -subj /CN=users -CA root.pem -CAkey root.key -keyout users.key -out users.pem`,
   );
   writeFileSync(join(folder, "chain.pem"), read("users.pem") + read("root.pem"));
-  writeFileSync(join(folder, "index"), "");
+  const entry = (_: unknown, nth: number) =>
+    `R\t300101000000Z\t260101000000Z\t${4096 + nth}\tunknown\t/CN=a\n`;
+  writeFileSync(join(folder, "index"), Array.from({ length: revoked }, entry).join(""));
   const config =
     "[ca]\ndefault_ca=own\n[own]\ndatabase=index\ndefault_md=sha256\ndefault_crl_days=1\n[id]\nauthorityKeyIdentifier=keyid\n";
   writeFileSync(join(folder, "ca.cnf"), config);

@@ -93,7 +93,7 @@ describe("local.Command", () => {
     expect(String(outputs.stdout).trim()).toBe("10");
   });
 
-  test("a failure reports the status, command and last 20 lines, masks secrets and omits standard input", async () => {
+  test("a failure reports the status, command and whole output, masks secrets and omits standard input", async () => {
     const create =
       "i=0; while [ $i -lt 30 ]; do i=$((i+1)); echo line $i; done; read x; echo got $x >&2; exit 3";
     const error = await engine
@@ -101,9 +101,7 @@ describe("local.Command", () => {
       .catch((e: { message: string }) => e);
     if (!("message" in error)) throw new Error("it did not fail");
     expect(error.message).toMatch(/^exit status 3: running "i=0; while/);
-    expect(error.message).toContain("\nline 30\ngot [secret]");
-    expect(error.message).not.toContain("line 11\n");
-    expect(error.message).toContain("line 12\n");
+    expect(error.message).toMatch(/:\ngot \[secret\]\nline 1\n.*\nline 30$/s);
     expect(error.message).not.toContain("hunter");
   });
 

@@ -49,7 +49,7 @@ async function runRemotely(pool: SshPool, run: Run): Promise<CommandOutcome> {
     ...(stdin === undefined ? {} : { stdin }),
   });
   const outcome = { code, ...collected.text() };
-  if (code !== 0) outcome.stderr = `${outcome.stderr.trimEnd()}\n(on ${server(connection)})`;
+  if (code !== 0) outcome.stdout = `${outcome.stdout.trimEnd()}\n(on ${server(connection)})`.trimStart();
   return outcome;
 }
 

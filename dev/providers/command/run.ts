@@ -25,9 +25,6 @@ export interface Run {
 /** Runs a command to completion. Throws if it cannot be started. */
 export type Runner = (run: Run) => Promise<CommandOutcome>;
 
-/** Number of output lines included in an error. */
-const quotedLines = 20;
-
 /** Returns the behaviour shared by local.Command and remote.Command (pulumi-command 1.2.1). */
 export function commandKind(runner: Runner): Omit<Kind, "required" | "optional"> {
   return {
@@ -81,14 +78,12 @@ function previousOutput(before: Props): Record<string, string> {
   };
 }
 
-/** Formats the command's first line, exit status and last output lines. Never includes standard input. */
+/** Formats the command's first line, exit status and output. Never includes standard input. */
 function formatFailure(command: string, { code, stdout, stderr }: CommandOutcome): string {
   const first = command.trim().split("\n")[0] ?? "";
   const shown = first.length > 200 || first !== command.trim() ? `${first.slice(0, 200)} …` : first;
-  const output = [...stdout.trimEnd().split("\n"), ...stderr.trimEnd().split("\n")].filter(
-    (line) => line !== "",
-  );
-  const last = output.slice(-quotedLines).join("\n");
+  // The official provider quotes both streams in full, as they were written. Steps write to stdout last.
+  const last = [stderr.trimEnd(), stdout.trimEnd()].filter((text) => text !== "").join("\n");
   return `exit status ${code}: running ${JSON.stringify(shown)}${last === "" ? " (no output)" : `:\n${last}`}`;
 }
 

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { type Finding, formatPath } from "../../config/findings.js";
-import { type ClientCas, serialsInCrl } from "../../topology/fabric/blocks/index.js";
+import { type ClientCas, crlLimits, serialsInCrl } from "../../topology/fabric/blocks/index.js";
 import { fingerprintOf, summarize } from "../../topology/fabric/pki/issued.js";
 import type { PackageReader } from "../reader.js";
 
@@ -117,7 +117,7 @@ function parseCrls(text: string, cas: readonly X509Certificate[]): string[] {
       tbsCertList,
       tbsCertListRaw = new ArrayBuffer(0),
       signature,
-    } = AsnConvert.parse(der, x509.CertificateList);
+    } = AsnConvert.parse(der, x509.CertificateList, crlLimits);
     const [authority, second] = (tbsCertList.crlExtensions ?? []).filter(
       ({ extnID }) => extnID === x509.id_ce_authorityKeyIdentifier,
     );

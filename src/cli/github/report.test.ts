@@ -85,3 +85,11 @@ test("markers differ by stack and by report kind", () => {
   expect(markerOf("preview", "prod")).not.toBe(markerOf("preview", "prod2"));
   expect(markerOf("drift", "prod")).not.toBe(markerOf("preview", "prod"));
 });
+
+test("the comment shows the summary of the changes without being expanded", () => {
+  const summary =
+    "Summary of changes\n  setting  tier: trial → economy\n  outage   none\n\nwarning: other text\n";
+  expect(previewReport("prod", 0, preview + summary, run)).toContain(
+    "220 unchanged\n\n```\nsetting  tier: trial → economy\noutage   none\n```\n\n<details>",
+  );
+});

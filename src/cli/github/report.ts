@@ -1,3 +1,5 @@
+import { summaryIn } from "../../topology/summary/text.js";
+
 /** Maximum length of quoted output. It leaves room for other text within GitHub's limit of 65536 characters. */
 const maxCharacters = 60_000;
 
@@ -16,14 +18,16 @@ export function markerOf(kind: "preview" | "drift", stack: string): string {
 /** Renders the pull request comment with a stack's preview. */
 export function previewReport(stack: string, exitStatus: number, text: string, run: Run): string {
   const verdict =
-    exitStatus === 0 ? (summaryOf(text) ?? "no summary") : `**failed**, exit status ${exitStatus}`;
+    exitStatus === 0 ? (countsIn(text) ?? "no summary") : `**failed**, exit status ${exitStatus}`;
+  const summary = shortened(summaryIn(text) ?? "", maxCharacters / 3);
   return [
     markerOf("preview", stack),
     `### Preview of \`${stack}\`: ${verdict}`,
     "",
+    ...(summary ? [fenced(summary, ""), ""] : []),
     "<details><summary>pulumi preview --diff</summary>",
     "",
-    fenced(text, "diff"),
+    fenced(shortened(text, maxCharacters - summary.length), "diff"),
     "",
     "</details>",
     "",
@@ -60,7 +64,7 @@ export function driftReport(stack: string, { drift, notShown }: DriftFound, run:
     markerOf("drift", stack),
     `The servers of \`${stack}\` differ from the last applied state (\`npx consortium drift --stack ${stack}\`):`,
     "",
-    fenced(lines.join("\n"), ""),
+    fenced(shortened(lines.join("\n"), maxCharacters), ""),
     "",
     "This issue is closed automatically when a complete drift check finds no differences.",
     "",
@@ -73,7 +77,7 @@ function footer({ commit, log }: Run): string {
 }
 
 /** Extracts Pulumi's resource counts, e.g. `+ 3 to create, 218 unchanged`. */
-function summaryOf(text: string): string | undefined {
+function countsIn(text: string): string | undefined {
   const lines = text.split("\n");
   const start = lines.findIndex((line) => /^Resources:/.test(line));
   if (start < 0) return undefined;
@@ -82,18 +86,18 @@ function summaryOf(text: string): string | undefined {
   return (end < 0 ? counts : counts.slice(0, end)).join(", ").replace(/\s+/g, " ") || undefined;
 }
 
-/** Truncates text to GitHub's limit, and wraps it in a code fence that is longer than any backtick run in the text. */
+/** Wraps text in a code fence that is longer than any backtick run in the text. */
 function fenced(text: string, language: string): string {
-  const shown = shortened(text.trimEnd());
+  const shown = text.trimEnd();
   const longest = Math.max(2, ...[...shown.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = "`".repeat(longest + 1);
   return `${fence}${language}\n${shown}\n${fence}`;
 }
 
 /** Shortens text by removing lines from the middle, which keeps the first changes and the final resource counts. */
-function shortened(text: string): string {
-  if (text.length <= maxCharacters) return text;
-  const half = maxCharacters / 2;
+function shortened(text: string, characters: number): string {
+  if (text.length <= characters) return text;
+  const half = Math.floor(characters / 2);
   const head = text.slice(0, half).replace(/\n[^\n]*$/, "");
   const tail = text.slice(-half).replace(/^[^\n]*\n/, "");
   const missing = text.length - head.length - tail.length;

@@ -20,7 +20,6 @@ import { externalAccessFindings } from "../kubernetes/external-access.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
 import { operationsOf } from "../target.js";
 import { quorumWithClient } from "./command-context.js";
-import { callBackend } from "./pulumi.js";
 import { exportState, type StackRef } from "./stack-ref.js";
 import { outputsOf } from "./state.js";
 
@@ -106,10 +105,8 @@ async function explainExits(
 /** Reads the non-secret outputs of the last `pulumi up`. */
 async function publicOutputs(place: StackRef): Promise<Observation["outputs"] | undefined> {
   try {
-    if (place.component) return outputsOf(await exportState(place, outputSeconds));
-    const options = { ...place, timeoutSeconds: outputSeconds };
-    const { code, stdout } = await callBackend(["stack", "output", "--json"], options);
-    return code === 0 ? (JSON.parse(stdout) as Observation["outputs"]) : undefined;
+    const { certificates, outside } = outputsOf(await exportState(place, outputSeconds));
+    return { certificates, outside } as Observation["outputs"];
   } catch {
     // Pulumi or its output is unavailable. The report lists the skipped checks.
     return undefined;

@@ -1,5 +1,6 @@
 import type { Host } from "../../runtime/host.js";
 import type { TeardownSpec } from "../../steps/teardown/teardown.js";
+import { specIn, withSpec } from "../../topology/model/step-input.js";
 import { nameIn, resourcesOf, type StateExport, type StateResource, serverOf } from "./state.js";
 
 /** The state without a server, and the removed resources. */
@@ -81,9 +82,7 @@ function isTeardown({ type, inputs }: StateResource): boolean {
 }
 
 function specOf({ inputs }: StateResource): Partial<TeardownSpec> {
-  const environment = inputs?.environment as { readonly CONSORTIUM_STEP?: unknown } | undefined;
-  const text = environment?.CONSORTIUM_STEP;
-  return typeof text === "string" ? (JSON.parse(text) as TeardownSpec) : {};
+  return JSON.parse(specIn(inputs) ?? "{}") as Partial<TeardownSpec>;
 }
 
 function withoutTeardownServer(server: string, resource: StateResource): StateResource {
@@ -94,11 +93,7 @@ function withoutTeardownServer(server: string, resource: StateResource): StateRe
     servers: servers.filter(other),
     formerServers: formerServers?.filter(other),
   });
-  const edited = (properties: StateResource["inputs"]) =>
-    properties && {
-      ...properties,
-      environment: { ...(properties.environment as object), CONSORTIUM_STEP: text },
-    };
+  const edited = (properties: StateResource["inputs"]) => properties && withSpec(properties, text);
   const [inputs, outputs] = [edited(resource.inputs), edited(resource.outputs)];
   return { ...resource, ...(inputs ? { inputs } : {}), ...(outputs ? { outputs } : {}) };
 }

@@ -9,6 +9,7 @@ import { lastLines } from "../../runtime/process.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
 import { networkHistory, servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
+import { decryptedSpec, hasSpecOnStdin, specIn } from "../../topology/model/step-input.js";
 import { networkTypes } from "../../topology/networks.js";
 import { UsageError } from "../cli-command.js";
 import { currentProject, findProject, readSettings } from "../project.js";
@@ -25,6 +26,8 @@ export interface StackRef {
   readonly folder: string;
   /** Set if the network is a component of the user's own program. `file` then has no settings and might not exist. */
   readonly component?: true;
+  /** The state that all reads share; see {@link withSharedState}. */
+  readonly state?: Promise<StateExport>;
 }
 
 /**
@@ -112,10 +115,42 @@ async function readDeployed(place: StackRef, loaded: LoadedStack, directory: str
   return { imageIds: hasBuilds ? servingBuilds(ids, resources) : {}, ...networkHistory(resources) };
 }
 
+async function runExport(
+  place: StackRef,
+  timeoutSeconds: number,
+  ...options: string[]
+): Promise<StateExport> {
+  const args = ["stack", "export", ...options, "--non-interactive"];
+  return JSON.parse(await runPulumi(args, { ...place, timeoutSeconds })) as StateExport;
+}
+
 /** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */
 export async function exportState(place: StackRef, timeoutSeconds = 120): Promise<StateExport> {
-  const text = await runPulumi(["stack", "export", "--non-interactive"], { ...place, timeoutSeconds });
-  return JSON.parse(text) as StateExport;
+  if (place.state) return place.state;
+  const state = await runExport(place, timeoutSeconds);
+  // A large spec is encrypted together with its step's secrets, and checks that depend on it must not be skipped.
+  const encrypted = (state.deployment?.resources ?? []).filter(
+    ({ inputs }) => hasSpecOnStdin(inputs) && specIn(inputs) === undefined,
+  );
+  if (encrypted.length === 0) return state;
+  const { deployment } = await runExport(place, timeoutSeconds, "--show-secrets");
+  for (const one of encrypted) {
+    const decrypted = deployment?.resources?.find(({ urn, id }) => urn === one.urn && id === one.id);
+    for (const side of ["inputs", "outputs"] as const)
+      Object.assign(Object(one[side]?.stdin), { [decryptedSpec]: specIn(decrypted?.[side]) });
+  }
+  return state;
+}
+
+/**
+ * Returns a stack whose state and outputs are read with one start of the Pulumi CLI. The state is decrypted if
+ * possible, so use it only in commands that neither print nor store it.
+ */
+export function withSharedState(place: StackRef): StackRef {
+  const state = runExport(place, scaled(30), "--show-secrets").catch(() => exportState(place, scaled(20)));
+  // The readers report the failure.
+  state.catch(() => {});
+  return { ...place, state };
 }
 
 /** Reads a stack output with its secrets decrypted. @throws UsageError when the stack or the output cannot be read */
@@ -124,6 +159,8 @@ export async function readOutput<Output>(
   name: string,
   timeoutSeconds = 120,
 ): Promise<Output> {
+  const shared = await place.state?.then((state) => outputsOf(state)[name]).catch(() => undefined);
+  if (shared !== undefined) return shared as Output;
   // A component's outputs are not among the stack outputs unless its program exports them.
   const args = place.component ? ["stack", "export"] : ["stack", "output", name, "--json"];
   const done = await callBackend([...args, "--show-secrets"], { ...place, timeoutSeconds });

@@ -1,5 +1,6 @@
 import { componentType, inComponent, ownResources } from "../../topology/model/component.js";
 import { networkIdIn } from "../../topology/model/state.js";
+import { specIn } from "../../topology/model/step-input.js";
 
 /** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
 export interface StateExport {
@@ -96,20 +97,19 @@ export function preparationsIn(resources: readonly StateResource[]) {
   return resources.flatMap(({ urn, type, inputs }) => {
     const server = /^(.*)-prepare$/.exec(nameIn(urn))?.[1];
     if (server === undefined) return [];
-    const { create, stdin, environment } = (revealSecrets(inputs) ?? {}) as {
+    const { create, stdin } = (revealSecrets(inputs) ?? {}) as {
       readonly create?: string;
       readonly stdin?: string;
-      readonly environment?: { readonly CONSORTIUM_STEP?: string };
     };
     // Earlier releases ran the script as a remote command.
     if (type === "command:remote:Command") return [{ server, script: stdin }];
     if (!create?.endsWith(" prepare-server")) return [];
-    const { script } = JSON.parse(environment?.CONSORTIUM_STEP ?? "{}") as { readonly script?: string };
+    const { script } = JSON.parse(specIn(inputs) ?? "{}") as { readonly script?: string };
     return [{ server, script }];
   });
 }
 
-/** A step in the state: its name in `src/steps/main.ts`, and its spec from `CONSORTIUM_STEP`. */
+/** A step in the state: its name in `src/steps/main.ts`, and its spec. */
 export interface StateStep {
   /** Resource name, e.g. `kafka-formed`. */
   readonly name: string;
@@ -122,12 +122,8 @@ export interface StateStep {
 export function stepsOf({ deployment }: StateExport): StateStep[] {
   return (deployment?.resources ?? []).flatMap(({ type, urn, inputs, delete: deleting }) => {
     if (type !== "command:local:Command" || deleting === true) return [];
-    const { create, environment } = revealSecrets(inputs) as {
-      readonly create?: unknown;
-      readonly environment?: { readonly CONSORTIUM_STEP?: unknown };
-    };
-    const spec = environment?.CONSORTIUM_STEP;
-    if (typeof create !== "string" || typeof spec !== "string") return [];
+    const [create, spec] = [revealSecrets(inputs?.create), specIn(inputs)];
+    if (typeof create !== "string" || spec === undefined) return [];
     const step = create.split(" ").at(-1) ?? "";
     return [{ name: nameIn(urn), step, spec: JSON.parse(spec) as StateStep["spec"] }];
   });

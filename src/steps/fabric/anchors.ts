@@ -1,5 +1,6 @@
 import { pollUntil } from "../../runtime/poll.js";
 import { anchorUpdate } from "../../topology/fabric/blocks/index.js";
+import { lastResult } from "../input.js";
 import type { Step } from "../step.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { AnchorsSpec, Secrets } from "./specs.js";
@@ -7,7 +8,7 @@ import type { AnchorsSpec, Secrets } from "./specs.js";
 /** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
 export const anchors: Step<AnchorsSpec, Secrets> = {
   run({ place, channel, genesisHash, anchors, revision = 0 }, secrets) {
-    const last = process.env.PULUMI_COMMAND_STDOUT;
+    const last = lastResult();
     // A certificate renewal also runs the step, and must not overwrite manually changed anchor peers.
     if (last && ((JSON.parse(last) as Partial<AnchorsSpec>).revision ?? 0) === revision)
       return Promise.resolve({ changed: false, revision });

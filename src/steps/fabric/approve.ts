@@ -5,6 +5,7 @@ import {
   desiredDefinition,
   withSequence,
 } from "../../topology/fabric/definition.js";
+import { lastResult } from "../input.js";
 import { approveAction } from "./actions.js";
 import { retryableFailures } from "./failures.js";
 import { approve, queryApproved, queryCommitted, usesPackage } from "./lifecycle.js";
@@ -64,7 +65,7 @@ async function requireOwnDefinition(
   committed: Definition,
 ): Promise<void> {
   // A step that is created or replaced has no previous result, and so applies the stack file.
-  const { sequence: approved = Infinity } = JSON.parse(process.env.PULUMI_COMMAND_STDOUT || "{}") as {
+  const { sequence: approved = Infinity } = JSON.parse(lastResult() || "{}") as {
     sequence?: number;
   };
   if (committed.sequence > approved)

@@ -3,6 +3,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { channelRoot, configOf, planChanges } from "../../topology/fabric/blocks/index.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
 import { type Applied, updateScope } from "../../topology/fabric/managed.js";
+import { lastResult } from "../input.js";
 import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
@@ -13,7 +14,7 @@ import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
  */
 export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecrets> = {
   run(spec, secrets) {
-    const last = process.env.PULUMI_COMMAND_STDOUT;
+    const last = lastResult();
     const applied = last ? (JSON.parse(last) as Applied) : undefined;
     return withRuntime((runtime) => updateChannel(spec, secrets, applied, runtime));
   },

@@ -1,5 +1,6 @@
 import { channelRoot, membershipIn, settingsOf } from "../../topology/fabric/blocks/index.js";
 import { type Managed, nextRevisions } from "../../topology/fabric/managed.js";
+import { lastResult } from "../input.js";
 import type { Step } from "../step.js";
 import type { ManagedSpec } from "./specs.js";
 
@@ -8,7 +9,7 @@ import type { ManagedSpec } from "./specs.js";
  * then distinguish these changes from manual changes.
  */
 export const managed: Step<ManagedSpec> = {
-  run: async (spec) => mergeManaged(process.env.PULUMI_COMMAND_STDOUT, spec),
+  run: async (spec) => mergeManaged(lastResult(), spec),
 };
 
 /** @param lastResult the result of this step's previous run */

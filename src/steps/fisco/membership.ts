@@ -16,6 +16,7 @@ import { parseJsonFields } from "../gates/lease-scripts.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
+import { lastResult } from "../input.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
@@ -54,7 +55,7 @@ export const fiscoMembership: Step<ReconcileSpec, MembershipSecrets> = {
   run: ({ before, revision, changed, ...spec }, secrets) =>
     ConnectionPool.during(async (connections) => {
       const runtime = createRuntime(connections);
-      const completed = Number(parseJsonFields(process.env.PULUMI_COMMAND_STDOUT ?? "").revision ?? 0);
+      const completed = Number(parseJsonFields(lastResult() ?? "").revision ?? 0);
       const nodes = spec.nodes
         .map((node) => (changed ? { ...node, settled: (changed[node.name] ?? 0) <= completed } : node))
         // The member may need its update before it can join.

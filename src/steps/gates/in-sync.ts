@@ -4,6 +4,7 @@ import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
 import { notInSync, plannedAfter, rolloutBlockers } from "../../topology/quorum/in-sync.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Heights } from "../../topology/quorum/rules.js";
+import { lastResult } from "../input.js";
 import type { InSyncSpec, WatchedQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
@@ -15,8 +16,7 @@ import { waitForQuorum } from "./wait-for-quorum.js";
 export const inSync: Step<InSyncSpec, GateSecrets> = {
   run: ({ member, container, ...spec }, secrets) =>
     withRuntime(async (runtime, connections) => {
-      if (isAlreadyVerified(container, process.env.PULUMI_COMMAND_STDOUT))
-        return { member, state: "kept", container };
+      if (isAlreadyVerified(container, lastResult())) return { member, state: "kept", container };
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
       if (isBootstrapping(found)) return { member, state: "being born", container };

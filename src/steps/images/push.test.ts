@@ -80,6 +80,11 @@ describe.each([
   });
 });
 
+test("the connection of an upload is not reused, because the next response on it could be lost", async () => {
+  await push(clientOf(double), [await planned("kafka", kafka), await planned("zookeeper", zookeeper)]);
+  expect(double.afterUpload).toBe(0);
+});
+
 test("an existing image needs only one request", async () => {
   const images = [await planned("kafka", kafka)];
   await push(clientOf(double), images);

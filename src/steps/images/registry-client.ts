@@ -138,7 +138,9 @@ export class RegistryClient {
         authorization: `Basic ${Buffer.from(`${username}:${password}`).toString("base64")}`,
         ...headers,
         "content-length": body?.size ?? 0,
-        ...(body === undefined ? {} : { "content-type": body.type }),
+        // If the response arrives before the last write has completed, Node releases the connection twice. The next
+        // request on it then gets neither a response nor a timeout.
+        ...(body === undefined ? {} : { "content-type": body.type, connection: "close" }),
       },
       timeout: idleTimeoutMs,
     });

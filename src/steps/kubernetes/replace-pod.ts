@@ -8,6 +8,7 @@ import { createUpLease, withLease } from "../gates/lease.js";
 import { waitUntilStoppable } from "../gates/quorum-check.js";
 import { isBootstrapping, readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitUntil } from "../gates/wait.js";
+import { lastResult } from "../input.js";
 import type { GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 
@@ -29,7 +30,7 @@ export interface ReplacePodSpec {
 export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
   run: ({ member, pod, spec, container, ...rest }, secrets) =>
     withRuntime(async (runtime, connections) => {
-      if (isAlreadyVerified(container, process.env.PULUMI_COMMAND_STDOUT)) return { container };
+      if (isAlreadyVerified(container, lastResult())) return { container };
       const quorum = withClient(rest.quorum, secrets);
       const kept = await readStoredState(quorum, connections);
       refuseHibernated(quorum, kept);

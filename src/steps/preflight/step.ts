@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { lastResult } from "../input.js";
 import type { PreflightSpec } from "../specs.js";
 import type { Step } from "../step.js";
 import type { PullLogin } from "./check-images.js";
@@ -17,7 +18,7 @@ export interface PreflightResult {
 export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }, { readonly login?: PullLogin }> =
   {
     async run({ servers }, { login }) {
-      const last = process.env.PULUMI_COMMAND_STDOUT;
+      const last = lastResult();
       const due = dueServers(servers, last ? (JSON.parse(last) as PreflightResult) : undefined);
       const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));
       const open = openReports(reports);

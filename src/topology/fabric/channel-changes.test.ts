@@ -25,34 +25,38 @@ const { ordering, organizations } = raftChannel;
 const faster = { ordering: { ...ordering, batch: { ...ordering.batch, timeoutMs: 500 } } };
 const org7 = { mspId: "Org7MSP", caCertificate: unknownCertificate, tlsCaCertificate: unknownCertificate };
 
-test.each<{ edit: Partial<Genesis>; lines: string[] }>([
+test.each<{ edit: Partial<Genesis>; lines: string[]; signers?: string[] }>([
   { edit: {}, lines: [] },
   {
     edit: faster,
-    lines: ["Orderer/BatchTimeout/timeout: 2s → 500ms", "administrators who sign: OrdererMSP, Org1MSP"],
+    lines: ["Orderer/BatchTimeout/timeout: 2s → 500ms"],
+    signers: ["OrdererMSP", "Org1MSP"],
   },
   {
     edit: { organizations: [...organizations, org7] },
-    lines: ["Application/Org7MSP: none → member", "administrators who sign: Org1MSP, Org5MSP"],
+    lines: ["Application/Org7MSP: none → member"],
+    signers: ["Org1MSP", "Org5MSP"],
   },
   {
     edit: { version: "3.1" },
-    lines: ["Capabilities: V2_0 → V3_0", "administrators who sign: OrdererMSP, Org1MSP, Org5MSP"],
+    lines: ["Capabilities: V2_0 → V3_0"],
+    signers: ["OrdererMSP", "Org1MSP", "Org5MSP"],
   },
   {
     edit: { agreement: { policies: { Endorsement: "ANY Endorsement" } } },
-    lines: [
-      "Application/Policies/Endorsement: MAJORITY Endorsement → ANY Endorsement",
-      "administrators who sign: Org1MSP, Org5MSP",
-    ],
+    lines: ["Application/Policies/Endorsement: MAJORITY Endorsement → ANY Endorsement"],
+    signers: ["Org1MSP", "Org5MSP"],
   },
-])("a preview prints $lines", ({ edit, lines }) => {
-  expect(previewUpdate(history, { ...raftChannel, ...edit }, "application", admins)).toEqual(lines);
+])("a preview prints $lines", ({ edit, lines, signers = [] }) => {
+  expect(previewUpdate(history, { ...raftChannel, ...edit }, "application", admins)).toEqual({
+    lines,
+    signers,
+  });
 });
 
 test("a preview shows the revert of a failed change", () => {
   const failed = nextRevisions(revisions, settingsOf(channelRoot({ ...raftChannel, ...faster })));
-  expect(previewUpdate({ ...history, revisions: failed }, raftChannel, "application", admins)).toEqual([
+  expect(previewUpdate({ ...history, revisions: failed }, raftChannel, "application", admins).lines).toEqual([
     "Orderer/BatchTimeout/timeout: reset to 2s (an interrupted update may have changed it)",
   ]);
 });

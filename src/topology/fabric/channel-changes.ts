@@ -55,7 +55,7 @@ export interface ChannelHistory {
 }
 
 /**
- * Returns one line per setting that a channel's next update may change, and one that lists the signers.
+ * Returns one line per setting that a channel's next update may change, and the admins who sign it.
  * @param now the desired configuration. It may contain `unknownCertificate` placeholders during a preview
  * @param admins MSP ids of the organisations whose keys the stack holds
  */
@@ -64,7 +64,7 @@ export function previewUpdate(
   now: Genesis,
   kind: "system" | "application",
   admins: readonly string[],
-): string[] {
+): { readonly lines: string[]; readonly signers: string[] } {
   const [before, desired] = [channelRoot(history.wanted, kind), channelRoot(now, kind)];
   const [was, written] = [settingsOf(before), settingsOf(desired)];
   const pending = pendingSettings(nextRevisions(history.revisions, written), history.applied);
@@ -88,12 +88,7 @@ export function previewUpdate(
     const chosen = minimalSigners(Object.values(update ? signersOf(update, from) : {}), candidates);
     return chosen?.map(({ mspId }) => mspId) ?? ["an external admin (private key not managed by this stack)"];
   });
-  return [
-    ...changed,
-    ...reverted,
-    ...new Set(unknownCrls),
-    ...(signers.length > 0 ? [`administrators who sign: ${[...new Set(signers)].join(", ")}`] : []),
-  ];
+  return { lines: [...changed, ...reverted, ...new Set(unknownCrls)], signers: [...new Set(signers)] };
 }
 
 /** Returns why a channel cannot change its Fabric version, or undefined if it can. */

@@ -3,6 +3,7 @@ import type { Finding, RuleDescription } from "../../config/findings.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { storedSteps } from "../model/state.js";
+import { specIn } from "../model/step-input.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { byName, volumeName } from "../names.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
@@ -95,7 +96,7 @@ export function completedUpdate(state: State): Pick<ChainRecord, "revision" | "v
 export function appliedNodes<Member extends NodeLocation>(state: State): ReadonlyMap<string, Member> {
   const specs = state
     .filter(({ type, name }) => type === "command:local:Command" && name.endsWith("-quorum-check"))
-    .map(({ outputs }) => JSON.parse(String(Object(outputs.environment).CONSORTIUM_STEP ?? "{}")));
+    .map(({ outputs }) => JSON.parse(specIn(outputs) ?? "{}"));
   return new Map(
     specs.filter(({ quorum }) => quorum === sealerQuorum).map(({ member }) => [member.name, member]),
   );

@@ -11,5 +11,10 @@ export function ownResources<T extends { readonly urn?: string }>(resources: rea
   return resources.some(inComponent) ? resources.filter(inComponent) : resources;
 }
 
+/** Checks whether a resource belongs to one of this package's components, at any depth of a user's program. */
+export function hasOwnParent({ urn }: { readonly urn: string }): boolean {
+  return /(^|\$)consortium:/.test(urn.split("::")[2] ?? "");
+}
+
 /** The CLI sets this variable to a path, to which `Consortium.create` writes its settings during a preview. */
 export const settingsFileVariable = "CONSORTIUM_SETTINGS_FILE";

@@ -1,5 +1,6 @@
 import { networkIdUrn } from "../stored-names.js";
 import { ownResources } from "./component.js";
+import { specIn } from "./step-input.js";
 import type { StoredResource } from "./stored-resource.js";
 
 /** Returns the spec and last successful output of every instance of a step (such as `formed`) in the Pulumi state. */
@@ -7,11 +8,11 @@ export function storedSteps<Spec>(
   state: readonly Partial<Pick<StoredResource, "outputs">>[],
   step: string,
 ): { readonly spec: Spec; readonly stdout: string }[] {
-  return state.flatMap(({ outputs: { create, environment, stdout } = {} }) => {
-    const spec: unknown = Object(environment).CONSORTIUM_STEP;
-    return String(create).endsWith(` ${step}`) && typeof spec === "string"
-      ? [{ spec: JSON.parse(spec) as Spec, stdout: String(stdout ?? "") }]
-      : [];
+  return state.flatMap(({ outputs }) => {
+    const spec = String(outputs?.create).endsWith(` ${step}`) ? specIn(outputs) : undefined;
+    return spec === undefined
+      ? []
+      : [{ spec: JSON.parse(spec) as Spec, stdout: String(outputs?.stdout ?? "") }];
   });
 }
 

@@ -40,7 +40,7 @@ export const channelChangedManually: Scenario = {
       testEnv.stack.name,
     );
     findings.expectOutput(preview.stdout, "Orderer/BatchSize/maxMessageCount: 10 → 20");
-    findings.expectOutput(preview.stdout, "administrators who sign: OrdererMSP");
+    findings.expectOutput(preview.stdout, "signers  OrdererMSP");
     findings.expectOutput((await testEnv.up()).text, "Orderer/BatchTimeout/timeout is left unchanged: 1s");
     await expectBatch("20 messages, 1s");
 

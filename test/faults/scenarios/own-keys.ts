@@ -47,7 +47,8 @@ export const ownKeys = episodeScenario(
       async run(stage) {
         const { testEnv } = stage;
         rmSync(folder, { recursive: true, force: true });
-        const { certificateFile, issue, revoke } = openSslCa(folder);
+        // The CRL is larger than an environment variable may be.
+        const { certificateFile, issue, revoke } = openSslCa(folder, 3000);
         const [ann, bob, admin] = [issue("ann", "client"), issue("bob", "client"), issue("root2", "admin")];
         await setOrg5(stage, { clientCas: [{ certificateFile }] });
         await testEnv.up();

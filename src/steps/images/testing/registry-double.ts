@@ -18,6 +18,8 @@ export interface TestRegistry {
 export interface RegistryDouble extends TestRegistry {
   /** `METHOD /path`, without queries, in the order of arrival. */
   readonly requests: string[];
+  /** The number of requests on a connection that an upload had used. */
+  afterUpload: number;
   /** `repository/digest` of every blob. */
   readonly blobs: Set<string>;
   /** Manifest bodies, keyed by `repository/digest`. */
@@ -42,12 +44,16 @@ export async function registryDouble(): Promise<RegistryDouble> {
     username,
     password,
     requests: [],
+    afterUpload: 0,
     blobs: new Set(),
     manifests: new Map(),
     breakUploads: 0,
     mounts: true,
   };
+  const uploaded = new WeakSet<object>();
   const server = createServer({ cert: certificate, key }, (request, response) => {
+    if (uploaded.has(request.socket)) double.afterUpload++;
+    if (request.method === "PUT") uploaded.add(request.socket);
     handleRequest(double, request, response).catch(() => response.destroy());
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

@@ -3,6 +3,7 @@ import { ClusterError } from "../../../runtime/kubernetes/errors.js";
 import { readQuantity } from "../../../topology/kubernetes/quantity.js";
 import { usageOf } from "../../../topology/kubernetes/usage.js";
 import { groupedBy } from "../../../topology/services-on.js";
+import { lastResult } from "../../input.js";
 import {
   fail,
   openReports,
@@ -69,7 +70,7 @@ export async function checkCluster(
 /** Checks a cluster before anything on it is changed. Reports all findings in one table. */
 export const clusterPreflight: Step<Omit<ClusterCheckSpec, "objects">, Pick<ClusterCheckSpec, "objects">> = {
   async run(spec, { objects }) {
-    const { context } = JSON.parse(process.env.PULUMI_COMMAND_STDOUT || "{}") as {
+    const { context } = JSON.parse(lastResult() || "{}") as {
       readonly context?: string;
     };
     const open = openReports([await checkCluster({ ...spec, objects }, context)]);

@@ -12,6 +12,7 @@ import { sha256 } from "../../../topology/sha256.js";
 import { entriesBelow, entryAt } from "../../../topology/wefe/package/entries.js";
 import type { PackageFiles } from "../../../topology/wefe/package/types.js";
 import { formatTransfer, progress } from "../../images/progress.js";
+import { lastResult } from "../../input.js";
 import type { Step } from "../../step.js";
 import {
   compareCommand,
@@ -103,7 +104,7 @@ export const removeFiles: Step<RemoveFilesSpec> = {
   async run(spec) {
     const connection = await dial(spec.server.ssh);
     try {
-      const command = removeCommand(spec, runOf(process.env.PULUMI_COMMAND_STDOUT));
+      const command = removeCommand(spec, runOf(lastResult()));
       const removed = await runAsRoot(connection, spec, command, "", "removing the uploaded files");
       return removed.trim() === "kept" ? { kept: spec.root } : { removed: spec.root };
     } finally {

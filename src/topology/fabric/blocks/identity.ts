@@ -101,6 +101,9 @@ export function crlsSignedBy(config: msp.FabricMSPConfig, caCertificate: string)
   });
 }
 
+/** The parser's default allows about 3,000 entries. A million nodes hold a CRL as large as a block of 10 MiB. */
+export const crlLimits = { berOptions: { maxNodes: 1_000_000 } };
+
 /** Returns the serial numbers (hex) that a CRL revokes. There are none unless this CA signed it. Both are PEM. */
 export function serialsInCrl(crl: string, caCertificate: string): string[] {
   const [parsed, ca] = [parseCrl(Buffer.from(crl)), parse(caCertificate)];
@@ -147,7 +150,7 @@ function hasAuthorityKey(crl: CertificateList | undefined): crl is CertificateLi
 function parseCrl(bytes: Uint8Array): CertificateList | undefined {
   const body = /^-----BEGIN X509 CRL-----([^-]+)/.exec(Buffer.from(bytes).toString())?.[1];
   try {
-    return AsnConvert.parse(body ? Buffer.from(body, "base64") : bytes, CertificateList);
+    return AsnConvert.parse(body ? Buffer.from(body, "base64") : bytes, CertificateList, crlLimits);
   } catch {
     return undefined;
   }

@@ -13,6 +13,7 @@ export { group } from "./group.js";
 export { verifySuccessor } from "./history.js";
 export {
   commonName,
+  crlLimits,
   crlsSignedBy,
   type Identity,
   serialsInCrl,

@@ -115,29 +115,5 @@ const renewed: Rule<Subject> = {
       ),
 };
 
-/** A step's input may hold the files twice, and Linux limits it to 128 KiB (MAX_ARG_STRLEN). */
-const limitKiB = 32;
-
-const tooLarge: Rule<Subject> = {
-  id: "client-ca-size",
-  severity: "error",
-  holds: `the certificates and CRLs of all client CAs must not exceed ${limitKiB} KiB`,
-  source: "project rule: they are part of the steps' inputs, which Linux limits to 128 KiB",
-  check({ fabric }, at) {
-    const files = fabric.organizations.flatMap((one) => [
-      ...clientCasOf(one),
-      ...(one.clientCas?.crls ?? []),
-    ]);
-    const size = Math.ceil(files.join("").length / 1024);
-    if (size <= limitKiB) return [];
-    return at(["organizations"], {
-      message: "the files of `clientCas`, with the earlier CRLs that are still needed, are too large",
-      found: `${size} KiB`,
-      allowed: `${limitKiB} KiB`,
-      remedy: "use a CRL that lists only clients of this network, or replace the CA with a new one",
-    });
-  },
-};
-
 /** Rules that compare the client CAs with the state. */
-export const clientCaRules = [ofStack, renewed, tooLarge];
+export const clientCaRules = [ofStack, renewed];

@@ -133,7 +133,7 @@ export const kafkaPlaintext: Rule<KafkaStack> = {
           : "plain listeners, bound to the servers' own addresses",
       allowed: "mutual TLS, or a private network that only these servers are on",
       remedy:
-        "set tls: true before you create the network. Alternatively, restrict ports 2181, 2888, 3888 and 9092 to the connections in the stack output `flows`, and add kafka-plaintext to consortium:accept",
+        "set tls: true before you create the network. Alternatively, restrict ports 2181, 2888, 3888 and 9092 with the rules of npx consortium firewall, and add kafka-plaintext to consortium:accept",
     });
   },
 };

@@ -1,0 +1,75 @@
+import { isDeepStrictEqual } from "node:util";
+import { safeParse } from "zod";
+import { formatPath, type Path } from "../../config/findings.js";
+import type { LoadedSettings } from "../../config/load.js";
+import { secretPlaceholder } from "../../config/redact.js";
+import { stackSchema } from "../../config/schema.js";
+import { defaultOf, schemaAt } from "../../config/schema-walk.js";
+import { sha256 } from "../sha256.js";
+
+const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+const isScalar = (value: unknown) => typeof value !== "object" && value !== undefined;
+
+/**
+ * Returns the settings as the summary compares them: with defaults and the long form of every entry, in the units of
+ * the stack file, and without secrets. A text of several lines, such as a certificate, is replaced by its digest.
+ * @param written the values of the stack file, with placeholders for its secrets
+ */
+export function comparableSettings({ imageLock: _, ...settings }: LoadedSettings, written: unknown): unknown {
+  function visit(value: unknown, given: unknown, path: Path): unknown {
+    if (given === secretPlaceholder || formatPath(path) === "images.credentials.password")
+      return secretPlaceholder;
+    if (Array.isArray(value)) return value.map((one, at) => visit(one, Object(given)[at], [...path, at]));
+    if (isMap(value)) {
+      const entries = Object.entries(value).filter(([, one]) => one !== undefined);
+      const own = isMap(given) ? given : {};
+      return Object.fromEntries(entries.map(([key, one]) => [key, visit(one, own[key], [...path, key])]));
+    }
+    if (typeof value === "string")
+      return value.includes("\n") ? `sha256:${sha256(value).slice(0, 12)}` : value;
+    if (isScalar(given)) return given;
+    const field = schemaAt(stackSchema, path, settings);
+    const fallback = field && defaultOf(field);
+    // A value from another file, such as an inventory, need not be the default.
+    return isScalar(fallback) && field && safeParse(field, fallback).data === value ? fallback : value;
+  }
+  return visit(settings, written, []);
+}
+
+/** Values up to this length are shown. A longer map is only called added or removed. */
+const shownCharacters = 80;
+
+function show(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(show).join(", ")}]`;
+  if (!isMap(value)) return value === undefined ? "unset" : String(value);
+  const entries = Object.entries(value).map(([key, one]) => `${key}: ${show(one)}`);
+  return `{${entries.join(", ")}}`;
+}
+
+/** Returns one line for each setting that differs, e.g. `fabric.ordering.batch.timeout: 2s → 500ms`. */
+export function changedSettingLines(before: unknown, after: unknown, path: Path = []): string[] {
+  if (isDeepStrictEqual(before, after)) return [];
+  if (isMap(before) && isMap(after))
+    return Object.keys({ ...before, ...after }).flatMap((key) =>
+      changedSettingLines(before[key], after[key], [...path, key]),
+    );
+  const [name, was, is] = [formatPath(path), show(before), show(after)];
+  if (Array.isArray(before) && Array.isArray(after) && Math.max(was.length, is.length) > shownCharacters) {
+    if (before.length === after.length)
+      return before.flatMap((one, at) => changedSettingLines(one, after[at], [...path, at]));
+    const only = (verb: string, list: unknown[], other: unknown[]) => {
+      const others = new Set(other.map(show));
+      const own = list.map(show).filter((one) => !others.has(one));
+      return own.length > 0 ? [`${verb} ${own.join(", ")}`] : [];
+    };
+    const changes = [...only("added", after, before), ...only("removed", before, after)];
+    if (changes.length > 0) return [`${name}: ${changes.join("; ")}`];
+  }
+  // The plain side of a value that becomes a secret, or stops being one, may be that secret.
+  if (before === secretPlaceholder || after === secretPlaceholder) return [`${name}: changed`];
+  if (before === undefined && isMap(after) && is.length > shownCharacters) return [`${name}: added`];
+  if (after === undefined && isMap(before)) return [`${name}: removed`];
+  return [`${name}: ${was} → ${is}`];
+}

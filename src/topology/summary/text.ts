@@ -1,0 +1,174 @@
+import type { Plan } from "../model/plan.js";
+import type { PlannedQuorum } from "../model/quorum.js";
+import type { PlannedService } from "../model/service.js";
+import { quorumRulesOf } from "../networks.js";
+import { unavoidableOutage } from "../quorum/may-restart.js";
+
+/** What an update changes. */
+export interface Changes {
+  /** Whether `--target` limits the run. */
+  readonly isPartial?: boolean;
+  /** One line for each changed setting. */
+  readonly settings: readonly string[];
+  /** Names of the new services. */
+  readonly created: ReadonlySet<string>;
+  /** The services whose container or pod is replaced, with the parts of it that changed, if they are known. */
+  readonly restarted: ReadonlyMap<string, readonly string[]>;
+  readonly removed: readonly { readonly name: string; readonly hasData: boolean }[];
+  /** Resource names of the private keys that are deleted from the state. */
+  readonly deletedKeys: readonly string[];
+  /** The changes that transactions make, by subject, e.g. `channel mychannel`. */
+  readonly ledger: ReadonlyMap<string, readonly string[]>;
+  /** The identities whose keys sign these transactions. */
+  readonly signers: ReadonlySet<string>;
+}
+
+const title = "Summary of changes";
+const labels = [
+  "note",
+  "setting",
+  "create",
+  "restart",
+  "remove",
+  "ledger",
+  "outage",
+  "data",
+  "signers",
+] as const;
+type Label = (typeof labels)[number];
+
+/** Longer lists end with the number of omitted items. `pulumi preview` lists every resource. */
+const [mostNames, mostLines] = [8, 20];
+
+function shortened(items: readonly string[], most: number): readonly string[] {
+  return items.length <= most ? items : [...items.slice(0, most - 1), `and ${items.length - most + 1} more`];
+}
+
+const list = (items: Iterable<string>, most = mostNames) => shortened([...new Set(items)], most).join(", ");
+
+/** Groups the items by a key, in the order of their first occurrence. */
+function grouped<T>(items: Iterable<T>, keyOf: (item: T) => string): [string, T[]][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
+  return [...groups];
+}
+
+/** Renders the summary of an update. Returns undefined if nothing changes that it would name. */
+export function summaryText(plan: Plan, changes: Changes): string | undefined {
+  const { settings, created, restarted, removed, deletedKeys, ledger, signers } = changes;
+  const added = plan.services.filter(({ name }) => created.has(name));
+  const isNew = added.length === plan.services.length;
+  // A new network has no earlier settings or ledger to compare with.
+  if (isNew && removed.length === 0)
+    return render({
+      create: [
+        grouped(added, ({ role }) => role)
+          .map(([role, all]) => `${all.length} ${role}`)
+          .join(", "),
+      ],
+    });
+  const lines = {
+    setting: shortened(settings, mostLines),
+    create: added.length > 0 ? [list(added.map(({ name }) => name))] : [],
+    restart: restartLines(plan, restarted),
+    remove: removed.length > 0 ? [list(removed.map(({ name }) => name).sort())] : [],
+    ledger: ledgerLines(ledger),
+  };
+  if (Object.values(lines).flat().length + deletedKeys.length === 0) return undefined;
+  return render({
+    ...lines,
+    note: changes.isPartial ? ["this run has --target, and applies only some of these changes"] : [],
+    outage: [outageText(plan, restarted)],
+    data: [dataText(changes)],
+    signers: signers.size > 0 ? [list([...signers].sort(), Infinity)] : [],
+  });
+}
+
+function render(lines: Partial<Record<Label, readonly string[]>>): string {
+  const rows = labels.flatMap((label) => (lines[label] ?? []).map((line) => `  ${label.padEnd(7)}  ${line}`));
+  return [title, ...rows].join("\n");
+}
+
+/** Returns the summary in the output of `pulumi preview` or `pulumi up`, or undefined if there is none. */
+export function summaryIn(output: string): string | undefined {
+  const row = new RegExp(`^ *((?:${labels.join("|")})  .*)`);
+  const lines = output.split(/\r?\n/);
+  const start = lines.findLastIndex((line) => line.trim() === title);
+  if (start < 0) return undefined;
+  const rows = lines.slice(start + 1).map((line) => row.exec(line)?.[1]);
+  const end = rows.indexOf(undefined);
+  return rows.slice(0, end < 0 ? rows.length : end).join("\n");
+}
+
+const quorumOf = ({ quorums }: Plan, service: string | undefined): PlannedQuorum | undefined =>
+  quorums.find(({ members }) => members.some(({ name }) => name === service));
+
+/** Returns one line for each type of quorum, in the order of the update, and one for all other services. */
+function restartLines(plan: Plan, restarted: Changes["restarted"]): string[] {
+  const restarts = ({ name }: PlannedService) => restarted.has(name);
+  const line = (services: readonly PlannedService[], order = "") => {
+    const reasons = list(
+      services.flatMap(({ name }) => restarted.get(name) ?? []),
+      3,
+    );
+    return `${list(services.map(({ name }) => name))}${order}${reasons && ` (${reasons})`}`;
+  };
+  const changing = plan.quorums.filter(({ members }) => members.some(restarts));
+  const ofQuorums = grouped(changing, ({ kind }) => kind).map(([kind, quorums]) => {
+    const members = quorums.flatMap((quorum) => quorum.members.filter(restarts));
+    const where =
+      quorums.length > 1
+        ? ` in each of ${list(
+            quorums.map(({ name }) => name),
+            3,
+          )}`
+        : "";
+    const leader = quorumRulesOf(kind).leaderLast ? ", the leader last" : "";
+    return line(members, members.length > 1 ? `: one at a time${where}${leader}` : "");
+  });
+  const others = plan.services.filter((one) => restarts(one) && !quorumOf(plan, one.name));
+  return [...ofQuorums, ...(others.length > 0 ? [line(others)] : [])];
+}
+
+/** Lists a change that several subjects share only once. */
+function ledgerLines(ledger: Changes["ledger"]): string[] {
+  const subjects = [...ledger].sort(([one], [other]) => (one < other ? -1 : 1));
+  const changes = subjects.flatMap(([subject, lines]) =>
+    shortened([...new Set(lines)], mostLines).map((line) => ({ subject, line })),
+  );
+  return grouped(changes, ({ line }) => line).map(
+    ([line, all]) =>
+      `${list(
+        all.map(({ subject }) => subject),
+        Infinity,
+      )}: ${line}`,
+  );
+}
+
+function outageText(plan: Plan, restarted: Changes["restarted"]): string {
+  const services = plan.services.filter(({ name, role }) => restarted.has(name) && role !== "registry");
+  // A member cannot serve without the services that belong to it.
+  const quorums = services.map(({ name, belongsTo }) => ({
+    name,
+    quorum: quorumOf(plan, belongsTo ?? name),
+  }));
+  const outages = quorums.flatMap(({ name, quorum }) => {
+    if (!quorum) return [{ name, reason: "unavailable during the restart" }];
+    const reason = unavoidableOutage(quorum, quorumRulesOf(quorum.kind));
+    return reason === undefined ? [] : [{ name: quorum.name, reason }];
+  });
+  const elects = quorums.some(({ quorum }) => quorum && quorumRulesOf(quorum.kind).leaderLast);
+  const named = grouped(outages, ({ reason }) => reason).map(
+    ([reason, all]) => `${list(all.map(({ name }) => name))}: ${reason}`,
+  );
+  return [...named, ...(elects ? ["a short pause if the leader restarts"] : [])].join("; ") || "none";
+}
+
+function dataText({ removed, deletedKeys }: Changes): string {
+  const kept = removed.filter(({ hasData }) => hasData).map(({ name }) => name);
+  const parts = [
+    ...(deletedKeys.length > 0 ? [`DELETES the private keys ${list(deletedKeys)}`] : []),
+    ...(kept.length > 0 ? [`the volumes of ${list(kept)} are kept`] : []),
+  ];
+  return parts.join("; ") || "nothing is deleted";
+}

@@ -1,0 +1,100 @@
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { build } from "esbuild";
+import { parse, stringify } from "yaml";
+import { buildPlugins } from "../../../dev/providers/build.js";
+import { simulatedVariable } from "../../../dev/providers/docker/simulated.js";
+import { nodeBundle } from "../../../dev/tools/bundle.js";
+import { toolEnvironment } from "../../../dev/tools/environment.js";
+import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
+import { lastLines, type ProcessResult, tryRun } from "../../../src/runtime/process.js";
+
+/** One run of a step. */
+export interface StepRun {
+  readonly name: string;
+  /** The size of its largest environment variable. */
+  readonly variableBytes: number;
+  readonly specBytes: number;
+  readonly hasLastResult: boolean;
+}
+
+/** A stack that the real engine, program and keys deploy to simulated hosts. No connection is opened. */
+export class SimulatedStack {
+  readonly folder: string;
+  /** The variables for the Pulumi CLI. */
+  readonly env: Readonly<Record<string, string>>;
+
+  private constructor(folder: string, env: Readonly<Record<string, string>>) {
+    this.folder = folder;
+    this.env = {
+      ...toolEnvironment(),
+      PULUMI_BACKEND_URL: `file://${folder}`,
+      [simulatedVariable]: "1",
+      ...env,
+    };
+  }
+
+  /** Creates an empty stack named `sim`. Requires `npm run setup`. @param env additional variables for Pulumi */
+  static async create(name: string, env: Readonly<Record<string, string>> = {}): Promise<SimulatedStack> {
+    const folder = cachePath("simulated", name);
+    await rm(folder, { recursive: true, force: true });
+    await mkdir(folder, { recursive: true });
+    const entryPoints = { step: checkoutPath("test/support/simulated/main.ts") };
+    await build({ ...nodeBundle, entryPoints, outdir: folder, splitting: true });
+    const { providers } = await buildPlugins(join(folder, "plugins"));
+    const files = {
+      // Steps import `consortium/step`, which this package then provides.
+      "package.json": JSON.stringify({
+        name: "consortium",
+        type: "module",
+        exports: { "./step": "./step.js" },
+      }),
+      "run.mjs": 'export { default } from "../../../run.mjs";\n',
+      "Pulumi.yaml": stringify({
+        ...parse(await readFile(checkoutPath("Pulumi.yaml"), "utf8")),
+        plugins: { providers: providers.map(({ name, directory }) => ({ name, path: directory })) },
+      }),
+    };
+    for (const [file, text] of Object.entries(files)) await writeFile(join(folder, file), text);
+    const stack = new SimulatedStack(folder, env);
+    await stack.pulumi("stack", "init");
+    return stack;
+  }
+
+  /** Writes the settings to the stack file. */
+  async configure(settings: object): Promise<void> {
+    const file = join(this.folder, "Pulumi.sim.yaml");
+    const config = Object.fromEntries(
+      Object.entries(settings).map(([key, one]) => [`consortium:${key}`, one]),
+    );
+    const document = { ...parse(await readFile(file, "utf8")), config };
+    await writeFile(file, stringify(document, { aliasDuplicateObjects: false }));
+  }
+
+  /** Runs a program in the project's directory. */
+  run(argv: [string, ...string[]]): Promise<ProcessResult> {
+    return tryRun(argv, { cwd: this.folder, env: this.env });
+  }
+
+  /** Runs the Pulumi CLI and returns its output. @throws Error if it fails */
+  async pulumi(...args: string[]): Promise<string> {
+    const { code, stdout, stderr } = await this.run([
+      "pulumi",
+      ...args,
+      "--stack",
+      "sim",
+      "--non-interactive",
+    ]);
+    if (code !== 0) throw new Error(`pulumi ${args.join(" ")} failed\n${lastLines(stdout + stderr, 60)}`);
+    return stdout + stderr;
+  }
+
+  /** Runs `pulumi up`, and returns its output and the steps that ran. @throws Error if it fails */
+  async up(...args: string[]): Promise<{ readonly text: string; readonly steps: readonly StepRun[] }> {
+    const log = join(this.folder, "steps.jsonl");
+    await writeFile(log, "");
+    const text = await this.pulumi("up", "--yes", "--skip-preview", ...args);
+    const lines = (await readFile(log, "utf8")).split("\n").filter(Boolean);
+    return { text, steps: lines.map((line) => JSON.parse(line) as StepRun) };
+  }
+}
