@@ -81,11 +81,11 @@ async function measureDemo(checkout: string): Promise<Figures> {
     run(["pulumi", ...args, "--stack", "bench", "--non-interactive"], { cwd, env });
   for (const cwd of [folder, join(folder, "empty")]) await pulumi(cwd, "stack", "init");
 
-  // The backend renames each complete checkpoint to this file.
+  // For each checkpoint, the backend copies the file to a backup, and renames the new state to it.
   const stacks = join(folder, ".pulumi", "stacks", project.name);
   let written = 0;
   const checkpoints = watch(stacks, (_, file) => {
-    if (file === "bench.json") written += statSync(join(stacks, file)).size;
+    if (file === "bench.json" || file === "bench.json.bak") written += statSync(join(stacks, file)).size;
   });
   const up = await timed(() => pulumi(folder, "up", "--yes", "--skip-preview")).finally(() =>
     checkpoints.close(),

@@ -1,7 +1,6 @@
 import { hasFabric } from "../../topology/fabric/types.js";
 import type { NetworkSteps } from "../network-type.js";
 import { couchdbChecks } from "./couchdb-checks.js";
-import { ledgerVolumes } from "./ledger-volumes.js";
 
 /** The steps of a Fabric network. */
 export const fabricSteps: NetworkSteps = {
@@ -40,6 +39,7 @@ export const fabricSteps: NetworkSteps = {
   async checkStart(plan, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);
     if (starting.length === 0 || !hasFabric(plan)) return;
+    const { ledgerVolumes } = await import("./ledger-volumes.js");
     const { checkStart } = await import("./start-check.js");
     await checkStart({ ...ledgerVolumes(plan), starting, recorded });
   },

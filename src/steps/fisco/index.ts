@@ -1,4 +1,3 @@
-import { watchedQuorum } from "../gates/member.js";
 import type { NetworkSteps } from "../network-type.js";
 
 /** The steps of a FISCO BCOS network. */
@@ -19,6 +18,7 @@ export const fiscoSteps: NetworkSteps = {
         kind === "sealer" && members.some(({ name }) => services.some((one) => one.name === name)),
     );
     if (!chain || !quorum) return;
+    const { watchedQuorum } = await import("../gates/member.js");
     const { prepareStart } = await import("./start-check.js");
     await prepareStart({ chain, quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack }, recorded });
   },
