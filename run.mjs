@@ -23,5 +23,7 @@ defer("typescript-shim.js", (real) => new Proxy({}, { get: (_, key) => real()[ke
 defer("runtime/closure/codePaths.js", (real) => ({
   computeCodePaths: (...args) => real().computeCodePaths(...args),
 }));
+// For the same functions, the SDK attaches a debugger to this process, which slows down all code.
+(await require("@pulumi/pulumi/runtime/closure/v8Hooks.js").getSessionAsync()).post("Debugger.disable");
 
 export default (await load("index")).default;

@@ -104,7 +104,7 @@ export async function planForget(
     known,
     named: planned.find(({ name }) => name === server)?.ssh,
     answering: known
-      ? await probeLostServer(known, witnessesOf(state, server, planned))
+      ? await probeLostServer(known, probeSourcesOf(state, server, planned))
       : { kind: "nothing" },
     protectedNames: forgotten.removed.filter(({ protect }) => protect).map(({ urn }) => nameIn(urn)),
     withVolumes: options.withVolumes === true,
@@ -137,15 +137,18 @@ export async function planForget(
 }
 
 /** Probes the server's last known address. A missing response is conclusive only if another server responds. */
-async function probeLostServer(target: SshTarget, witnesses: readonly Witness[]): Promise<ServerProbeResult> {
+async function probeLostServer(
+  target: SshTarget,
+  sources: readonly ProbeSource[],
+): Promise<ServerProbeResult> {
   if (target.jump && (await tryLogin(target.jump)) !== undefined)
     return { kind: "unknown", reason: `cannot log in to its jump host ${target.jump.host}` };
   const failure = await tryLogin(target);
   if (failure === undefined) return { kind: "the server" };
   if (failure.failure === "host-key") return { kind: "another machine" };
   if (!isUnreachable(failure)) return { kind: "unknown", reason: messageOf(failure) };
-  if (witnesses.length === 0) return { kind: "nothing" };
-  const found = await Promise.all(witnesses.map((witness) => probeFrom(witness, target)));
+  if (sources.length === 0) return { kind: "nothing" };
+  const found = await Promise.all(sources.map((source) => probeFrom(source, target)));
   const reason = found.find((one) => typeof one === "object")?.reached;
   if (reason)
     return {
@@ -155,12 +158,12 @@ async function probeLostServer(target: SshTarget, witnesses: readonly Witness[])
   if (found.includes("no response")) return { kind: "nothing" };
   return {
     kind: "unknown",
-    reason: `the servers that are connected to it (${witnesses.map(({ name }) => name).join(", ")}) do not respond either; this machine may be offline. If they are lost too, remove their services from the stack file`,
+    reason: `the servers that are connected to it (${sources.map(({ name }) => name).join(", ")}) do not respond either; this machine may be offline. If they are lost too, remove their services from the stack file`,
   };
 }
 
 /** A server from which another one is probed, with the ports to probe there. */
-interface Witness extends Host {
+interface ProbeSource extends Host {
   readonly endpoints: readonly { readonly address: string; readonly port: number }[];
 }
 
@@ -168,11 +171,11 @@ interface Witness extends Host {
  * Returns the servers that connect to this one, or that it connects to. A firewall may block all others, so their
  * probes prove nothing. If the stack file retains none of the connected machines, returns all other servers.
  */
-function witnessesOf(state: StateExport, server: string, planned: readonly Host[]): Witness[] {
+function probeSourcesOf(state: StateExport, server: string, planned: readonly Host[]): ProbeSource[] {
   const preflights = stepsOf(state)
     .filter(({ step }) => step === "preflight")
     .flatMap(({ spec }) => (spec.servers ?? []) as PreflightSpec[]);
-  const dialled = (from: string, to: string) =>
+  const connection = (from: string, to: string) =>
     preflights.find((spec) => spec.server.name === from)?.dials.find(({ name }) => name === to);
   const own = preflights.find((spec) => spec.server.name === server);
   // Every service port counts, also one that only applications use. The advertised address may differ from the SSH host.
@@ -183,19 +186,19 @@ function witnessesOf(state: StateExport, server: string, planned: readonly Host[
   const others = serversIn(state)
     .filter(({ name }) => name !== server)
     .map((host) => ({ ...host, endpoints }));
-  const connected = others.filter(({ name }) => dialled(name, server) ?? dialled(server, name));
+  const connected = others.filter(({ name }) => connection(name, server) ?? connection(server, name));
   const isRetained = ({ name, ssh }: Host) =>
     planned.some((one) => one.name === name && keyOf(one.ssh) === keyOf(ssh));
   return connected.some(isRetained) ? connected : others;
 }
 
-/** Probes the target's SSH port and service ports from a witness. Many sites block SSH between servers. */
+/** Probes the target's SSH port and service ports from another server. Many sites block SSH between servers. */
 async function probeFrom(
-  { name, ssh, endpoints }: Witness,
+  { name, ssh, endpoints }: ProbeSource,
   target: SshTarget,
-): Promise<{ readonly reached: string } | "no response" | "witness down"> {
+): Promise<{ readonly reached: string } | "no response" | "not probed"> {
   const connection = await dial(ssh).catch(() => undefined);
-  if (!connection) return "witness down";
+  if (!connection) return "not probed";
   const banner = async () => {
     const socket = await connection.connectTcp(target.host, target.port);
     const [greeting] = await once(socket, "data", { signal: AbortSignal.timeout(limits.openSeconds * 1000) });
@@ -209,11 +212,11 @@ async function probeFrom(
   try {
     return { reached: await Promise.any([banner(), ...services]) };
   } catch (error) {
-    // A witness that prohibits forwarding has not probed anything.
-    const isProhibited = (error as AggregateError).errors.some((one) =>
-      /AllowTcpForwarding/.test(messageOf(one)),
+    // A server that prohibits forwarding has not probed anything.
+    const isProhibited = (error as AggregateError).errors.some(
+      (one) => one instanceof SshError && one.failure === "prohibited",
     );
-    return isProhibited ? "witness down" : "no response";
+    return isProhibited ? "not probed" : "no response";
   } finally {
     await connection.close();
   }

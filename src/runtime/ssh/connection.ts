@@ -205,7 +205,10 @@ export class SshConnection {
       const remedy = prohibited
         ? `set ${option} yes in the server's sshd_config`
         : "check that the service is listening on that address";
-      throw new SshError("channel", `${this.server}: cannot open ${what} (${messageOf(error)}); ${remedy}`);
+      throw new SshError(
+        prohibited ? "prohibited" : "channel",
+        `${this.server}: cannot open ${what} (${messageOf(error)}); ${remedy}`,
+      );
     } finally {
       clearTimeout(timer);
     }

@@ -18,6 +18,8 @@ export type SshFailure =
   | "lost"
   /** The server refused a channel (session, TCP or socket forwarding). */
   | "channel"
+  /** The server's configuration prohibits this kind of forwarding. */
+  | "prohibited"
   /** A request or command timed out. */
   | "timeout"
   /** A command's output exceeded the limit. */

@@ -96,7 +96,8 @@ export class SshPool {
   async #through(jump: SshTarget, target: SshTarget, options: ConnectionOptions): Promise<Duplex> {
     const connection = await this.connection(jump, jumpOptions(options));
     return connection.connectTcp(target.host, target.port).catch((cause: unknown) => {
-      if (!(cause instanceof SshError) || !["channel", "timeout"].includes(cause.failure)) throw cause;
+      if (!(cause instanceof SshError) || !["channel", "prohibited", "timeout"].includes(cause.failure))
+        throw cause;
       // A failed forward on the jump host means that the target is unreachable.
       throw new SshError("unreachable", `${describeTarget(target)}: cannot be reached: ${cause.message}`, {
         cause,

@@ -1,3 +1,6 @@
+import { rmSync } from "node:fs";
+import { cachePath } from "../../../src/cli/checkout.js";
+import { openSslCa } from "../../support/client-ca.js";
 import { batchChanged } from "../changes.js";
 import { changeOrdererLogLevel, type Edit, mychannelOf, organizationOf } from "../edits.js";
 import { fromBinary } from "../source.js";
@@ -55,6 +58,18 @@ export function validEdits(consensus: string, hosts: readonly string[]): Record<
           { sequence: undefined },
           fromBinary(String(id)),
         );
+      },
+    },
+    "client CA with a large CRL": {
+      edit(id) {
+        const folder = cachePath("faults", `client-ca-${id}`);
+        rmSync(folder, { recursive: true, force: true });
+        const { certificateFile, issue, revoke } = openSslCa(folder, 3000);
+        issue("revoked", "client");
+        const clientCas = [{ certificateFile, crlFile: revoke("revoked") }];
+        return (config) => {
+          organizationOf(config, "Org5").clientCas = clientCas;
+        };
       },
     },
     "batch size": { edit: () => batchChanged.edit },
