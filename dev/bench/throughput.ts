@@ -26,7 +26,7 @@ const rounds = [
     label: "800-in-flight",
     rateControl: { type: "fixed-load", opts: { transactionLoad: 800, startTps: 200 } },
   },
-].map((round) => ({ ...round, txDuration: 30, workload: { module: "workload.cjs" } }));
+].map((round) => ({ ...round, txDuration: 30, workload: { module: "workload.js" } }));
 
 /** Returns the report. Both settings alternate on one Raft network of 6 hosts. */
 export async function benchThroughput(runs: number): Promise<string> {
