@@ -33,8 +33,10 @@ beforeAll(() => {
 }, 300_000);
 afterAll(() => rmSync(project, { recursive: true }));
 
-const stderrOf = (command: string, cwd: string) =>
-  spawnSync("sh", ["-c", command], { cwd, encoding: "utf8", input: "" }).stderr;
+const runShell = (command: string, cwd: string) =>
+  spawnSync("sh", ["-c", command], { cwd, encoding: "utf8", input: "" });
+/** A step prints its failure on stdout, because Pulumi would print stderr twice. */
+const unknownStep = { status: 1, stdout: expect.stringMatching(/unknown step "missing"/) };
 
 describe.each([
   { where: "the checkout", cwd: root, oldPath: "steps/run.mjs" },
@@ -45,11 +47,11 @@ describe.each([
   },
 ])("in $where", ({ cwd, oldPath }) => {
   test("a step's command line starts the step runner", () => {
-    expect(stderrOf(stepCommand("missing"), cwd)).toMatch(/^unknown step "missing"/);
+    expect(runShell(stepCommand("missing"), cwd)).toMatchObject(unknownStep);
   });
 
   test("the command line that older states store starts the step runner", () => {
-    expect(stderrOf(`node ${oldPath} missing`, cwd)).toMatch(/^unknown step "missing"/);
+    expect(runShell(`node ${oldPath} missing`, cwd)).toMatchObject(unknownStep);
   });
 
   const closedPort = { host: "127.0.0.1", port: 1, user: "root", hostKey: "ssh-ed25519 AAAA" };
