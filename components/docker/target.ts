@@ -3,6 +3,7 @@ import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { preflightSpec } from "../../src/steps/preflight/specs.js";
+import { resticImage, restoreMarkerIn, savedServices } from "../../src/topology/backup.js";
 import { registryAddress } from "../../src/topology/images/registry.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
@@ -54,6 +55,10 @@ export class DockerTarget implements DeploymentTarget {
   readonly #servers: ReadonlyMap<string, Server>;
   readonly #bridges: ReadonlyMap<string, docker.Network>;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
+  /** The resources that a restore needs before it can fill the volumes. */
+  readonly #beforeRestore: pulumi.Resource[];
+  /** During a restore, a step that fails until the volumes are filled. Every service depends on it. */
+  readonly #restored: readonly pulumi.Resource[];
   readonly #gates = new Map<PlannedService, command.local.Command>();
 
   constructor({ stack, secretEnv, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
@@ -143,6 +148,32 @@ export class DockerTarget implements DeploymentTarget {
       },
       stackResourceOptions(stateParent, "images"),
     );
+    const withData = new Set(plan.backup ? savedServices(plan).map(({ server }) => server) : []);
+    this.#beforeRestore = [...withData].map((name) => {
+      const server = this.server(name);
+      const image = this.#images.idFor({ server: name, image: resticImage.name });
+      return step(
+        `${name}-restic`,
+        { step: "restic-image", spec: { server: server.forSteps, image } },
+        { parent: server },
+      );
+    });
+    const restore = restoreMarkerIn(stack.previous);
+    this.#restored =
+      restore && !restore.filled
+        ? [
+            step(
+              "restore",
+              { step: "await-restore", spec: { stack: plan.stack, backup: restore.backup } },
+              // The volumes are registered synchronously after the constructor returns.
+              {
+                dependsOn: Promise.resolve().then<pulumi.Input<pulumi.Resource>[], never>(
+                  () => this.#beforeRestore,
+                ),
+              },
+            ),
+          ]
+        : [];
   }
 
   server(name: string): Server {
@@ -166,7 +197,8 @@ export class DockerTarget implements DeploymentTarget {
 
   quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
     const describe = this.#members(options);
-    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
+    const after = [...options.after, ...this.#restored];
+    const args = { ...options, after, quorum, network: this.network, previous: this.#previous, describe };
     return new Quorum(type, quorum.name, args, { parent: options.parent });
   }
 
@@ -193,6 +225,7 @@ export class DockerTarget implements DeploymentTarget {
         hooks,
         dependsOn: [this.end],
       });
+      this.#beforeRestore.push(...volumes);
       return {
         server: server.forSteps,
         spec: described.spec,
@@ -251,6 +284,7 @@ export class DockerTarget implements DeploymentTarget {
     });
     const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.resolve(after).then((gates) => [
       this.end,
+      ...this.#restored,
       ...volumes,
       ...gates,
     ]);

@@ -65,7 +65,7 @@ export class Images extends pulumi.ComponentResource {
   }
 
   /** Returns the id of a service's image on its server. */
-  idFor(service: PlannedService): pulumi.Output<string> {
+  idFor(service: Pick<PlannedService, "server" | "image">): pulumi.Output<string> {
     const image = this.#present.get(service.server)?.get(service.image);
     if (!image) throw new Error(`image ${service.image} is not delivered to ${service.server}`);
     return image.imageId;

@@ -80,6 +80,8 @@ export interface Verifier<Options = never> extends CommandExtension {
 export interface LedgerReader<Options = never> extends CommandExtension {
   /** @param number undefined for the latest block @throws UsageError */
   block(place: StackRef, number: number | undefined, options: Options): Promise<DescribedBlock | undefined>;
+  /** Like {@link block}, for a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
+  blockIn(place: StackRef, ledger: string, number: number): Promise<DescribedBlock | "unmanaged" | undefined>;
   /**
    * Returns the block of a transaction. Other transactions may be omitted.
    * @param id 64 hex digits in lower case @throws UsageError

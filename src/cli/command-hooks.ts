@@ -68,6 +68,8 @@ export interface CommandHooks {
   dropDerived?(stack: string, service: PlannedService): DropOperation | undefined;
   /** Describes the data of a service that no `running` service has a copy of, e.g. `collection prices of mycc`. */
   unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
+  /** Returns the state of a backup with the records of the current state that a restore must not undo. */
+  mergeRestored?(saved: StateExport, current: StateExport): StateExport;
   /** Removes a member from the network before it is rebuilt with new keys. */
   removeMember?(leaving: LeavingMember): Promise<void>;
   /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */

@@ -1,4 +1,5 @@
 import type { AnyCommand } from "./command.js";
+import { backup } from "./commands/backup.js";
 import { check } from "./commands/check.js";
 import { drift } from "./commands/drift.js";
 import { events } from "./commands/events.js";
@@ -17,6 +18,7 @@ import { purge } from "./commands/purge.js";
 import { repair } from "./commands/repair.js";
 import { replace } from "./commands/replace.js";
 import { restart } from "./commands/restart.js";
+import { restore } from "./commands/restore.js";
 import { sdk } from "./commands/sdk.js";
 import { start } from "./commands/start.js";
 import { stats } from "./commands/stats.js";
@@ -33,8 +35,8 @@ export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, ...authoringCommands, validate, check, plan, firewall],
   Inspect: [status, ps, logs, stats, images, drift, events],
   Connect: [verify, block, tx, ...clientCommands, sdk, exec],
-  Operate: [restart, stop, start, hibernate, wake],
-  "Migrate and recover": [...networkChangeCommands, repair, replace],
+  Operate: [restart, stop, start, hibernate, wake, backup],
+  "Migrate and recover": [...networkChangeCommands, repair, replace, restore],
   Remove: [volumes, forget, purge],
   Automate: [github],
 };

@@ -48,6 +48,7 @@ const stack = "hostile";
 
 /** The arguments of each command. `exec` is excluded, because it passes output through byte for byte. */
 const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
+  backup: (folder) => ["create", "--dry-run", "--stack", stack, "--file", join(folder, hostile)],
   block: () => ["0"],
   certs: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
   chaincode: (folder) => ["list", "--stack", stack, "--file", join(folder, hostile)],
@@ -69,6 +70,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   "recover-quorum": () => ["--dry-run", "--from", "orderer0.example.com"],
   replace: () => ["--dry-run", "kafka1"],
   restart: () => ["--dry-run", "kafka1"],
+  restore: () => ["--dry-run", hostile],
   sdk: (folder) => ["Org1", "--out", join(folder, "sdk")],
   shell: () => ["Org1", "--", "true"],
   start: () => ["--dry-run", "kafka1"],

@@ -134,7 +134,10 @@ afterEach(async () => {
 
 async function run(line: string) {
   const words = line.replace("$FOLDER", folder).split(" ");
-  const name = words.splice(0, ["certs", "chaincode", "images", "volumes"].includes(words[0] ?? "") ? 2 : 1);
+  const name = words.splice(
+    0,
+    ["backup", "certs", "chaincode", "images", "volumes"].includes(words[0] ?? "") ? 2 : 1,
+  );
   const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
   const result = { status: -1, stdout: "", stderr: "" };
   const spies = (["stdout", "stderr"] as const).map((stream) =>
@@ -188,7 +191,7 @@ const commands = new Map(
 
 /** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
-  "wefe-package,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
+  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
     ",",
   );
 
@@ -273,6 +276,22 @@ function loseRaftQuorum(): void {
   stubs.open = async ({ name }) => (name === "orderer0.example.com" ? shellOf("o0") : undefined);
 }
 
+/** Adds backup settings, and a repository with one backup. */
+function enableBackups(): void {
+  const backup = { repository: "s3:https://s3.example.com/ledger", password: "0123456789abcdef" };
+  const stack = referenceStack();
+  writeStack({ ...stack, backup });
+  const tags = ["network:3f9a", "backup:20260102T000000Z"];
+  const manifest = { format: 1, id: "20260102T000000Z", stack: "dev", network: "3f9a", project: "" };
+  Object.assign(stubs.pulumi, {
+    "consortium:backup": { objectValue: backup },
+    cat: {},
+    snapshots: [{ id: "a".repeat(64), tags }],
+    dump: { ...manifest, snapshots: [], blocks: [] },
+    "--dry-run": [],
+  });
+}
+
 /** A command line, a part of its dry run's output, and the set-up that lets the command reach its change. */
 interface Example {
   readonly args: string;
@@ -302,6 +321,22 @@ const mutating: Record<string, Example> = {
   start: { args: "kafka1", shows: "to be started: kafka1" },
   hibernate: { args: "--force", shows: "record these heights and stop", prompts: true },
   wake: { args: "", shows: "stack dev: start zookeeper1" },
+  "backup create": {
+    args: "",
+    shows: "start kafka1 after an interrupted backup",
+    prompts: true,
+    given() {
+      enableBackups();
+      const reading = readRecordScript("backup-stopped", "dev");
+      servers.read = (script) => (script === reading ? 'record {"services":["kafka1"]}\n' : undefined);
+    },
+  },
+  "backup prune": { args: "", shows: "keep 1 of 1 backups", prompts: true, given: enableBackups },
+  restore: {
+    args: "latest --state",
+    shows: "import the state of backup 20260102T000000Z",
+    given: enableBackups,
+  },
   migrate: {
     args: "raft",
     shows: "migrate from Kafka to Raft: copy, start, type",

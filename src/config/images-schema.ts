@@ -42,6 +42,7 @@ export const images = z
       examples: ["mirror.bank.internal/dockerhub"],
     }),
     mirrorCaFile: z.string().min(1).optional().meta({
+      projectFile: true,
       description:
         "PEM file with the CA certificates of the mirror, relative to the project directory. The stack installs them for Docker on each server. Cluster nodes must already trust them.",
     }),

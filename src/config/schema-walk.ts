@@ -16,6 +16,8 @@ export interface FieldMeta {
   readonly pattern?: string;
   /** The value must not be shown. */
   readonly secret?: boolean;
+  /** The value is the path of a file that a backup saves. */
+  readonly projectFile?: true;
 }
 
 /** Returns the input schema inside optional, default, preprocess and transform wrappers. */

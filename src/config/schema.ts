@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { backup } from "./backup-schema.js";
 import { cluster } from "./cluster-schema.js";
 import { dataPolicy, tier } from "./enums.js";
 import { images } from "./images-schema.js";
@@ -29,6 +30,7 @@ export const stackSchema = z.strictObject({
     description: "Servers by name. Set exactly one of `servers`, `inventory` and `cluster`.",
   }),
   inventory: z.string().min(1).optional().meta({
+    projectFile: true,
     description:
       "YAML file that contains the `servers` map, relative to the project directory (which contains Pulumi.yaml).",
   }),
@@ -57,6 +59,10 @@ export const stackSchema = z.strictObject({
   }),
   images,
   overrides,
+  backup: backup.optional().meta({
+    description:
+      "Settings of `npx consortium backup` and `restore`. They deliver the image `restic` to the servers.",
+  }),
   accept: z.array(z.string().min(1)).default([]).meta({
     description: "Rule IDs of warnings to suppress. Errors cannot be suppressed.",
   }),

@@ -35,6 +35,8 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "registry-ready": async () => (await import("./images/registry-ready.js")).registryReady,
   "service-ready": async () => (await import("./gates/service-ready.js")).serviceReady,
   "data-kept": async () => (await import("./gates/data-loss.js")).dataLossCheck,
+  "restic-image": async () => (await import("./backup.js")).checkResticImage,
+  "await-restore": async () => (await import("./backup.js")).awaitRestore,
   "cluster-preflight": async () => (await import("./kubernetes/preflight/run.js")).clusterPreflight,
   "claim-namespace": async () => (await import("./kubernetes/namespace.js")).claimNamespace,
   "label-records": async () => (await import("./kubernetes/namespace.js")).labelRecords,

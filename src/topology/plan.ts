@@ -175,6 +175,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
       services,
       sortedEntries(settings.servers ?? {}).map(([name]) => name),
     ),
+    ...(settings.backup ? { backup: { maxAgeMs: settings.backup.maxAge } } : {}),
     networks: own,
   };
   return { plan, secrets, findings };

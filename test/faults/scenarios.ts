@@ -6,6 +6,7 @@ import { randomFabric } from "./random/fabric.js";
 import { randomFisco } from "./random/fisco.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged, behindNat } from "./scenarios/addresses.js";
+import { backupScenarios } from "./scenarios/backup.js";
 import { bftChanged } from "./scenarios/bft.js";
 import { sourceScenarios } from "./scenarios/chaincode-source.js";
 import { raftChanged } from "./scenarios/changed.js";
@@ -124,4 +125,5 @@ export const scenarios: readonly Scenario[] = [
   fiscoUpgraded,
   randomFisco,
   fiscoServerLost,
+  ...backupScenarios,
 ];

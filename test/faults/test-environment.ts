@@ -2,7 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { relative } from "node:path";
 import { downHosts } from "../../dev/lab/down.js";
 import { labEnvironment } from "../../dev/lab/environment.js";
-import { healFaults } from "../../dev/lab/faults/index.js";
+import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp, presentHosts } from "../../dev/lab/hosts.js";
 import { down as clusterDown } from "../../dev/lab/kubernetes/down.js";
 import { currentLab, inventoryFile, type Lab } from "../../dev/lab/lab.js";
@@ -44,8 +44,7 @@ export class TestEnvironment {
   readonly lab: Lab;
   readonly stack: LabStack;
   readonly hosts: readonly string[];
-  /** Set if the stack is a FISCO BCOS chain. */
-  readonly #isFisco: boolean;
+  readonly #spec: EnvironmentSpec;
   /** Deployment state of the hosts. `unsure`: a scenario failed unexpectedly. */
   #deploymentState: "nothing" | "network" | "unsure" = "nothing";
   /** Base overrides that this environment applies to the committed stack file. */
@@ -58,7 +57,7 @@ export class TestEnvironment {
     this.lab = lab;
     this.stack = stack;
     this.hosts = spec.hosts;
-    this.#isFisco = spec.network === "fisco";
+    this.#spec = spec;
   }
 
   /**
@@ -94,6 +93,13 @@ export class TestEnvironment {
   /** Removes the hosts or the cluster. */
   async remove(): Promise<void> {
     await (this.#onCluster ? clusterDown(() => {}) : downHosts(this.lab, this.hosts, () => {}));
+  }
+
+  /** Replaces all hosts by empty ones with other host keys and addresses. */
+  async replaceHosts(logProgress: (line: string) => void): Promise<void> {
+    await recreateHosts(this.lab, this.#spec, logProgress);
+    await injectFault(this.lab, "new-address", this.hosts, {});
+    await this.#spec.prepare?.(logProgress);
   }
 
   #place(): Promise<StackRef> {
@@ -137,7 +143,9 @@ export class TestEnvironment {
 
   /** Returns the network as applications use it. */
   loadTarget(): LoadTarget {
-    return this.#isFisco ? new FiscoTarget(() => this.chain()) : new FabricTarget(() => this.operations());
+    return this.#spec.network === "fisco"
+      ? new FiscoTarget(() => this.chain())
+      : new FabricTarget(() => this.operations());
   }
 
   /** Returns the FISCO BCOS chain of the current stack file, with the stack's outputs. */

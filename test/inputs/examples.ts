@@ -11,7 +11,7 @@ const project = join(import.meta.dirname, "../..");
 export type Raw = Readonly<Record<string, unknown>>;
 
 /** Every example stack. The inventory that its plan is generated from becomes its `servers`. */
-export const examples = ["", "test/snapshots/stacks"].flatMap((folder) =>
+const committed = ["", "test/snapshots/stacks"].flatMap((folder) =>
   readdirSync(join(project, folder))
     .filter((name) => (folder === "" ? /^Pulumi\..+\.yaml$/ : /(?<!^bad)\.yaml$/).test(name))
     .flatMap((name): { readonly stack: string; readonly raw: Raw }[] => {
@@ -24,6 +24,22 @@ export const examples = ["", "test/snapshots/stacks"].flatMap((folder) =>
         : [];
     }),
 );
+
+/** A committed stack file cannot have backup settings, because their secrets are encrypted for one stack. */
+const backup = {
+  repository: "s3:https://s3.bank.internal/ledger",
+  password: "0123456789abcdef",
+  env: { AWS_ACCESS_KEY_ID: "backup" },
+  retention: { daily: 14 },
+};
+
+/** The committed examples, and the demo with backup settings. */
+export const examples: typeof committed = [
+  ...committed,
+  ...committed
+    .filter(({ stack }) => stack === "dev")
+    .map(({ raw }) => ({ stack: "backup", raw: { ...raw, backup } })),
+];
 
 /** Returns an example by its stack name. */
 export function example(name: string): Raw {

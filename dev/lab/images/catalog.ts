@@ -15,6 +15,7 @@ import { nginx } from "./nginx/image.js";
 import { pause } from "./pause/image.js";
 import { redis } from "./redis/image.js";
 import { registry } from "./registry/image.js";
+import { restic } from "./restic/image.js";
 import type { SavedImage } from "./saved.js";
 import { wefeStub } from "./wefe-stub/image.js";
 
@@ -35,6 +36,8 @@ export const imageGroups = {
   fisco3: [registry, fiscoBcosAir],
   /** Images of the WeFe package fixture and its chain. */
   wefe: [registry, mariadb, mongo, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
+  /** The image of `backup` and `restore`. */
+  backup: [restic],
   /** The pod sandbox, which is all that the lab's Kubernetes nodes need to start. */
   sandbox: [pause],
   /** Images preloaded on the lab's Kubernetes nodes, if they have been built: Fabric and the pod sandbox. */

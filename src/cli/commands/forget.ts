@@ -1,6 +1,4 @@
 import { once } from "node:events";
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
@@ -9,7 +7,7 @@ import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
 import type { PreflightSpec } from "../../steps/specs.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
-import { forgetServer, serversIn, teardownSpecIn } from "../operations/forget-state.js";
+import { forgetServer, saveStateBackup, serversIn, teardownSpecIn } from "../operations/forget-state.js";
 import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
 import { nameIn, type StateExport, stepsOf } from "../operations/state.js";
 import { joinLines, listText, logProgress } from "../output/output.js";
@@ -124,7 +122,7 @@ export async function planForget(
     confirm: { question: "Type the server's name to forget it:", answer: server },
     audit: { server },
     async apply() {
-      const backup = saveStateBackup(place, server, state);
+      const backup = saveStateBackup(place, `forget-${server}`, state);
       await importState(place, forgotten.state);
       const text = joinLines(
         `Removed ${server} from the state. Backup of the previous state: ${backup}`,
@@ -231,16 +229,6 @@ async function tryLogin(target: SshTarget): Promise<SshError | undefined> {
     if (error instanceof SshError) return error;
     throw error;
   }
-}
-
-/** Saves the previous state, with its secrets encrypted, next to the audit log. */
-function saveStateBackup({ file, label }: StackRef, server: string, state: StateExport): string {
-  const folder = join(dirname(file), ".consortium");
-  mkdirSync(folder, { recursive: true });
-  const time = new Date().toISOString().replace(/[:.]/g, "-");
-  const backup = join(folder, `${label}-before-forget-${server}-${time}.json`);
-  writeFileSync(backup, JSON.stringify(state), { mode: 0o600 });
-  return backup;
 }
 
 /** The result of probing a server's last known address. */

@@ -3,6 +3,7 @@ import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import { withMembers } from "../../topology/sidecars.js";
 import { type Wave, wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand } from "../command.js";
+import { writeStopped } from "../operations/backup-records.js";
 import {
   type CommandContext,
   queryContainerStates,
@@ -76,6 +77,8 @@ export const stop: CliCommand<{ readonly force?: true }> = {
           // Another operator may have stopped services during the confirmation prompt.
           const more = options.force ? [] : await evaluateStopImpact(waves, context);
           if (more.length > 0) throw new Error(`${more.join("\n")}\nnothing was changed`);
+          // Otherwise, the next backup would start a service that an interrupted one had stopped before.
+          if (context.plan.backup) await writeStopped(context, running, "running");
           await stopWaves(waves, context, (done) => stopped.push(done));
           return { report };
         }),

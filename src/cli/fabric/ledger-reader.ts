@@ -25,6 +25,13 @@ Without --channel, tx searches all channels.`,
     const channel = onlyChannel(selectChannels(operations, options));
     return fetchBlock(selectCaller(operations, channel, options), "GetBlockByNumber", number);
   },
+  async blockIn(place, ledger, number) {
+    const operations = await readOperations(place);
+    const channel = operations.channels.find(({ name }) => name === ledger);
+    return channel
+      ? fetchBlock(selectCaller(operations, channel, {}), "GetBlockByNumber", number)
+      : "unmanaged";
+  },
   async blockOf(place, id, options) {
     const operations = await readOperations(place);
     for (const channel of selectChannels(operations, options)) {

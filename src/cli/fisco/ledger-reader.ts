@@ -24,6 +24,7 @@ needs no Pulumi secrets.`,
     withHighestNode(place, async (rpc, height) =>
       (number ?? 0) > height ? undefined : describe(rpc, number ?? height, () => true),
     ),
+  blockIn: (place, _ledger, number) => fiscoLedgerReader.block(place, number, {}),
   blockOf: (place, id) =>
     withHighestNode(place, async (rpc) => {
       const receipt = await rpc.receipt(`0x${id}`);

@@ -19,6 +19,7 @@ import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
 import { commandHooks, readQuorumClients } from "../networks.js";
 import { operationsOf } from "../target.js";
+import { overdueFindings } from "./backup-records.js";
 import { quorumWithClient } from "./command-context.js";
 import { exportState, type StackRef } from "./stack-ref.js";
 import { outputsOf } from "./state.js";
@@ -56,6 +57,7 @@ export function collectStatus(
       Promise.all([
         ...commandHooks.map(examine),
         operationsOf(plan).findings(services),
+        overdueFindings(plan, connections),
         published.then(async (known) => externalAccessFindings(await running, known?.outside)),
       ]),
     ]);

@@ -1,6 +1,9 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import type { Host } from "../../runtime/host.js";
 import type { TeardownSpec } from "../../steps/teardown/teardown.js";
 import { specIn, withSpec } from "../../topology/model/step-input.js";
+import type { StackRef } from "./stack-ref.js";
 import { nameIn, resourcesOf, type StateExport, type StateResource, serverOf } from "./state.js";
 
 /** The state without a server, and the removed resources. */
@@ -96,4 +99,14 @@ function withoutTeardownServer(server: string, resource: StateResource): StateRe
   const edited = (properties: StateResource["inputs"]) => properties && withSpec(properties, text);
   const [inputs, outputs] = [edited(resource.inputs), edited(resource.outputs)];
   return { ...resource, ...(inputs ? { inputs } : {}), ...(outputs ? { outputs } : {}) };
+}
+
+/** Saves a state that is about to be replaced next to the audit log, with its secrets encrypted. @returns the path */
+export function saveStateBackup({ file, label }: StackRef, operation: string, state: StateExport): string {
+  const folder = join(dirname(file), ".consortium");
+  mkdirSync(folder, { recursive: true });
+  const time = new Date().toISOString().replace(/[:.]/g, "-");
+  const backup = join(folder, `${label}-before-${operation}-${time}.json`);
+  writeFileSync(backup, JSON.stringify(state), { mode: 0o600 });
+  return backup;
 }

@@ -71,7 +71,7 @@ export async function planRestart(waves: readonly Wave[], context: CommandContex
         ]),
     );
     return permission.ok
-      ? { order, warnings: permission.warnings }
+      ? { order, warnings: permission.warnings.map((warning) => `${quorum.name}: ${warning}`) }
       : { order, refused: [`${quorum.name}: ${permission.refused}; ${permission.remedy}`] };
   };
   const plans: Partial<RestartPlan>[] = await Promise.all(

@@ -18,6 +18,8 @@ export interface StateResource {
   readonly id?: string;
   /** Creation time, ISO 8601. */
   readonly created?: string;
+  /** Time of the last update, ISO 8601. */
+  readonly modified?: string;
   /** URN of its parent component. */
   readonly parent?: string;
   /** `<urn>::<id>` of its provider. */
@@ -152,4 +154,10 @@ export function revealSecrets(value: unknown): unknown {
   if (isSecret(marked))
     return typeof marked.plaintext === "string" ? revealSecrets(JSON.parse(marked.plaintext)) : undefined;
   return Object.fromEntries(Object.entries(marked).map(([key, inner]) => [key, revealSecrets(inner)]));
+}
+
+/** Returns a value that changes with every update of a state, and not with the encryption of its secrets. */
+export function versionOf({ deployment }: StateExport): string {
+  const resources = deployment?.resources?.map(({ urn, id, modified }) => [urn, id, modified]);
+  return JSON.stringify([resources, deployment?.pending_operations?.length ?? 0]);
 }

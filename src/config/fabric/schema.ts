@@ -82,6 +82,7 @@ const user = z
           examples: [{ role: "auditor" }],
         }),
       csr: text.optional().meta({
+        projectFile: true,
         description:
           "Certificate signing request (PEM, P-256), relative to the project directory. The stack certifies its public key and never has the private key. Default: the stack generates the key.",
         examples: ["requests/app.csr"],
@@ -93,10 +94,12 @@ const user = z
 /** A CA outside the stack, such as Fabric CA, whose certificates are clients of an organisation. */
 const clientCa = z.strictObject({
   certificateFile: text.meta({
+    projectFile: true,
     description: "PEM file with the root CA and any intermediate CAs, relative to the project directory.",
     examples: ["ca/users.pem"],
   }),
   crlFile: text.optional().meta({
+    projectFile: true,
     description: "PEM file with the CRLs of these CAs. A revocation that has reached a channel is permanent.",
     examples: ["ca/users.crl"],
   }),
@@ -252,6 +255,7 @@ export const chaincode = z.strictObject({
     description: "Private data collections, in the format of Fabric's collections file.",
   }),
   collectionsFile: text.optional().meta({
+    projectFile: true,
     description:
       "Fabric's collections file (JSON), relative to the project directory. It replaces `collections`.",
     examples: ["./chaincode/collections_config.json"],

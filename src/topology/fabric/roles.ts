@@ -17,6 +17,7 @@ const switchesUser = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "SETGID", "SETUID"];
 export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
   zookeeper: {
     title: "ZooKeeper",
+    backup: "together",
     callers: { client: ["zookeeper", "kafka"], quorum: ["zookeeper"], election: ["zookeeper"] },
     dials: ["zookeeper"],
     dataPaths: () => ["/data", "/datalog"],
@@ -26,6 +27,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
   },
   kafka: {
     title: "Kafka",
+    backup: "together",
     callers: { client: ["kafka", "orderer"] },
     dials: ["zookeeper", "kafka"],
     dataPaths: ({ properties }) => [properties?.["log.dirs"] ?? "/tmp/kafka-logs"],
@@ -34,6 +36,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
   },
   orderer: {
     title: "Orderers",
+    backup: "together",
     callers: { grpc: ["peer", "clients"] },
     dials: ["kafka"],
     hostOnly: ["admin", "operations"],
@@ -45,6 +48,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
   },
   couchdb: {
     title: "CouchDB",
+    backup: "rebuilt",
     hostOnly: ["http"],
     dataPaths: () => ["/opt/couchdb/data"],
     capabilities: switchesUser,
@@ -56,6 +60,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
   },
   peer: {
     title: "Peers",
+    backup: "each member",
     showsOwner: true,
     callers: { grpc: ["peer", "clients"] },
     hostOnly: ["chaincode", "operations"],

@@ -29,6 +29,7 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
   },
   "fisco-air-node": {
     title: "FISCO BCOS nodes",
+    backup: "each member",
     callers: { p2p: ["fisco-air-node"], rpc: ["clients"] },
     needsIpAddress: true,
     stateDependent: ["/data/nodes.json"],

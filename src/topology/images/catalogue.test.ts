@@ -201,6 +201,7 @@ test("the required images of a plan list each image once, with the servers that 
     ({ name, arch }) as Parameters<typeof neededImages>[0]["servers"][number];
   expect(
     neededImages({
+      quorums: [],
       servers: [server("s1", "amd64"), server("s2", "arm64")],
       services: [
         service("registry", "s1", "registry"),

@@ -1,3 +1,4 @@
+import { resticImage, savedServices } from "../backup.js";
 import type { Plan } from "../model/plan.js";
 import { byName } from "../names.js";
 
@@ -12,9 +13,11 @@ export interface NeededImage {
 }
 
 /** Returns the distinct images of a plan, ordered by name. */
-export function neededImages(plan: Pick<Plan, "services" | "servers">): NeededImage[] {
-  return [...new Set(plan.services.map(({ image }) => image))].sort(byName).map((name) => {
-    const services = plan.services.filter(({ image }) => image === name);
+export function neededImages(plan: Pick<Plan, "services" | "servers" | "quorums" | "backup">): NeededImage[] {
+  const jobs = plan.backup ? savedServices(plan).map((one) => ({ ...one, image: resticImage.name })) : [];
+  const users = [...plan.services, ...jobs];
+  return [...new Set(users.map(({ image }) => image))].sort(byName).map((name) => {
+    const services = users.filter(({ image }) => image === name);
     return {
       name,
       servers: plan.servers

@@ -17,5 +17,6 @@ export const registryTraits: RoleTraits = {
     },
   ],
   tunableEnv: /^OTEL_/,
+  backup: "rebuilt",
   dataPaths: () => ["/var/lib/registry"],
 };

@@ -1,6 +1,7 @@
 import type { Path } from "../../config/findings.js";
 import type { LockedImage } from "../../config/image-lock.js";
 import type { LoadedSettings } from "../../config/load.js";
+import { resticImage } from "../backup.js";
 import { byName } from "../names.js";
 import { networkTypes } from "../networks.js";
 import { type RequiredImage, referenced } from "../rules/rule.js";
@@ -28,6 +29,7 @@ export interface ImageSource {
 export function requiredImages(settings: LoadedSettings): RequiredImage[] {
   return [
     ...(settings.images.registry ? [referenced("registry", { image: "library/registry:3.0.0" })] : []),
+    ...(settings.backup ? [referenced(resticImage.name, resticImage.published)] : []),
     ...networkTypes.flatMap((kind) => kind.images(settings)),
   ];
 }

@@ -33,6 +33,8 @@ export interface Plan {
   /** Absent if all services use host networking. */
   readonly bridges?: readonly PlannedBridge[];
   readonly flows: readonly Flow[];
+  /** Absent if the stack has no backup settings. */
+  readonly backup?: { readonly maxAgeMs: number };
   /** The type-specific parts, by network key. */
   readonly networks: Networks;
 }

@@ -15,6 +15,16 @@ export interface ReservedEnv {
   readonly instead?: string;
 }
 
+/**
+ * How a backup saves the volumes of a role:
+ * - `each member`: each service is stopped in turn, and is restored from its own data.
+ * - `one member`: one member is stopped, and all members of its quorum are restored from its data. Members that were
+ *   saved at different times could elect a leader that lacks committed blocks.
+ * - `together`: all such services are stopped at once, because their data refers to each other.
+ * - `rebuilt`: the volumes are not saved, because their content is derived from other data.
+ */
+export type BackupMethod = "each member" | "one member" | "together" | "rebuilt";
+
 /** Properties shared by all services of a role. Each network type defines them for its roles. */
 export interface RoleTraits {
   /** Group title in the diagram, e.g. `Orderers`. */
@@ -37,6 +47,8 @@ export interface RoleTraits {
   readonly published?: "on its server" | "anywhere";
   /** Returns the paths of persistent data, which may depend on the service's settings. Default: none. */
   dataPaths?(service: Pick<PlannedService, "env" | "properties">): readonly string[];
+  /** How a backup saves the role's volumes. Default: a stack with such volumes cannot be backed up. */
+  readonly backup?: BackupMethod;
   /** Set if the role's images come from a vendor package by default. The user's registry may provide them instead. */
   readonly packaged?: true;
   /** Set if the diagram shows each service's owner, because the role has several owners. */

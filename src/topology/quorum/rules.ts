@@ -107,6 +107,8 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   readonly newMembersLast?: true;
   /** Set if `pulumi up` replaces the leader last, as each election interrupts the service. Default: planned order. */
   readonly leaderLast?: true;
+  /** Overrides how a backup saves the members of its role. */
+  readonly backup?: "one member";
   /** Returns the ledgers in which a live member is not yet a voter. Absent if voting is not per ledger. */
   voteless?(member: Member, health: Health<A>): readonly string[];
   /** Prefix for ledger names in messages, e.g. `channel `. Absent if members have no ledgers. */

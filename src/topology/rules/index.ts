@@ -16,6 +16,7 @@ import {
   bridgeSubnet,
   hostEntries,
 } from "./addresses.js";
+import { backupComplete } from "./backup.js";
 import { clusterRules, exposedService } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
 import {
@@ -68,6 +69,7 @@ const planRules: readonly Rule<Plan>[] = [
   bridgeSubnet,
   exposedService,
   addressNotIp,
+  backupComplete,
 ];
 
 /** Consistency rules for the planner itself. They require unique service names. */

@@ -83,6 +83,10 @@ export const commonAlarms = {
     cause: "the service is not ready because it is starting, is overloaded, or is missing a dependency",
     action: "run npx consortium logs SERVICE; if the service hangs, run npx consortium restart SERVICE",
   },
+  "backup-overdue": {
+    cause: "the scheduled backup failed or did not run, or the network was restored and not backed up since",
+    action: "run npx consortium backup create, and check the schedule",
+  },
   "outside-address": {
     cause:
       "the external address is missing, points to a different service, or is unreachable from this machine",

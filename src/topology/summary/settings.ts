@@ -10,6 +10,9 @@ import { sha256 } from "../sha256.js";
 const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
+/** Settings that are never shown, even if the stack file has them in plain text. */
+const credential = /^(images\.credentials\.password|backup\.(password|env\..*))$/;
+
 const isScalar = (value: unknown) => typeof value !== "object" && value !== undefined;
 
 /**
@@ -19,8 +22,7 @@ const isScalar = (value: unknown) => typeof value !== "object" && value !== unde
  */
 export function comparableSettings({ imageLock: _, ...settings }: LoadedSettings, written: unknown): unknown {
   function visit(value: unknown, given: unknown, path: Path): unknown {
-    if (given === secretPlaceholder || formatPath(path) === "images.credentials.password")
-      return secretPlaceholder;
+    if (given === secretPlaceholder || credential.test(formatPath(path))) return secretPlaceholder;
     if (Array.isArray(value)) return value.map((one, at) => visit(one, Object(given)[at], [...path, at]));
     if (isMap(value)) {
       const entries = Object.entries(value).filter(([, one]) => one !== undefined);

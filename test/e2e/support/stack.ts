@@ -1,7 +1,7 @@
 import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import type { Readable } from "node:stream";
 import { parse, stringify } from "yaml";
 import { labEnvironment } from "../../../dev/lab/environment.js";
@@ -21,6 +21,7 @@ import { createWorkspace } from "./workspace.js";
 export interface Configuration {
   "consortium:data"?: StackInput["data"];
   "consortium:accept"?: StackInput["accept"];
+  "consortium:backup"?: Readonly<Record<string, unknown>>;
   "consortium:cluster"?: StackInput["cluster"];
   "consortium:inventory"?: string;
   "consortium:jumpHosts"?: StackInput["jumpHosts"];
@@ -87,6 +88,11 @@ export class LabStack {
   /** Socket of the ssh agent that holds the lab's key. */
   get agentSocket(): string {
     return this.#env.SSH_AUTH_SOCK ?? "";
+  }
+
+  /** Makes the programs in a directory available to subsequent commands. */
+  addToPath(directory: string): void {
+    this.#env.PATH = `${directory}${delimiter}${this.#env.PATH}`;
   }
 
   /** Runs `pulumi ARGS` in the stack's directory. Does not throw on a non-zero exit status. */

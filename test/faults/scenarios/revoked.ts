@@ -115,7 +115,7 @@ export const kafkaRevoked: Scenario = {
 type Credentials = UserCredentials & { readonly name: string };
 
 /** Reads the current certificates and keys of Org5 identities, by resource name prefix. */
-async function steal({ stack }: TestEnvironment, names: readonly string[]): Promise<Credentials[]> {
+export async function steal({ stack }: TestEnvironment, names: readonly string[]): Promise<Credentials[]> {
   const { stdout } = await stack.pulumiUnlogged("stack", "export", "--show-secrets", "--stack", stack.name);
   const resources = (JSON.parse(stdout) as StateExport).deployment?.resources ?? [];
   const find = (name: string) => resources.find(({ urn }) => nameIn(urn) === name);

@@ -24,7 +24,7 @@ export interface ConsenterResponse<View extends ChannelView> extends LedgerRespo
 export function consenterRules<View extends ChannelView>(
   own: Pick<
     QuorumRules<ConsenterResponse<View>>,
-    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle" | "degraded" | "recovery"
+    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle" | "degraded" | "recovery" | "backup"
   >,
   apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly UnmetCondition[],
 ): QuorumRules<ConsenterResponse<View>> {

@@ -1,0 +1,30 @@
+import { join } from "node:path";
+import { checkoutPath } from "../../../../src/cli/checkout.js";
+import { ensureBackupTools, resticVersion } from "../../../tools/backup.js";
+import { baseEntries } from "../base.js";
+import { debianParts } from "../debian.js";
+import { type LabImage, originLabels, searchPath } from "../image.js";
+import { fileEntry } from "../layer.js";
+
+/** conda-forge's restic with BusyBox. Like the published image, it has a shell. It has no CA bundle. */
+export const restic: LabImage = {
+  name: "restic",
+  version: resticVersion,
+  inputs: [checkoutPath("dev", "lab", "images", "restic"), checkoutPath("dev", "lab", "images", "base.ts")],
+  async content(onLine) {
+    return {
+      config: {
+        env: [searchPath],
+        entrypoint: ["/usr/bin/restic"],
+        command: [],
+        labels: originLabels("restic", resticVersion, "conda-forge"),
+      },
+      layers: [
+        await baseEntries(),
+        // The binary needs no library, but names the dynamic loader.
+        (await debianParts(["libc6"], onLine)).entries,
+        [await fileEntry("/usr/bin/restic", join(await ensureBackupTools(onLine), "restic"))],
+      ],
+    };
+  },
+};

@@ -1,0 +1,191 @@
+/** Lists, reads, verifies and prunes backups. Nothing here needs a server. */
+import { z } from "zod";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { stackRepository } from "../../topology/backup.js";
+import { UsageError } from "../cli-command.js";
+import { logProgress } from "../output/output.js";
+import { type BackupStore, type Repository, snapshotId } from "./restic.js";
+
+const manifest = z.object({
+  format: z.literal(1),
+  id: z.string(),
+  stack: z.string(),
+  network: z.string(),
+  /** The project directory, relative to `files/` in the same snapshot. */
+  project: z.string(),
+  snapshots: z.array(
+    z.object({
+      repository: z.string(),
+      id: snapshotId,
+      bytes: z.number(),
+      /** The services that are restored from this snapshot. */
+      services: z.array(z.object({ name: z.string(), server: z.string() })),
+    }),
+  ),
+  /** For each ledger, a block that the backup contains. It may also contain later ones. */
+  blocks: z.array(z.object({ type: z.string(), ledger: z.string(), number: z.int(), hash: z.string() })),
+});
+
+/** The description of a backup. It is written last, and a backup exists only if it has one. */
+export type Manifest = z.output<typeof manifest>;
+
+/** A backup as the stack repository lists it. */
+export interface ListedBackup {
+  /** The start time in UTC, e.g. `20261227T203000Z`. */
+  readonly id: string;
+  readonly network: string;
+  /** The size of the saved volumes before deduplication and compression. */
+  readonly bytes: number;
+  /** The snapshot that holds the manifest. */
+  readonly snapshot: string;
+}
+
+/** Returns the ID of a backup that starts at this time. IDs sort by time. */
+export function backupIdAt(time: Date): string {
+  return time.toISOString().replace(/[-:]|\.\d+/g, "");
+}
+
+/** Returns the options of `restic backup` that assign a snapshot to a backup. */
+export function snapshotOptions({
+  stack,
+  network,
+  id,
+}: Pick<Manifest, "stack" | "network" | "id">): string[] {
+  return ["--host", stack, "--tag", `network:${network}`, "--tag", `backup:${id}`];
+}
+
+const listed = z.array(z.object({ id: snapshotId, tags: z.array(z.string()).default([]) }));
+
+/** Returns the snapshots that backups of a stack created. Other snapshots are never listed or deleted. */
+async function snapshotsIn(repository: Repository, stack: string): Promise<ListedBackup[]> {
+  const printed = await repository.run(["snapshots", "--json", "--no-lock", "--host", stack]);
+  return listed.parse(JSON.parse(printed)).flatMap(({ id: snapshot, tags }) => {
+    const tag = (name: string) => tags.find((one) => one.startsWith(`${name}:`))?.slice(name.length + 1);
+    const [id, network] = [tag("backup"), tag("network")];
+    return id && network ? { id, network, bytes: Number(tag("bytes") ?? 0), snapshot } : [];
+  });
+}
+
+/** Returns a stack's backups, oldest first. @throws UsageError */
+export async function listBackups(store: BackupStore, stack: string): Promise<ListedBackup[]> {
+  const repository = store.repository(stackRepository);
+  const found = (await repository.exists()) ? await snapshotsIn(repository, stack) : [];
+  return found.sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+/** Finds a backup and reads its manifest. @param id an ID or `latest` @throws UsageError */
+export async function readBackup(store: BackupStore, stack: string, id: string) {
+  const all = await listBackups(store, stack);
+  const found = all.findLast((one) => id === "latest" || one.id === id);
+  if (found) return { snapshot: found.snapshot, manifest: await readManifest(store, found) };
+  throw new UsageError(
+    all.length === 0
+      ? `${store.settings.repository} has no backup of stack ${stack}`
+      : `stack ${stack} has no backup ${id}; see npx consortium backup list`,
+  );
+}
+
+/** Returns a file of a backup's snapshot in the stack repository. */
+export function readSavedFile(store: BackupStore, snapshot: string, path: string): Promise<string> {
+  return store.repository(stackRepository).run(["dump", "--no-lock", snapshot, path]);
+}
+
+async function readManifest(store: BackupStore, { id, snapshot }: ListedBackup): Promise<Manifest> {
+  const parsed = manifest.safeParse(JSON.parse(await readSavedFile(store, snapshot, "/manifest.json")));
+  if (parsed.success) return parsed.data;
+  throw new UsageError(`backup ${id} has an unknown format; use the release of consortium that created it`);
+}
+
+const repositoriesOf = (manifests: readonly Manifest[]) => [
+  ...new Set(manifests.flatMap(({ snapshots }) => snapshots.map(({ repository }) => repository))),
+];
+
+/** @throws UsageError if a snapshot of the backup is not in its repository */
+export async function requireSnapshots(store: BackupStore, backup: Manifest): Promise<void> {
+  for (const name of repositoriesOf([backup])) {
+    const repository = store.repository(name);
+    const present = (await repository.exists()) ? await snapshotsIn(repository, backup.stack) : [];
+    const missing = backup.snapshots.filter(
+      (one) => one.repository === name && present.every(({ snapshot }) => snapshot !== one.id),
+    );
+    if (missing.length > 0)
+      throw new UsageError(
+        `${repository.location} lacks the data of ${missing.flatMap(({ services }) => services.map((one) => one.name)).join(", ")}`,
+      );
+  }
+}
+
+/**
+ * Checks the repositories that a backup uses, and returns their problems.
+ * @param depth `data` downloads and decrypts everything in them
+ */
+export async function verifyBackup(
+  store: BackupStore,
+  backup: Manifest,
+  depth: "structure" | "data",
+): Promise<string[]> {
+  const problems: string[] = [];
+  const report = (error: unknown) => {
+    if (!(error instanceof UsageError)) throw error;
+    problems.push(error.message.replace(/\nNext: .*/, ""));
+  };
+  await requireSnapshots(store, backup).catch(report);
+  if (problems.length > 0) return problems;
+  for (const name of [stackRepository, ...repositoriesOf([backup])]) {
+    logProgress(`checking the repository ${name}`);
+    const args = ["check", "--no-lock", ...(depth === "data" ? ["--read-data"] : [])];
+    await store.repository(name).run(args).catch(report);
+  }
+  return problems;
+}
+
+const forgotten = z.array(z.object({ remove: listed.nullable() })).nullable();
+
+/** Applies the retention policy to the backups of each network. Changes nothing. */
+export async function planPrune(store: BackupStore, stack: string) {
+  const all = await listBackups(store, stack);
+  const policy = Object.entries(store.settings.retention).map(([unit, count]) => `--keep-${unit}=${count}`);
+  const expired: string[] = [];
+  for (const network of new Set(all.map((one) => one.network))) {
+    const selection = ["--host", stack, "--tag", `network:${network}`, "--group-by", "host"];
+    const printed = await store
+      .repository(stackRepository)
+      .run(["forget", "--dry-run", "--no-lock", "--json", ...selection, ...policy]);
+    const groups = forgotten.parse(JSON.parse(printed)) ?? [];
+    expired.push(...groups.flatMap(({ remove }) => remove ?? []).map(({ id }) => id));
+  }
+  return {
+    kept: all.filter(({ snapshot }) => !expired.includes(snapshot)),
+    removed: all.filter(({ snapshot }) => expired.includes(snapshot)),
+  };
+}
+
+/** Deletes backups, and all data that no remaining backup needs. The manifests go first, so every listed backup is complete. */
+export async function prune(
+  store: BackupStore,
+  stack: string,
+  { kept, removed }: Readonly<Record<"kept" | "removed", readonly ListedBackup[]>>,
+): Promise<void> {
+  const manifests: Manifest[] = [];
+  for (const backup of [...kept, ...removed]) manifests.push(await readManifest(store, backup));
+  // An older backup may be the last one that can be restored.
+  for (const latest of new Map(manifests.slice(0, kept.length).map((one) => [one.network, one])).values())
+    await requireSnapshots(store, latest).catch((error: unknown) => {
+      throw new UsageError(`backup ${latest.id} is incomplete, so nothing was deleted: ${messageOf(error)}`);
+    });
+  const needed = manifests.slice(0, kept.length).flatMap(({ snapshots }) => snapshots.map(({ id }) => id));
+  const planned = [...kept, ...removed];
+  // A backup that is running, or that finished during the confirmation prompt, has a later ID.
+  const isUnused = ({ id, network, snapshot }: ListedBackup) =>
+    !needed.includes(snapshot) && planned.some((one) => one.network === network && one.id >= id);
+  for (const name of [stackRepository, ...repositoriesOf(manifests)]) {
+    const repository = store.repository(name);
+    const unused =
+      name === stackRepository ? removed : (await snapshotsIn(repository, stack)).filter(isUnused);
+    logProgress(`pruning the repository ${name}`);
+    // Removes only stale locks.
+    await repository.run(["unlock"]);
+    if (unused.length > 0) await repository.run(["forget", ...unused.map(({ snapshot }) => snapshot)]);
+    await repository.run(["prune"]);
+  }
+}

@@ -1,0 +1,306 @@
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { LoadedSettings } from "../../config/load.js";
+import { inParallel } from "../../runtime/in-parallel.js";
+import { scaled } from "../../runtime/limits.js";
+import { poll } from "../../runtime/poll.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { requireLease } from "../../steps/gates/lease.js";
+import { observe } from "../../steps/gates/observe.js";
+import { refuseMigrating } from "../../steps/gates/ready.js";
+import { readStoredState, refuseHibernated } from "../../steps/gates/stored-state.js";
+import {
+  type BackupStage,
+  backupStages,
+  quorumOfService,
+  repositoryOf,
+  restoreMarkerIn,
+  savedServices,
+  stackRepository,
+} from "../../topology/backup.js";
+import type { HeightsByService } from "../../topology/heights.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { networkTypes } from "../../topology/networks.js";
+import { highest } from "../../topology/quorum/heights.js";
+import { restartOrder } from "../../topology/quorum/restart-order.js";
+import type { Heights } from "../../topology/quorum/rules.js";
+import { wavesOf } from "../../topology/waves.js";
+import { UsageError } from "../cli-command.js";
+import { latestBackup, readStopped, writeStopped } from "../operations/backup-records.js";
+import {
+  type CommandContext,
+  queryContainerStates,
+  quorumWithClient,
+  secondsSince,
+} from "../operations/command-context.js";
+import { readCurrentState } from "../operations/current-state.js";
+import { startWaves, stopWaves } from "../operations/power.js";
+import { planRestart, rollingRestart } from "../operations/rolling-restart.js";
+import { writeRecord } from "../operations/server-records.js";
+import { exportState, type StackRef } from "../operations/stack-ref.js";
+import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
+import { logProgress } from "../output/output.js";
+import { sizeText } from "../output/size.js";
+import { backupIdAt, type Manifest, requireSnapshots, snapshotOptions } from "./catalog.js";
+import { readBlockHash, waitForHeights } from "./ledgers.js";
+import { copyProjectFiles } from "./project-files.js";
+import { type BackupStore, VolumeJob } from "./restic.js";
+
+/** The longest that a backend may keep a service stopped. The second pass uploads only the data of a few minutes. */
+const stoppedSeconds = scaled(600);
+
+/** Volumes that are read at the same time. Services that share a server also share its disk. */
+const concurrentJobs = 4;
+
+const again = "run npx consortium backup create again";
+
+/** A deployed stack that can be backed up. */
+export interface BackupSource {
+  readonly place: StackRef;
+  readonly context: CommandContext;
+  readonly state: StateExport;
+  readonly network: string;
+}
+
+/** Reads the state. @throws UsageError if it does not describe a complete, running network */
+export async function readSource(place: StackRef, context: CommandContext): Promise<BackupSource> {
+  const state = await readCurrentState(place, context.plan);
+  const network = networkOf(state);
+  if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
+  const restoring = restoreMarkerIn(resourcesOf(state));
+  if (restoring)
+    throw new UsageError(`a restore is not finished; run npx consortium restore ${restoring.backup}`);
+  if (state.deployment?.pending_operations?.length)
+    throw new UsageError("an update is running or was killed. Wait for it, or run npx consortium repair");
+  for (const quorum of context.plan.quorums.slice(0, 1)) {
+    const gate = { ...quorumWithClient(quorum, context), stack: context.plan.stack, network };
+    const stored = await readStoredState(gate, context.connections);
+    try {
+      refuseHibernated(gate, stored);
+      refuseMigrating(gate, stored);
+    } catch (error) {
+      throw new UsageError(messageOf(error).replace("pulumi up again", "npx consortium backup create again"));
+    }
+  }
+  return { place, context, state, network };
+}
+
+/** Starts the services that an interrupted backup left stopped. */
+export async function startStopped(context: CommandContext): Promise<void> {
+  const services = await readStopped(context);
+  await startWaves(wavesOf(context.plan, services), context, () => {}, { again });
+  await writeStopped(context, services, "running");
+}
+
+/** A stage with the services that it stops. */
+export interface PlannedStage extends BackupStage {
+  readonly stopping: readonly PlannedService[];
+}
+
+/** The order of a backup, based on the current health of the network. */
+export interface BackupPlan {
+  readonly stages: readonly PlannedStage[];
+  readonly warnings: readonly string[];
+  readonly refused: readonly string[];
+}
+
+/** Plans a backup, and changes nothing. */
+export async function planBackup({ context }: BackupSource): Promise<BackupPlan> {
+  const { plan } = context;
+  const { stopped, absent } = await queryContainerStates(savedServices(plan), context);
+  const refused = [
+    ...stopped.map(({ name }) => `${name} is stopped; run npx consortium start ${name}`),
+    ...absent.map(({ name }) => `the container of ${name} is missing; run pulumi up --refresh`),
+  ];
+  if (refused.length > 0) return { stages: [], warnings: [], refused };
+  const stages = await Promise.all(
+    backupStages(plan).map(async (stage) => ({ ...stage, stopping: await servicesToStop(stage, context) })),
+  );
+  const rolling = stages.flatMap(({ method, stopping }) => (method === "together" ? [] : stopping));
+  const restart = await planRestart(wavesOf(plan, rolling), context);
+  const outages = stages
+    .filter(({ method }) => method === "together")
+    .map(
+      ({ services }) =>
+        `outage: ${namesOf(services)} are stopped together, because their data must be of one moment`,
+    );
+  return { stages, warnings: [...restart.warnings, ...outages], refused: restart.refused };
+}
+
+const namesOf = (services: readonly PlannedService[]) => services.map(({ name }) => name).join(", ");
+
+async function servicesToStop({ method, services }: BackupStage, context: CommandContext) {
+  const planned = services[0] && quorumOfService(context.plan, services[0]);
+  if (method !== "one member" || !planned) return services;
+  const quorum = quorumWithClient(planned, context);
+  const names = services.map(({ name }) => name);
+  // The order begins with the unhealthy members and ends with the leader.
+  const [chosen] = restartOrder(quorum, await observe(quorum, context.runtime), names).slice(-2);
+  return services.filter(({ name }) => name === chosen?.member);
+}
+
+/** A completed backup. */
+export interface CreatedBackup extends Manifest {
+  /** The data that the repositories did not have yet, before compression. */
+  readonly addedBytes: number;
+}
+
+/**
+ * Creates a backup. The caller holds the lease on all quorums.
+ * @param signal ends the backup after it has started the services that it stopped
+ * @throws Error; no backup exists then
+ */
+export async function createBackup(
+  source: BackupSource,
+  stages: readonly PlannedStage[],
+  {
+    store,
+    settings,
+    signal,
+  }: { readonly store: BackupStore; readonly settings: LoadedSettings; readonly signal: AbortSignal },
+): Promise<CreatedBackup> {
+  const { place, context, state, network } = source;
+  const { plan } = context;
+  const started = new Date();
+  const about = { id: backupIdAt(started), stack: plan.stack, network };
+  const jobs = stages
+    .flatMap(({ stopping }) => stopping)
+    .map((one) => new VolumeJob(one, store.repository(repositoryOf(plan, one)), state, context.connections));
+  const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
+  try {
+    const project = await copyProjectFiles(place, settings, join(staging, "files"));
+    for (const repository of new Set([
+      store.repository(stackRepository),
+      ...jobs.map((job) => job.repository),
+    ]))
+      if (!(await repository.exists())) await repository.run(["init"]);
+    await inParallel(concurrentJobs, jobs, (job) => job.probe());
+
+    // The first pass uploads most of the data while the services run. Only the second pass is consistent.
+    let addedBytes = 0;
+    const parents = new Map<VolumeJob, string>();
+    await inParallel(concurrentJobs, jobs, async (job) => {
+      const saved = await job.save("running", snapshotOptions(about), { signal });
+      logProgress(`${job.service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
+      addedBytes += saved.addedBytes;
+      parents.set(job, saved.id);
+    });
+
+    const initial = await waitForHeights(context, {});
+    const blocks = await lastBlocks(source, stages, initial);
+    const snapshots: Manifest["snapshots"] = [];
+    for (const [index, stage] of stages.entries()) {
+      signal.throwIfAborted();
+      if (stage.method !== "each member") await catchUp(context, stage, stages.slice(0, index), initial);
+      const own = jobs.filter(({ service }) => stage.stopping.includes(service));
+      await whileStopped(stage, context, () =>
+        inParallel(concurrentJobs, own, async (job) => {
+          const args = [...snapshotOptions(about), "--parent", parents.get(job) ?? ""];
+          const saved = await job.save("stopped", args, { signal, timeoutSeconds: stoppedSeconds });
+          addedBytes += saved.addedBytes;
+          const restored = stage.method === "one member" ? stage.services : [job.service];
+          const services = restored.map(({ name, server }) => ({ name, server }));
+          snapshots.push({ repository: job.repository.name, id: saved.id, bytes: saved.bytes, services });
+        }),
+      );
+    }
+
+    const manifest: Manifest = { format: 1, ...about, project, snapshots, blocks };
+    await requireSnapshots(store, manifest);
+    if (versionOf(await exportState(place)) !== versionOf(state))
+      throw new Error(`the stack was updated during the backup; ${again}`);
+    await writeFile(join(staging, "state.json"), JSON.stringify(state));
+    await writeFile(join(staging, "manifest.json"), JSON.stringify(manifest, null, 2));
+    const bytes = snapshots.reduce((sum, one) => sum + one.bytes, 0);
+    requireLease();
+    await store
+      .repository(stackRepository)
+      .run(["backup", ...snapshotOptions(about), "--tag", `bytes:${bytes}`, "."], { cwd: staging });
+    await writeRecord(context, latestBackup, { timeMs: started.getTime() }).catch((error: unknown) =>
+      logProgress(`warning: status may not know about this backup: ${messageOf(error)}`),
+    );
+    return { ...manifest, addedBytes };
+  } finally {
+    await rm(staging, { recursive: true, force: true });
+  }
+}
+
+/** Returns the highest heights of these services. */
+function highestOf(services: readonly PlannedService[], heights: HeightsByService): Heights {
+  return services.map(({ name }) => heights[name] ?? {}).reduce(highest, {});
+}
+
+/** Returns the last block of each ledger among the members that are saved one by one. */
+async function lastBlocks(
+  { place }: BackupSource,
+  stages: readonly PlannedStage[],
+  heights: HeightsByService,
+) {
+  const saved = stages.flatMap(({ method, services }) => (method === "each member" ? services : []));
+  const blocks: Manifest["blocks"] = [];
+  for (const { key: type, roles } of networkTypes) {
+    const own = saved.filter(({ role }) => role in roles);
+    for (const [ledger, height] of Object.entries(highestOf(own, heights))) {
+      const block = { type, ledger, number: Math.max(0, height - 1) };
+      // The node that answers may be a few blocks behind.
+      const hash = await poll(
+        { pauseMs: 1000 },
+        () => readBlockHash(place, block),
+        (found, elapsedMs) => found !== undefined || elapsedMs > scaled(60) * 1000,
+      );
+      if (hash === undefined)
+        throw new Error(`${ledger}: a node lacks block ${block.number}; see npx consortium status`);
+      if (hash !== "unmanaged") blocks.push({ ...block, hash });
+    }
+  }
+  return blocks;
+}
+
+/** Waits until a stage's services have every block that was saved before. Otherwise, a restore would fork the chain. */
+async function catchUp(
+  context: CommandContext,
+  { services, stopping }: PlannedStage,
+  earlier: readonly PlannedStage[],
+  initial: HeightsByService,
+): Promise<void> {
+  const saved = earlier.flatMap((stage) => stage.stopping);
+  // These services are running again, so their heights are at least those of their snapshots.
+  const now = await waitForHeights(
+    context,
+    Object.fromEntries(saved.map(({ name }) => [name, initial[name] ?? {}])),
+  );
+  const reached = highestOf(saved, now);
+  const ledgers = Object.keys(highest(highestOf(services, initial), highestOf(services, now)));
+  const required = Object.fromEntries(ledgers.map((ledger) => [ledger, reached[ledger] ?? 1]));
+  await waitForHeights(context, Object.fromEntries(stopping.map(({ name }) => [name, required])));
+}
+
+/** Stops a stage's services, runs `work`, and starts them again, also if `work` fails. */
+async function whileStopped(
+  { method, stopping }: PlannedStage,
+  context: CommandContext,
+  work: () => Promise<unknown>,
+): Promise<void> {
+  const waves = wavesOf(context.plan, stopping);
+  const save = async () => {
+    const begun = Date.now();
+    await work();
+    const { running } = await queryContainerStates(stopping, context);
+    if (running.length > 0) throw new Error(`${namesOf(running)} started while it was saved; ${again}`);
+    logProgress(`${namesOf(stopping)}: saved in ${secondsSince(begun)} s`);
+  };
+  await writeStopped(context, stopping, "stopping");
+  try {
+    if (method === "together")
+      await stopWaves(waves, context)
+        .then(save)
+        .finally(() => startWaves(waves, context, () => {}, { again }));
+    else await rollingRestart(waves, context, () => {}, new Map(stopping.map(({ name }) => [name, save])));
+  } finally {
+    // If a service is still stopped, the record stays, and the next backup starts it.
+    await queryContainerStates(stopping, context)
+      .then(({ stopped }) => (stopped.length === 0 ? writeStopped(context, stopping, "running") : undefined))
+      .catch(() => {});
+  }
+}

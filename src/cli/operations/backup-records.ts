@@ -1,0 +1,68 @@
+/** What the servers store about backups. */
+import type { ConnectionPool } from "../../runtime/connection-pool.js";
+import { openRecordStore } from "../../steps/records/open.js";
+import { type RecordType, recordLocationOf } from "../../steps/records/record-store.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import type { StatusFinding } from "../../topology/status/report.js";
+import { formatDuration } from "../output/duration.js";
+import type { CommandContext } from "./command-context.js";
+import { readRecord } from "./server-records.js";
+
+/** The record `{ timeMs }`, with the start of the latest complete backup. */
+export const latestBackup: RecordType = { name: "backup", ignoreCorrupt: true };
+
+/** The record `{ services }`, with the server's services that a backup has stopped and not yet started. */
+const stoppedByBackup: RecordType = { name: "backup-stopped", ignoreCorrupt: true };
+
+/** Returns the services that an interrupted backup may have left stopped. A server can name only its own services. */
+export async function readStopped(context: CommandContext): Promise<PlannedService[]> {
+  const found = await readRecord<{ readonly services?: unknown }>(context, stoppedByBackup);
+  const { servers, services } = context.plan;
+  return services.filter(({ name, server }) =>
+    [found[servers.findIndex((one) => one.name === server)]?.record?.services].flat().includes(name),
+  );
+}
+
+/** Records on their servers that these services are about to stop, or that they are running again. */
+export async function writeStopped(
+  { plan, connections }: CommandContext,
+  services: readonly PlannedService[],
+  state: "stopping" | "running",
+): Promise<void> {
+  const replicas = openRecordStore(recordLocationOf(plan), connections).replicas(stoppedByBackup);
+  await Promise.all(
+    replicas.map((replica) => {
+      const own = services.filter(({ server }) => server === replica.name).map(({ name }) => name);
+      return own.length > 0 && replica.write(state === "stopping" ? { services: own } : undefined);
+    }),
+  );
+}
+
+/** Warns if the latest backup is older than `backup.maxAge`. Unreachable servers are reported elsewhere. */
+export async function overdueFindings(plan: Plan, connections: ConnectionPool): Promise<StatusFinding[]> {
+  if (!plan.backup) return [];
+  const replicas = openRecordStore(recordLocationOf(plan), connections).replicas<{ timeMs?: unknown }>(
+    latestBackup,
+  );
+  const found = await Promise.all(replicas.map((replica) => replica.read().catch(() => undefined)));
+  if (found.every((one) => one === undefined)) return [];
+  return evaluateAge(
+    found.map((one) => Number(one?.record?.timeMs)),
+    plan.backup.maxAgeMs,
+    Date.now(),
+  );
+}
+
+/** The clock of the machine that created the backup may be ahead by this much. */
+const skewMs = 300_000;
+
+/** @param timesMs the servers' records. A later time than now is ignored, because it would hide every missed backup */
+export function evaluateAge(timesMs: readonly number[], maxAgeMs: number, nowMs: number): StatusFinding[] {
+  const latest = Math.max(...timesMs.filter((time) => time <= nowMs + skewMs));
+  if (nowMs - latest <= maxAgeMs) return [];
+  const says = Number.isFinite(latest)
+    ? `the latest backup is ${formatDuration(Math.floor((nowMs - latest) / 1000))} old`
+    : "no backup was created on these servers";
+  return [{ level: "warn", subject: "backup", says, alarm: "backup-overdue" }];
+}

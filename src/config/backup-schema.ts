@@ -1,0 +1,74 @@
+import { z } from "zod";
+import { secretPlaceholder } from "./redact.js";
+import { milliseconds } from "./server-schema.js";
+
+/** Every server holds a password that is derived from this one, and could try to guess it offline. */
+const passwordLength = 16;
+
+const kept = (what: string, count: number) =>
+  z
+    .int()
+    .min(0)
+    .max(10_000)
+    .default(count)
+    .meta({ description: `Number of ${what} for which the latest backup is kept.` });
+
+/** The settings of `backup` and `restore`. */
+export const backup = z.strictObject({
+  repository: z
+    .string()
+    .regex(
+      /^((s3|rest):[^\s@?#]+|(azure|b2|swift):[^\s@:]+:[^\s@]+)$/,
+      "a restic location that starts with s3:, rest:, azure:, b2: or swift:, without credentials",
+    )
+    .meta({
+      description:
+        "Location in restic's syntax, under which the stack creates its repositories. All servers and the operator's machine must reach it. To use a directory or another backend, serve it with `rest-server` or `rclone serve restic`.",
+      examples: ["s3:https://s3.bank.internal/ledger-backups/prod"],
+    }),
+  password: z
+    .string()
+    .refine(
+      (text) => text === secretPlaceholder || (text.length >= passwordLength && !/[\0\n]/.test(text)),
+      `one line of at least ${passwordLength} characters`,
+    )
+    .meta({
+      secret: true,
+      description:
+        "Password that encrypts the backups. Keep a copy outside the stack file. It cannot be changed.",
+      remedy: "run pulumi config set --secret --path consortium:backup.password",
+    }),
+  env: z
+    .record(
+      z.string().regex(/^[A-Z][A-Z0-9_]*$/, "capital letters, digits and _"),
+      z
+        .string()
+        .refine((value) => !value.includes("\0"), "text without NUL characters")
+        .meta({ secret: true }),
+    )
+    .default({})
+    .meta({
+      description:
+        "restic's environment variables for the backend, such as credentials. Every server with data receives them.",
+      examples: [{ AWS_DEFAULT_REGION: "eu-central-1" }],
+    }),
+  caFile: z.string().min(1).optional().meta({
+    projectFile: true,
+    description: "PEM file with the CA certificates of the backend, relative to the project directory.",
+  }),
+  retention: z
+    .strictObject({
+      last: z.int().min(1).max(10_000).default(3).meta({ description: "Number of latest backups to keep." }),
+      daily: kept("days", 7),
+      weekly: kept("weeks", 4),
+      monthly: kept("months", 0),
+    })
+    .prefault({})
+    .meta({ description: "The backups that `backup prune` keeps, as in `restic forget`." }),
+  maxAge: milliseconds.prefault("26h").meta({
+    description: "`status` warns if the latest backup is older.",
+  }),
+});
+
+/** The backup settings with defaults applied. `maxAge` is in ms. */
+export type BackupSettings = z.output<typeof backup>;

@@ -1,0 +1,43 @@
+import { ConnectionPool } from "../runtime/connection-pool.js";
+import type { Host } from "../runtime/host.js";
+import { commandLine } from "../runtime/ssh/index.js";
+import type { Step } from "./step.js";
+
+/** A server's restic image. `backup` and `restore` read it from the state. */
+export interface ResticImageSpec {
+  readonly server: Host;
+  /** The image's ID on that server. */
+  readonly image: string;
+}
+
+/** Checks that the image has a shell and a restic that can restore. */
+export const checkResticImage: Step<ResticImageSpec> = {
+  run: ({ server, image }) =>
+    ConnectionPool.during(async (connections) => {
+      const command = [
+        "docker",
+        "run",
+        "--rm",
+        "--network=none",
+        "--entrypoint=sh",
+        image,
+        "-c",
+        "restic version",
+      ];
+      const printed = await connections.runAsRoot(server, "running the restic image", commandLine(command));
+      const [, major, minor] = /^restic (\d+)\.(\d+)/.exec(printed) ?? [];
+      if (!(Number(major) > 0 || Number(minor) >= 17))
+        throw new Error(
+          `${server.name}: the restic image must have restic 0.17 or later. Set images.references.restic to such an image`,
+        );
+    }),
+};
+
+/** Always fails, so that no service starts on the empty volumes of an unfinished restore. */
+export const awaitRestore: Step<{ readonly stack: string; readonly backup: string }> = {
+  async run({ stack, backup }) {
+    throw new Error(
+      `the servers are prepared, but their volumes are not restored yet, so no node was started.\nNext: npx consortium restore ${backup} --stack ${stack}`,
+    );
+  },
+};

@@ -1,0 +1,90 @@
+/** Decides what a backup saves, in which order, and into which repository. */
+import type { Plan } from "./model/plan.js";
+import type { PlannedQuorum } from "./model/quorum.js";
+import type { BackupMethod } from "./model/role-traits.js";
+import type { PlannedService } from "./model/service.js";
+import type { StoredResource } from "./model/stored-resource.js";
+import { quorumRulesOf, traitsOf } from "./networks.js";
+import { wavesOf } from "./waves.js";
+
+/** The image that runs restic on the servers. `restore --delete` needs restic 0.17. */
+export const resticImage = { name: "restic", published: { image: "restic/restic:0.18.1" } } as const;
+
+/** Returns the quorum that a service is a member of. */
+export function quorumOfService(
+  { quorums }: Pick<Plan, "quorums">,
+  { name }: PlannedService,
+): PlannedQuorum | undefined {
+  return quorums.find(({ members }) => members.some((member) => member.name === name));
+}
+
+/** Returns how a service's volumes are saved, or undefined if its role cannot be backed up. */
+export function backupMethodOf(
+  plan: Pick<Plan, "quorums">,
+  service: PlannedService,
+): BackupMethod | undefined {
+  const quorum = quorumOfService(plan, service);
+  return (quorum && quorumRulesOf(quorum.kind).backup) ?? traitsOf(service.role).backup;
+}
+
+/** Returns the services whose volumes a restore fills. */
+export function savedServices(plan: Pick<Plan, "quorums" | "services">): PlannedService[] {
+  return plan.services.filter(
+    (service) => service.volumes.length > 0 && (backupMethodOf(plan, service) ?? "rebuilt") !== "rebuilt",
+  );
+}
+
+/** Services that are stopped at the same time, or of which one is stopped. */
+export interface BackupStage {
+  readonly method: Exclude<BackupMethod, "rebuilt">;
+  readonly services: readonly PlannedService[];
+}
+
+/**
+ * Returns the stages of a backup, in reverse start order. A service is thus saved before those from which it receives
+ * blocks, and is never ahead of them after a restore.
+ */
+export function backupStages(plan: Pick<Plan, "quorums" | "services">): BackupStage[] {
+  const saved = wavesOf(plan, savedServices(plan))
+    .toReversed()
+    .flatMap(({ services }) => services);
+  const together = saved.filter((service) => backupMethodOf(plan, service) === "together");
+  return saved.flatMap((service): BackupStage[] => {
+    const method = backupMethodOf(plan, service);
+    if (method === "together") return service === together.at(-1) ? [{ method, services: together }] : [];
+    if (method !== "one member") return [{ method: "each member", services: [service] }];
+    const services = saved.filter((one) => quorumOfService(plan, one) === quorumOfService(plan, service));
+    return service === services[0] ? [{ method, services }] : [];
+  });
+}
+
+/** The repository of the manifests, the state and the project files. No server has its password. */
+export const stackRepository = "stack";
+
+/** Returns the repository of a service's data. A password opens a whole repository, so each owner has its own. */
+export function repositoryOf(plan: Pick<Plan, "quorums">, service: PlannedService): string {
+  const isShared = service.owner === undefined || backupMethodOf(plan, service) === "one member";
+  return isShared ? "shared" : `owner-${service.owner}`;
+}
+
+/**
+ * The type of a resource that `restore` adds to the state. The program does not register it, so the first successful
+ * update deletes it.
+ */
+export const restoreMarkerType = "consortium:index:Restore";
+
+/** An unfinished restore. */
+export interface RestoreMarker {
+  readonly backup: string;
+  /** The SSH addresses and host keys of its servers. They had no data of the stack when it began to use them. */
+  readonly machines: readonly string[];
+  /** Whether all volumes are restored. No node may start before. */
+  readonly filled: boolean;
+}
+
+/** Returns the unfinished restore in a state. */
+export function restoreMarkerIn(
+  state: readonly (Pick<StoredResource, "type"> & { readonly outputs?: unknown })[],
+): RestoreMarker | undefined {
+  return state.find(({ type }) => type === restoreMarkerType)?.outputs as RestoreMarker | undefined;
+}
