@@ -23,7 +23,7 @@ import { logProgress } from "../output/output.js";
 import { findProject, readSettings } from "../project.js";
 
 /** restic retries an unreachable backend for 15 minutes, so the first request gets a deadline. */
-export const probeSeconds = scaled(30);
+const probeSeconds = scaled(30);
 
 /** The exit statuses of restic (its documentation, "Scripting"), and of `docker run` for its own errors. */
 const exitStatus = {
