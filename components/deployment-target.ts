@@ -68,6 +68,11 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   readonly startCheck?: StepArgs | undefined;
   /** Returns a step that runs in a hook before a member's quorum check. */
   readonly beforeStop?: ((member: string) => StepArgs) | undefined;
+  /**
+   * The members that restart with a key that the others do not know yet, by name. Each function receives the member's
+   * in-sync gate, and registers the resource that makes the key known. The next member waits for that resource.
+   */
+  readonly newKeys?: ReadonlyMap<string, (gate: pulumi.Resource) => pulumi.Resource> | undefined;
   /** The previous server of each member that gets new volumes in this run. The old ones are retained. Docker only. */
   readonly movedFrom?: Readonly<Record<string, string | undefined>>;
   /** Sidecars, which the quorum creates and updates together with their members. Default: none. */

@@ -17,6 +17,7 @@ import {
 } from "../src/config/load.js";
 import { locate } from "../src/config/servers.js";
 import { readYaml } from "../src/config/yaml-file.js";
+import { restoreMarkerIn } from "../src/topology/backup.js";
 import type { MirrorCa, Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
@@ -25,7 +26,7 @@ import {
   plannedBuilds,
   plannedIdentities,
 } from "../src/topology/deployed.js";
-import { identityChanges } from "../src/topology/identities.js";
+import { identityChanges, inRestore } from "../src/topology/identities.js";
 import {
   type ArchitectureLookup,
   archivesToRead,
@@ -164,7 +165,10 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     if (plan.servers.length > 0) await refuseOldOpenSsh();
     const identities = plannedIdentities(settings, plan);
     const unsafe = [
-      ...identityChanges(deployedIdentities(previous), identities),
+      ...identityChanges(
+        deployedIdentities(previous),
+        restoreMarkerIn(previous) ? inRestore(identities) : identities,
+      ),
       ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(plan, previous) ?? []),
     ];
     const digest = planDigest(plan, images);

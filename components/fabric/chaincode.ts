@@ -127,7 +127,7 @@ export function commitChaincode(
 
 /** Returns the connection details of an organisation's peers. */
 export function peersOf({ pki, peers }: ChannelMember) {
-  return { mspId: pki.mspId, tlsCaCertificate: pki.tlsCaPem, peers: peers.map(fabricNode) };
+  return { mspId: pki.mspId, tlsCaCertificate: pki.tlsCaBundle, peers: peers.map(fabricNode) };
 }
 
 /**

@@ -236,7 +236,7 @@ export function ordererInputs(
         container: orderer.container,
         server: target.server(orderer.server).forSteps,
         ...endpointOf(orderer, "grpc"),
-        tlsCaCertificate: pki.tlsCaPem,
+        tlsCaCertificate: pki.tlsCaBundle,
         ...(hasAdminPort ? { admin: endpointOf(orderer, "admin") } : {}),
       })),
   );

@@ -11,7 +11,13 @@ import { zookeeperQuorum } from "../../src/topology/fabric/ordering/kafka/zookee
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel, systemChannelOf } from "../../src/topology/fabric/ordering/traits.js";
 import { recordClientCas } from "../../src/topology/fabric/pki/client-cas.js";
-import { type CaDatabase, caDatabaseName, issuedIn } from "../../src/topology/fabric/pki/issued.js";
+import {
+  type CaDatabase,
+  caDatabaseName,
+  issuedIn,
+  type RetiredCertificate,
+} from "../../src/topology/fabric/pki/issued.js";
+import { retiredCertificates } from "../../src/topology/fabric/pki/rotation.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
@@ -23,6 +29,7 @@ import { runsOnce, step } from "../step.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
+import { consenterKeys, pinnedConsenterKeys } from "./consenter-keys.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
 import { kafkaAclStep, kafkaPartitions } from "./kafka.js";
 import { adminLocation, peerServices } from "./locations.js";
@@ -47,6 +54,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   readonly #messaging: MessagingPki | undefined;
   readonly #genesis: GenesisState<FabricGenesisSettings>;
   readonly #caDatabase: pulumi.Resource;
+  readonly #retired: readonly RetiredCertificate[];
 
   constructor(
     name: string,
@@ -59,6 +67,14 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const { ordering, organizations } = plan.networks.fabric;
     const planned = new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one]));
     const issued = issuedIn(previous);
+    const retired = retiredCertificates(plan.networks.fabric, issued);
+    const keys = {
+      keys: issued.keys,
+      tlsKeys: issued.tlsKeys,
+      retired: retired.map(({ key }) => key),
+      pinned: pinnedConsenterKeys(plan, previous, retired),
+    };
+    this.#retired = retired;
     this.#previous = previous;
     this.#plan = plan;
     this.#organizations = new Map(
@@ -66,15 +82,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         .filter(({ owner }) => owner === "ours")
         .map((organization) => [
           organization.name,
-          new Organization(
-            organization.name,
-            { plan, organization, keep, keys: issued.keys },
-            { parent: this },
-          ),
+          new Organization(organization.name, { plan, organization, keep, ...keys }, { parent: this }),
         ]),
     );
     const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
-    this.#caDatabase = caDatabase(issued, identities, plan.networks.fabric, {
+    this.#caDatabase = caDatabase({ ...issued, retired }, identities, plan.networks.fabric, {
       parent: this,
       protect: keep,
     });
@@ -115,6 +127,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       ...couchdbMaterial(plan, this),
     ]);
     const gates = new Gates();
+    const signers = [...this.#organizations.values()];
     const clusters = [
       { type: "consortium:fabric:ZooKeeper", name: zookeeperQuorum, client: messaging?.clients.zookeeper },
       { type: "consortium:fabric:Kafka", name: kafkaQuorum, client: messaging?.clients.kafka },
@@ -122,10 +135,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         type: "consortium:fabric:Orderers",
         name: ordererQuorum,
         startCheck: { step: "start-check", spec: ledgerVolumes(plan, (one) => target.templateOf?.(one)) },
+        newKeys: consenterKeys(plan, signers, target, this.#previous, this),
       },
     ];
     let newOrderers = Promise.resolve(false);
-    for (const { type, name, client, startCheck } of clusters) {
+    for (const { type, name, client, startCheck, newKeys } of clusters) {
       const quorum = plan.quorums.find((one) => one.name === name);
       if (!quorum) continue;
       const { formed, isNew } = target.quorum(type, quorum, {
@@ -133,6 +147,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         parent: this,
         after: gates.before(...quorum.members),
         startCheck,
+        newKeys,
         client,
       });
       const limited =
@@ -148,7 +163,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     });
 
     const orderedBy = this.#of(ordering.organizations);
-    const ordererTlsCa = caBundle(orderedBy.map(({ pki }) => pki.tlsCaPem));
+    const ordererTlsCa = caBundle(orderedBy.map(({ pki }) => pki.tlsCaBundle));
     const members = this.#of(organizations)
       .filter(({ planned }) => planned.peers.length > 0)
       .map((organization): ChannelOrganization => {
@@ -169,7 +184,6 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       previous: this.#previous,
       migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
-    const signers = [...this.#organizations.values()];
     if (!systemChannel) removeSystemChannel(plan, ordered, signers, target, this);
     // A new channel inherits its ordering service and organisation definitions from the system channel.
     const genesisHashes = new Map<string, pulumi.Output<string>>();
@@ -232,7 +246,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       ...Object.fromEntries(genesisHashes),
       ...(systemChannel ? { [systemChannel]: system?.genesisHash } : {}),
     };
-    publishCrls(plan, signers, target, allHashes, { parent: this, dependsOn: updated });
+    publishCrls(
+      plan,
+      signers,
+      target,
+      { genesisHashes: allHashes, retired: this.#retired },
+      { parent: this, dependsOn: updated },
+    );
     this.registerOutputs({});
     return fabricOutputs(
       plan,
@@ -301,6 +321,12 @@ function caDatabase(
   const certificates = pulumi
     .all([...issued.certificates, ...identities])
     .apply((known) => [...new Set(known)].sort());
-  const input = { certificates, revoked: fabric.revoked, ...recordClientCas(fabric, issued) };
+  const input = {
+    certificates,
+    revoked: fabric.revoked,
+    ...recordClientCas(fabric, issued),
+    ...(fabric.caRotations ? { caRotations: fabric.caRotations } : {}),
+    ...(issued.retired?.length ? { retired: issued.retired } : {}),
+  };
   return new pulumi.Stash(caDatabaseName, { input }, opts);
 }

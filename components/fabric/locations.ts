@@ -56,7 +56,7 @@ export function adminLocation(
   if (!peer) throw new Error(`organisation ${organization.name} has no peer for admin operations`);
   return {
     stack: plan.stack,
-    organization: { name: organization.name, ...bundleSpec(bundle) },
+    organization: { name: organization.name, ...bundleSpec(bundle), tlsCaCertificate: bundle.tlsCaBundle },
     server: serverOf(plan, peer),
     image: imageFor(peer),
     orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },

@@ -4,6 +4,7 @@ import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { domainOf, type IdentityKey } from "../../src/topology/fabric/pki/issued.js";
+import { caGenerations } from "../../src/topology/fabric/pki/rotation.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { addressesOf } from "../../src/topology/placement/addresses.js";
@@ -14,9 +15,9 @@ import type { Workload } from "../quorum/member.js";
 import type { Material } from "../service/material.js";
 import { step } from "../step.js";
 import { peerServices } from "./locations.js";
-import { type OrganizationPki, organizationPki } from "./pki/organization-pki.js";
+import { type OrganizationPki, type OrganizationPkiArgs, organizationPki } from "./pki/organization-pki.js";
 
-export interface OrganizationArgs {
+export interface OrganizationArgs extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned"> {
   readonly plan: PlanWithFabric;
   readonly organization: PlannedOrganization;
   /** Protects all keys from deletion. */
@@ -57,7 +58,11 @@ export class Organization extends pulumi.ComponentResource {
         protect: keep,
         lifetime: plan.networks.fabric.certificates,
         keys: args.keys.filter(isOwn),
+        tlsKeys: args.tlsKeys,
         revoked: plan.networks.fabric.revoked.filter(isOwn),
+        retired: args.retired,
+        cas: caGenerations(plan.networks.fabric, organization.name),
+        pinned: args.pinned,
       },
       this,
     );

@@ -58,7 +58,7 @@ export function fabricOutputs(
   const profiles = members.map(({ organization, pki }) => ({
     organization: organization.name,
     pki,
-    profile: pulumi.all([pki.tlsCaPem, ordererTlsCa, outside]).apply(([tlsCa, ordererCa, dialled]) =>
+    profile: pulumi.all([pki.tlsCaBundle, ordererTlsCa, outside]).apply(([tlsCa, ordererCa, dialled]) =>
       withExternalEndpoints(connectionProfile(plan, organization, tlsCa, ordererCa), {
         ...dialled,
         ...external,
@@ -101,12 +101,14 @@ export function fabricOutputs(
         .map(({ planned: { name }, pki }) => ({
           name,
           ...bundleSpec(pki),
+          tlsCaCertificate: pki.tlsCaBundle,
           identities: userIdentities(pki),
           client: pki.ordererAdmin,
         })),
       organizations: members.map(({ organization, pki, place }) => ({
         name: organization.name,
         ...bundleSpec(pki),
+        tlsCaCertificate: pki.tlsCaBundle,
         server: place.server,
         peers: peerServices(plan, organization).map(fabricNode),
         identities: userIdentities(pki),

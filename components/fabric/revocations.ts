@@ -2,6 +2,8 @@ import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/steps/gates/member.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
+import type { RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
+import { rotationOf } from "../../src/topology/fabric/pki/rotation.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
@@ -10,18 +12,26 @@ import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
 import { bundleSpec } from "./pki/public-bundle.js";
 
-/** Registers the step that publishes CRLs, if any key is revoked. It must depend on all nodes and channels. */
+/** Registers the step that publishes CRLs and rotated CAs, if there are any. It must depend on all nodes and channels. */
 export function publishCrls(
   plan: PlanWithFabric,
   organizations: readonly Organization[],
   target: DeploymentTarget,
-  genesisHashes: Readonly<Record<string, pulumi.Input<string> | undefined>>,
+  {
+    genesisHashes,
+    retired,
+  }: {
+    readonly genesisHashes: Readonly<Record<string, pulumi.Input<string> | undefined>>;
+    readonly retired: readonly RetiredCertificate[];
+  },
   opts: pulumi.CustomResourceOptions,
 ): void {
-  const { revoked, channels, ordering } = plan.networks.fabric;
+  const { revoked, caRotations, channels, ordering } = plan.networks.fabric;
   const quorum = plan.quorums.find(({ name }) => name === ordererQuorum);
   const owner = organizations.find(({ planned }) => planned.orderers.length > 0);
-  const revoking = organizations.filter(({ pki }) => pki.crls ?? pki.clientCas?.crls.length);
+  const revoking = organizations.filter(
+    ({ pki, planned }) => pki.crls ?? rotationOf(caRotations, planned.name) ?? pki.clientCas?.crls.length,
+  );
   if (revoking.length === 0 || !quorum || !owner) return;
   const system = hasSystemChannel(ordering.consensus) ? [ordering.consensus.systemChannel] : [];
   const spec = {
@@ -32,6 +42,12 @@ export function publishCrls(
     organizations: revoking.map(({ pki }) => bundleSpec(pki)),
     serials: revoked.flatMap(({ serials }) => serials),
     deadlineSeconds: adminDeadlineSeconds,
+    ...(caRotations
+      ? {
+          caRotations,
+          retiredCas: retired.filter(({ name, issuer }) => name === issuer).map(({ key }) => key),
+        }
+      : {}),
   };
   step(
     "fabric-revocations",

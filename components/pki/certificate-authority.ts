@@ -39,7 +39,7 @@ export interface LeafArgs {
   readonly dnsNames?: readonly string[];
   readonly ipAddresses?: readonly string[];
   /** The key's generation number. Increasing it generates a new key. Default: 1. */
-  readonly generation?: number;
+  readonly generation?: number | undefined;
 }
 
 /** A CA managed by the stack. Its key is stored in the encrypted state and never sent to a server. */

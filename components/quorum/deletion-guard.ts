@@ -49,7 +49,7 @@ export class DeletionGuard {
   /**
    * Creates a member with its guard.
    * @param args.after the gates that must pass before the member is updated
-   * @param args.firstCheck the check to run before updating a member that an older release deployed without a guard
+   * @param args.firstCheck runs after these gates, whether or not the member is then deleted
    */
   protect(
     member: GateMember,

@@ -14,7 +14,8 @@ import type { DescribeMember, MemberUpdate, Workload } from "./member.js";
 import { resolvedValue, runStep, stepOutput } from "./run-step.js";
 import { InPlaceUpdates } from "./updates.js";
 
-export interface QuorumArgs extends Pick<QuorumOptions, "after" | "client" | "startCheck" | "beforeStop"> {
+export interface QuorumArgs
+  extends Pick<QuorumOptions, "after" | "client" | "startCheck" | "beforeStop" | "newKeys"> {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
   /** The resources in the Pulumi state before this run. */
@@ -112,14 +113,19 @@ export class Quorum extends pulumi.ComponentResource {
       const stored = (suffix: string) =>
         args.previous.some((one) => one.name === `${service.name}-${suffix}`);
       const unguarded = !held && stored("in-sync") && !stored("quorum-check");
+      const announceKey = args.newKeys?.get(service.name);
+      const firstChecks = [
+        ...(announceKey ? [quorumStep("rekey-check", { member: service.name })] : []),
+        ...(unguarded ? [quorumStep("quorum-check", { member, precaution: true })] : []),
+      ];
       const container = deletions.protect(
         member,
         {
           parent: this,
           after: isNew.then((created) => (created ? [ready] : [ready, before])),
-          firstCheck: unguarded
-            ? () => runStep(quorumStep("quorum-check", { member, precaution: true }))
-            : undefined,
+          async firstCheck() {
+            for (const check of firstChecks) await runStep(check);
+          },
         },
         (after) => create({ isNew, after, held, guard, updates, quorumStep }),
       );
@@ -144,6 +150,7 @@ export class Quorum extends pulumi.ComponentResource {
         { parent: this, dependsOn: [container.resource] },
       );
       rollout.inSync.set(service.name, inSync);
+      if (announceKey) rollout.announced.set(service.name, announceKey(inSync));
     }
     const ids = running.map(({ id }) => id);
     const containers = running.map(({ resource }) => resource);
@@ -206,6 +213,8 @@ class RolloutOrder {
   readonly order: pulumi.Output<readonly string[] | undefined>;
   /** The members' in-sync gates. The caller must set all of them synchronously, before `order` resolves. */
   readonly inSync: Gates = new Gates();
+  /** The resources that announce members' new keys. They are awaited, but nothing depends on them. */
+  readonly announced = new Map<string, pulumi.Resource>();
   readonly #names: pulumi.Output<string[]>;
   readonly #ready: pulumi.Resource;
   readonly #advance = new Map<string, () => void>();
@@ -239,7 +248,8 @@ class RolloutOrder {
   /** Waits for the gates of all these members, because a member that was moved to the front may finish out of order. */
   async #lastOf(members: readonly string[]): Promise<pulumi.Resource> {
     const gates = members.map((member) => this.inSync.of(member));
-    await Promise.all(gates.map(({ urn }) => resolvedValue(urn)));
+    const announced = members.flatMap((member) => this.announced.get(member) ?? []);
+    await Promise.all([...gates, ...announced].map(({ urn }) => resolvedValue(urn)));
     return gates.at(-1) ?? this.#ready;
   }
 }

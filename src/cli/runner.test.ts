@@ -1,3 +1,4 @@
+import { X509Certificate } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -198,11 +199,19 @@ const readOnly =
 const chaincode = "mycc-mychannel-bar.org5.example.com";
 
 /** Puts a user's certificate into the state. */
-function issueCertificate(): void {
-  const { pem } = issue({ commonName: "Eve@org1.example.com", unit: "client", kind: "ec", ca: false });
-  const type = "tls:index/locallySignedCert:LocallySignedCert";
-  const urn = `urn:pulumi:dev::consortium::consortium:pki:Authority$${type}::Eve@org1.example.com-cert`;
-  stubs.pulumi.export = { deployment: { resources: [{ urn, type, outputs: { certPem: pem } }] } };
+function issueCertificate(identity = "Eve@org1.example.com"): void {
+  const { pem } = issue({ commonName: identity, unit: "client", kind: "ec", ca: false });
+  const publicKeyPem = new X509Certificate(pem).publicKey.export({ type: "spki", format: "pem" });
+  const resource = (type: string, name: string, outputs: object) => ({
+    urn: `urn:pulumi:dev::consortium::consortium:pki:Authority$${type}::${identity}-${name}`,
+    type,
+    outputs,
+  });
+  const resources = [
+    resource("tls:index/privateKey:PrivateKey", "key", { publicKeyPem }),
+    resource("tls:index/locallySignedCert:LocallySignedCert", "cert", { certPem: pem }),
+  ];
+  stubs.pulumi.export = { deployment: { resources } };
 }
 
 /** Puts a user's credentials and a connection profile into the stack outputs. */
@@ -309,6 +318,18 @@ const mutating: Record<string, Example> = {
     prompts: true,
     given: issueCertificate,
   },
+  "certs rotate": {
+    args: "Admin@org1.example.com",
+    shows: "stack dev: revoke Admin@org1.example.com",
+    prompts: true,
+    given: () => issueCertificate("Admin@org1.example.com"),
+  },
+  "certs rotate-ca": {
+    args: "Org1",
+    shows: "phase trust of the rotation of Org1",
+    prompts: true,
+    given: () => issueCertificate("Admin@org1.example.com"),
+  },
   "images pin": { args: "", shows: "The stack pulls no images" },
   "images export": { args: "$FOLDER/images", shows: "images/fabric-peer.tar" },
   verify: { args: "--write", shows: "submit query of mycc on mychannel" },
@@ -328,7 +349,10 @@ const mutating: Record<string, Example> = {
     given() {
       enableBackups();
       const reading = readRecordScript("backup-stopped", "dev");
-      servers.read = (script) => (script === reading ? 'record {"services":["kafka1"]}\n' : undefined);
+      servers.read = (script) => {
+        if (script === reading) return 'record {"services":["kafka1"]}\n';
+        return script.includes('echo "stamp ') ? "" : undefined;
+      };
     },
   },
   "backup prune": { args: "", shows: "keep 1 of 1 backups", prompts: true, given: enableBackups },
@@ -509,6 +533,8 @@ describe("the help", () => {
     "wefe-package",
     "certs list",
     "certs revoke",
+    "certs rotate",
+    "certs rotate-ca",
     "verify",
     ...["block", "tx", "shell", "chaincode list", "chaincode query", "chaincode invoke"],
     "sdk",

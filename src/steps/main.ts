@@ -19,6 +19,7 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   formed: async () => (await import("./gates/bootstrap.js")).bootstrapGate,
   whole: async () => (await import("./gates/bootstrap.js")).healthyGate,
   "request-deletion": async () => (await import("./gates/deletion.js")).requestDeletion,
+  "rekey-check": async () => (await import("./gates/quorum-check.js")).rekeyCheck,
   "quorum-check": async () => (await import("./gates/quorum-check.js")).quorumCheck,
   "stop-member": async () => (await import("./gates/stop-member.js")).stopMember,
   "restart-members": async () => (await import("./gates/restart-members.js")).restartMembers,

@@ -23,6 +23,8 @@ export interface PlannedIdentity extends Identity {
   readonly instead: string;
   /** The supported alternative to changing its server's address. Default: `instead`. */
   readonly insteadOfAddress?: string;
+  /** Set if others know it by name, so that its address may change when all nodes start again in a restore. */
+  readonly namedOnly?: true;
   /** Whether it may replace a removed identity at another endpoint. An update may add only one such identity. */
   readonly swappable?: true;
   /** Whether it may move to another server. Its other fixed values may change in the same update. */
@@ -107,6 +109,14 @@ export function memberIdentity(
     traits: [memberTrait(quorum, server?.name)],
     within: [...within, target, `server ${service.server}`],
   };
+}
+
+/** Returns the identities that a restore onto new servers must keep. */
+export function inRestore(planned: readonly PlannedIdentity[]): PlannedIdentity[] {
+  return planned.map((one) => {
+    const { address: _address, ...fixed } = one.fixed;
+    return one.namedOnly ? { ...one, fixed } : one;
+  });
 }
 
 /** Returns one error for each rename and for each change of a fixed value. Additions and removals pass. */

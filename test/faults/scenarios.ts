@@ -54,6 +54,7 @@ import {
   raftOrderersRolled,
   restartedByCommand,
 } from "./scenarios/rolling-updates.js";
+import { kafkaRotated, rotated } from "./scenarios/rotated.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { stockSshd } from "./scenarios/stock-sshd.js";
 
@@ -93,10 +94,12 @@ export const scenarios: readonly Scenario[] = [
   expiredWithLostDisk,
   raftExpired,
   revoked,
+  rotated,
   bftExpired,
   bftChanged,
   kafkaExpired,
   kafkaRevoked,
+  kafkaRotated,
   kafkaMigrated,
   stockSshd,
   brokersRolled,

@@ -16,9 +16,15 @@ const newKey = () => generateKeyPairSync("ec", { namedCurve: "P-256" }).privateK
 const pemOf = (key: KeyObject) => String(key.export({ type: "pkcs8", format: "pem" }));
 
 /** Creates a CA. Certificates and keys are PEM. */
-export async function testCa() {
+export async function testCa(commonName = "ca") {
   const caKey = newKey();
-  const ca = await createSelfSigned(caKey, new Name("CN=ca"), names, { ...terms, isCa: true }, false);
+  const ca = await createSelfSigned(
+    caKey,
+    new Name([{ CN: [commonName] }]),
+    names,
+    { ...terms, isCa: true },
+    false,
+  );
   async function issue(identity: string, validityPeriodHours = 24, key = newKey()) {
     const request = await createRequest(key, new Name([{ CN: [identity] }]), names);
     const { pem, serial } = await createSigned(request, ca.pem, caKey, { ...terms, validityPeriodHours });
@@ -44,7 +50,7 @@ export async function testCa() {
 export function stored(name: string, outputs: StoredResource["outputs"]): StoredResource {
   const type = "tls:index:Resource";
   return {
-    urn: `urn:pulumi:test::consortium::consortium:pki:Authority$${type}::${name}`,
+    urn: `urn:pulumi:test::consortium::consortium:fabric:Organization$consortium:pki:Authority$${type}::${name}`,
     type,
     name,
     outputs,

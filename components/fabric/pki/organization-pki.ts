@@ -7,6 +7,7 @@ import { enroll } from "../../../src/topology/fabric/pki/certificate.js";
 import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
 import { type IdentityKey, latestKey } from "../../../src/topology/fabric/pki/issued.js";
 import { hasRevokedKey } from "../../../src/topology/fabric/pki/revocation.js";
+import { type CaGenerations, caLabel } from "../../../src/topology/fabric/pki/rotation.js";
 import type { Enrollment } from "../../../src/topology/fabric/types.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { CertificateAuthority, type KeyPair, profiles } from "../../pki/certificate-authority.js";
@@ -39,12 +40,21 @@ export interface OrganizationPkiArgs {
   readonly lifetime: Lifetime;
   /** The keys of the organisation's identities in the state before this run. */
   readonly keys: readonly IdentityKey[];
+  /** The TLS keys of all organisations in the state before this run. */
+  readonly tlsKeys: readonly IdentityKey[];
   /** The organisation's revoked keys. */
   readonly revoked: readonly Revocation[];
+  /** Fingerprints of the keys that a rotation replaces. */
+  readonly retired: readonly string[];
+  readonly cas: CaGenerations;
+  /** The TLS key generations of the nodes that must not get a new TLS key in this run, by name. */
+  readonly pinned: ReadonlyMap<string, number>;
 }
 
 /** The identity CA, TLS CA and issued certificates of an organisation whose keys this stack holds. */
 export interface OrganizationPki extends PublicBundle {
+  /** The generations of the nodes' TLS keys, by name. */
+  readonly tlsGenerations: ReadonlyMap<string, number>;
   /** Certificates and keys, indexed by the names by which the plan refers to them. Keys are secret. */
   readonly material: ReadonlyMap<string, pulumi.Output<string>>;
   /** User identities by name: `Admin`, `User1`. */
@@ -61,31 +71,62 @@ export interface OrganizationPki extends PublicBundle {
 
 /** Creates an organisation's identities as children of its component. */
 export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resource): OrganizationPki {
-  const { organization, mspId, domain, protect, lifetime } = args;
+  const { organization, mspId, domain, protect, lifetime, cas } = args;
   const found = new Map<string, pulumi.Output<string>>();
   const expiry = new Map<string, pulumi.Output<string>>();
-  const createCa = (kind: "ca" | "tlsca" | "adminca", materialName: string) => {
-    const commonName = `${kind}.${domain}`;
-    const settings = { commonName, organization: domain, protect, lifetime };
-    const created = new CertificateAuthority(`${organization}-${kind}`, settings, { parent });
-    found.set(materialName, created.certificatePem);
-    expiry.set(commonName, created.notAfter);
-    return created;
+  const createCas = (kind: "ca" | "tlsca" | "adminca") => {
+    const create = (generation: number) => {
+      const label = caLabel(kind, generation);
+      const commonName = `${label}.${domain}`;
+      // The previous CA is unprotected, because the next phase of the rotation deletes it.
+      const settings = {
+        commonName,
+        organization: domain,
+        protect: protect && generation >= cas.issuing,
+        lifetime,
+      };
+      const created = new CertificateAuthority(`${organization}-${label}`, settings, { parent });
+      expiry.set(commonName, created.notAfter);
+      return created;
+    };
+    const [issuing, other] = [create(cas.issuing), cas.other === undefined ? undefined : create(cas.other)];
+    const bundle = other
+      ? pulumi.concat(issuing.certificatePem, other.certificatePem)
+      : issuing.certificatePem;
+    return { issuing, other, bundle };
   };
-  const ca = createCa("ca", material.ca(organization));
-  const tlsCa = createCa("tlsca", material.tlsCa(organization));
+  const { issuing: ca, other: otherCa } = createCas("ca");
+  const { issuing: tlsCa, other: otherTlsCa, bundle: tlsCaBundle } = createCas("tlsca");
+  found.set(material.ca(organization), ca.certificatePem);
+  found.set(material.tlsCa(organization), tlsCaBundle);
+  if (otherCa) found.set(material.otherCa(organization), otherCa.certificatePem);
   const users = new Map<string, KeyPair>();
   const requested: Record<string, pulumi.Output<string>> = {};
   const identities: pulumi.Output<string>[] = [];
 
-  const generationOf = (identity: string) => {
-    const { generation = 1, fingerprint } = latestKey(args, identity) ?? {};
-    return args.revoked.some(({ key }) => key === fingerprint) ? generation + 1 : generation;
+  const replaced = [...args.revoked.flatMap(({ key, tlsKey }) => [key, tlsKey ?? key]), ...args.retired];
+  const generationIn = (keys: readonly IdentityKey[], identity: string) => {
+    const { generation = 1, fingerprint = "" } = latestKey({ keys }, identity) ?? {};
+    return replaced.includes(fingerprint) ? generation + 1 : generation;
   };
+  const generationOf = (identity: string) => generationIn(args.keys, identity);
   for (const { identity, generation, resource } of args.keys)
     if (generation < generationOf(identity)) ca.retire(resource);
-  const crl = args.revoked.length > 0 ? ca.sign((signer) => issueCrl(signer, args.revoked)) : undefined;
+  const operator = `${organization}-operator`;
+  const tlsGenerations = new Map(
+    [...args.nodes.map(({ name }) => name), operator].map((name) => [
+      name,
+      args.pinned.get(name) ?? generationIn(args.tlsKeys, name),
+    ]),
+  );
+  for (const { identity, generation, resource } of args.tlsKeys)
+    if (generation !== (tlsGenerations.get(identity) ?? generation)) tlsCa.retire(resource);
+  // Both CAs of a rotation list all serial numbers. Each number was issued by only one of them.
+  const [crl, otherCrl] = [ca, otherCa].map((one) =>
+    args.revoked.length > 0 ? one?.sign((signer) => issueCrl(signer, args.revoked)) : undefined,
+  );
   if (crl) found.set(material.crl(organization), crl);
+  if (otherCrl) found.set(material.otherCrl(organization), otherCrl);
 
   for (const node of args.nodes) {
     const identity = ca.issue(`${node.name}-identity`, {
@@ -101,6 +142,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
       organization: domain,
       profile: profiles.tls,
       ...certificateNames(node.name, node.addresses),
+      generation: tlsGenerations.get(node.name),
     });
     found.set(material.certificate(node.name), identity.certificatePem);
     found.set(material.key(node.name), identity.keyPem);
@@ -132,15 +174,18 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   let ordererAdmin: pulumi.Output<TlsClient> | undefined;
   if (args.ordererAdmin) {
     // A dedicated CA signs this certificate, so that the admin port rejects the organisation's other certificates.
-    const client = createCa("adminca", material.adminCa(organization)).issue(`${organization}-operator`, {
+    const adminCas = createCas("adminca");
+    found.set(material.adminCa(organization), adminCas.bundle);
+    const client = adminCas.issuing.issue(operator, {
       commonName: `operator.${domain}`,
       organization: domain,
       profile: profiles.tlsClient,
+      generation: tlsGenerations.get(operator),
     });
     expiry.set(`operator.${domain}`, client.notAfter);
     ordererAdmin = pulumi.secret(
       pulumi
-        .all([tlsCa.certificatePem, client.certificatePem, client.keyPem])
+        .all([tlsCaBundle, client.certificatePem, client.keyPem])
         .apply(([ca, certificate, key]) => ({ ca, certificate, key })),
     );
   }
@@ -151,10 +196,14 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     people: users,
     requested,
     identities,
-    crls: crl?.apply((pem) => [pem]),
+    crls: crl && pulumi.all(otherCrl ? [crl, otherCrl] : [crl]),
     expiry,
     mspId,
     caPem: ca.certificatePem,
     tlsCaPem: tlsCa.certificatePem,
+    tlsCaBundle,
+    tlsGenerations,
+    otherCas: otherCa &&
+      otherTlsCa && { caCertificate: otherCa.certificatePem, tlsCaCertificate: otherTlsCa.certificatePem },
   };
 }

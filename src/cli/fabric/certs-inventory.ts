@@ -12,6 +12,7 @@ import {
   summarize,
 } from "../../topology/fabric/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/pki/revocation.js";
+import { caGenerations, caLabel } from "../../topology/fabric/pki/rotation.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";
 import { UsageError } from "../cli-command.js";
 import { runPulumi } from "../operations/pulumi.js";
@@ -63,16 +64,22 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
     const [, user = "", domain] = /^(.+)@(.+)-cert$/.exec(resource) ?? [];
     const organization = fabric.organizations.find((one) => one.domain === domain);
     const enrollment = organization?.enrollments?.[user];
-    const caKey = state.find(({ name }) => name === `${organization?.name}-ca-key`)?.outputs.privateKeyPem;
+    const owner = organization?.name ?? "";
+    const ca = `${owner}-${caLabel("ca", caGenerations(issued, owner).issuing)}-key`;
+    const caKey = state.find(({ name }) => name === ca)?.outputs.privateKeyPem;
     const copy = enrollment && typeof caKey === "string" ? enroll(pem, enrollment, caKey) : pem;
     return issued.certificates.includes(copy) ? copy : pem;
   };
+  const identityCas = new Map(
+    issued.otherCertificates
+      .map((pem) => [summarize(pem).name, new X509Certificate(pem)] as const)
+      .filter(([name, { ca }]) => ca && /^ca[.-]/.test(name)),
+  );
   const search = (path: string) =>
     findCertificates(path).filter((certificate) => {
-      const ca = current.get(
-        `${organizationOf(fabric, summarize(certificate.toString()).name)?.name}-ca-cert`,
-      );
-      return ca !== undefined && !certificate.ca && certificate.verify(new X509Certificate(ca).publicKey);
+      const { issuer } = summarize(certificate.toString());
+      const ca = identityCas.get(issuer);
+      return ca !== undefined && !certificate.ca && certificate.verify(ca.publicKey);
     });
   const given = from.flatMap((path) => {
     const found = existsSync(path) ? search(path) : [];

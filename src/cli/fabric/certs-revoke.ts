@@ -32,9 +32,8 @@ export function revokeIdentity(
   place: StackRef,
   inventory: CertificateInventory,
   identity: string,
-  keyPrefix: string,
+  planned: RevocationPlan,
 ): Outcome {
-  const planned = planRevocation(inventory, identity, keyPrefix, new Date());
   const report = { identity, ...planned, written: false };
   if (planned.refused !== undefined)
     return { report, notice: `${identity} was not revoked: ${planned.refused}\n`, status: 1 };
@@ -62,11 +61,7 @@ export function revokeIdentity(
     async apply() {
       // Read again: another revocation may have been recorded while this one waited for confirmation.
       const present = (await loadPlan(place)).networks.fabric?.revoked ?? [];
-      const file = realpathSync(place.file);
-      const merged = mergeRevocations([...present, ...planned.revoked], []);
-      const text = withRevoked(readFileSync(file, "utf8"), merged);
-      writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
-      renameSync(`${file}.${process.pid}`, file);
+      writeFabricSetting(place, "revoked", mergeRevocations([...present, ...planned.revoked], []));
       return { report: { ...report, written: true }, notice: `Recorded ${next}` };
     },
   };
@@ -130,13 +125,21 @@ export function planRevocation(
   }
   if (!identity.includes("@"))
     warnings.push(
-      `the TLS certificate of ${identity} stays valid until it expires, because Fabric does not check CRLs for TLS`,
+      `the TLS certificate of ${identity} stays valid until it expires, because Fabric does not check CRLs for TLS. To end it earlier, run npx consortium certs rotate-ca ${organization.name}`,
     );
   return { organization: organization.name, revoked, warnings };
 }
 
-/** Sets `fabric.revoked` in the text of a stack file and preserves all other lines. */
-export function withRevoked(text: string, revoked: readonly Revocation[]): string {
+/** Sets one key of `consortium:fabric` in the stack file, atomically. */
+export function writeFabricSetting(place: StackRef, setting: string, value: object): void {
+  const file = realpathSync(place.file);
+  const text = withFabricSetting(readFileSync(file, "utf8"), setting, value);
+  writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
+  renameSync(`${file}.${process.pid}`, file);
+}
+
+/** Sets one key of `consortium:fabric` in the text of a stack file and preserves all other lines. */
+export function withFabricSetting(text: string, setting: string, value: object): string {
   const document = parseDocument(text);
   const node = document.getIn(["config", "consortium:fabric"], true);
   const fabric = isAlias(node) ? node.resolve(document) : node;
@@ -150,16 +153,20 @@ export function withRevoked(text: string, revoked: readonly Revocation[]): strin
     return splice(
       start,
       endOf(fabric),
-      JSON.stringify(JSON.stringify({ ...JSON.parse(String(fabric.value)), revoked })),
+      JSON.stringify(JSON.stringify({ ...JSON.parse(String(fabric.value)), [setting]: value })),
     );
-  const inline = `"revoked": ${JSON.stringify(revoked)}`;
+  const inline = `"${setting}": ${JSON.stringify(value)}`;
   if (!isMap(fabric)) throw new UsageError(`cannot edit consortium:fabric; add this to it: ${inline}`);
 
   const newline = `\n${" ".repeat(start - text.lastIndexOf("\n", start) - 1)}`;
   // Quote all strings. Otherwise Pulumi would read the date as a timestamp and some serials as numbers.
   const style = { defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN", lineWidth: 0 } as const;
-  const pair = fabric.flow ? inline : stringify({ revoked }, style).trimEnd().replaceAll("\n", newline);
-  const present = fabric.items.find(({ key }) => isScalar(key) && key.value === "revoked");
+  const pair = fabric.flow
+    ? inline
+    : stringify({ [setting]: value }, style)
+        .trimEnd()
+        .replaceAll("\n", newline);
+  const present = fabric.items.find(({ key }) => isScalar(key) && key.value === setting);
   if (present) return splice(startOf(present.key) ?? start, endOf(present.value), pair);
   return fabric.flow
     ? splice(start + 1, start + 1, `${pair}, `)

@@ -4,7 +4,8 @@ import { byName } from "../../topology/names.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { table } from "../output/table.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
-import { revokeIdentity } from "./certs-revoke.js";
+import { planRevocation, revokeIdentity } from "./certs-revoke.js";
+import { planRotation, rotateCa } from "./certs-rotate.js";
 
 const listDetails = `
 Reads the certificates from the Pulumi state, without contacting any server. Each has one of these statuses:
@@ -14,6 +15,7 @@ Reads the certificates from the Pulumi state, without contacting any server. Eac
   expired      past its expiry date
   pending      revoked in the stack file, but the network might still accept the certificate until you run pulumi up
   revoked      listed in the certificate revocation list (CRL) of every channel and local MSP
+  retired      replaced by a rotation; the network accepts it for as long as it trusts the issuer
 
 Examples:
   npx consortium certs list --stack prod
@@ -41,6 +43,40 @@ Exit status:
   0  the revocation was recorded in the stack file
   1  a precondition failed
   2  the Pulumi state or a file could not be read`;
+
+const rotateDetails = `
+Revokes the identity's keys like certs revoke. The next pulumi up generates a new key, and for a node also a new TLS
+key. A node keeps its ledger. A Raft orderer restarts, and its channels then get its new TLS certificate.
+
+Fabric checks no CRL for TLS, so the old TLS certificate stays valid until it expires or you run certs rotate-ca.
+
+Examples:
+  npx consortium certs rotate orderer0.example.com --stack prod
+  npx consortium certs rotate Admin@org1.example.com --stack prod --dry-run
+
+Exit status:
+  0  the rotation was recorded in the stack file
+  1  a precondition failed
+  2  the Pulumi state could not be read`;
+
+const rotateCaDetails = `
+Replaces the identity CA and the TLS CA of an organisation, and the CA of its orderers' admin port. Each call records
+the next phase in fabric.caRotations in the stack file, and pulumi up applies it:
+
+  trust      the nodes and channels trust the old and the new CAs
+  reissue    every node, admin and user gets a new key and a certificate from the new CAs
+  complete   the old CAs are removed, so all their certificates are refused
+
+Until a phase has been applied, the command records nothing new. After complete, it starts another rotation.
+
+Examples:
+  npx consortium certs rotate-ca Org1 --stack prod --dry-run
+  npx consortium certs rotate-ca Org1 --stack prod
+
+Exit status:
+  0  the phase was recorded in the stack file
+  1  a precondition failed
+  2  the Pulumi state could not be read`;
 
 const fromOption = [
   "--from <paths...>",
@@ -86,17 +122,45 @@ const revoke: CliCommand<{ readonly from?: readonly string[]; readonly key?: str
       ),
   dryRun: "show what would be revoked",
   json: "print the result as JSON",
-  run: async ({ place, options: { from = [], key = "" } }, identity: string) =>
-    revokeIdentity(place, await readInventory(place, from), identity, key),
+  async run({ place, options: { from = [], key = "" } }, identity: string) {
+    const inventory = await readInventory(place, from);
+    return revokeIdentity(place, inventory, identity, planRevocation(inventory, identity, key, new Date()));
+  },
+};
+
+const rotate: CliCommand<object> = {
+  name: "rotate",
+  summary: "Give a user, an admin or a node new keys, and revoke the old ones",
+  details: rotateDetails,
+  needs: "stack",
+  configure: (command) => command.argument("<identity>", "USER@DOMAIN, or the name of a peer or an orderer"),
+  dryRun: "show what would be revoked",
+  json: "print the result as JSON",
+  async run({ place }, identity: string) {
+    const inventory = await readInventory(place, []);
+    return revokeIdentity(place, inventory, identity, planRotation(inventory, identity, new Date()));
+  },
+};
+
+const rotateCas: CliCommand<object> = {
+  name: "rotate-ca",
+  summary: "Replace an organisation's CAs, one phase at a time",
+  details: rotateCaDetails,
+  needs: "stack",
+  configure: (command) => command.argument("<organization>", "the organisation's name in the stack file"),
+  dryRun: "show the next phase",
+  json: "print the result as JSON",
+  run: async ({ place }, organization: string) =>
+    rotateCa(place, await readInventory(place, []), organization, new Date()),
 };
 
 export const certs: ParentCommand = {
   name: "certs",
-  summary: "List and revoke certificates",
-  description: "List and revoke the certificates of a Fabric network.",
+  summary: "List, revoke and rotate certificates",
+  description: "List, revoke and rotate the certificates of a Fabric network.",
   details:
     "\nExamples:\n  npx consortium certs list\n  npx consortium certs revoke Eve@org1.example.com\n\nExit status:\n  0  success\n  1  a precondition failed\n  2  the Pulumi state could not be read",
-  subcommands: [list, revoke],
+  subcommands: [list, revoke, rotate, rotateCas],
 };
 
 /** Returns every certificate with its status, sorted by issuer and name. */
@@ -105,14 +169,18 @@ export function listCertificates({ fabric, issued, current, identities }: Certif
     [...issued.revoked, ...fabric.revoked],
     issued.certificates.map(summarize),
   );
+  const { retired = [] } = issued;
+  const isRetired = (serial: string) => retired.some((one) => one.serial === serial);
+  const isCurrent = (serial: string) => current.some((one) => one.serial === serial);
   const statusOf = ({ serial, notAfter }: CertificateSummary) => {
     if (issued.enforced.includes(serial)) return "revoked";
     if (pending.some(({ serials }) => serials.includes(serial))) return "pending";
+    if (isRetired(serial) && !isCurrent(serial)) return "retired";
     if (new Date(notAfter) < now) return "expired";
-    return current.some((one) => one.serial === serial) ? "valid" : "superseded";
+    return isCurrent(serial) ? "valid" : "superseded";
   };
   const order = ({ name, issuer, notBefore }: CertificateSummary) => `${issuer} ${name} ${notBefore}`;
-  return [...new Map([...current, ...identities].map((one) => [one.serial, one])).values()]
+  return [...new Map([...current, ...identities, ...retired].map((one) => [one.serial, one])).values()]
     .sort((a, b) => byName(order(a), order(b)))
     .map((one) => ({ ...one, status: statusOf(one) }));
 }

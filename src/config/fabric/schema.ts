@@ -2,7 +2,7 @@ import { z } from "zod";
 import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
 import { domain, name, port } from "../server-schema.js";
-import { certificates, revocation } from "./certificates.js";
+import { caRotation, certificates, revocation } from "./certificates.js";
 import { mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
 
@@ -84,7 +84,7 @@ const user = z
       csr: text.optional().meta({
         projectFile: true,
         description:
-          "Certificate signing request (PEM, P-256), relative to the project directory. The stack certifies its public key and never has the private key. Default: the stack generates the key.",
+          "Certificate signing request (PEM, P-256), relative to the project directory. The stack certifies its public key and never has the private key. It also generates a key of its own for the user, which it never exports. Default: the stack generates the key.",
         examples: ["requests/app.csr"],
       }),
     }),
@@ -339,6 +339,10 @@ export const fabric = z.strictObject({
   revoked: z.array(revocation).default([]).meta({
     description:
       "Revoked keys, written by `npx consortium certs revoke`. Deleting an entry after `pulumi up` has applied it does not undo the revocation.",
+  }),
+  caRotations: z.record(name, caRotation).default({}).meta({
+    description:
+      "The latest CA rotation of each organisation, by name. Written by `npx consortium certs rotate-ca`. Keep an entry after its rotation is complete.",
   }),
   chaincodeSubnet: z
     .cidrv4()

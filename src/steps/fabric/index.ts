@@ -18,6 +18,7 @@ export const fabricSteps: NetworkSteps = {
     channel: async () => (await import("./channel.js")).channel,
     "configure-channel": async () => (await import("./configure-channel.js")).configureChannel,
     "publish-crls": async () => (await import("./publish-crls.js")).publishCrls,
+    "rotate-consenter": async () => (await import("./rotate-consenter.js")).rotateConsenter,
     managed: async () => (await import("./managed.js")).managed,
     versions: async () => (await import("./versions.js")).versions,
     join: async () => (await import("./join.js")).join,

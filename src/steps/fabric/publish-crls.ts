@@ -4,6 +4,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
 import { type PublicOrganization, withCrls } from "../../topology/fabric/blocks/msp.js";
+import type { CaDatabase } from "../../topology/fabric/pki/issued.js";
 import { downMembers } from "../../topology/quorum/health.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
@@ -25,9 +26,13 @@ export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" |
   readonly organizations: readonly PublicOrganization[];
   /** All revoked serial numbers. Once this step has succeeded, `certs list` shows them as revoked. */
   readonly serials: readonly string[];
+  /** The phases of the CA rotations. Once this step has succeeded, the next phase may start. */
+  readonly caRotations?: CaDatabase["caRotations"];
+  /** Fingerprints of the CAs that rotations have replaced. Those that `organizations` still lists stay trusted. */
+  readonly retiredCas?: readonly string[];
 }
 
-/** The last step of a revocation: adds the CRLs to every channel on the orderers that lacks them. */
+/** The last step of a revocation or a CA rotation: updates the CRLs and CAs of every channel on the orderers. */
 export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
@@ -62,19 +67,8 @@ export async function publishTo(
   for (const channel of new Set([...spec.managed, ...reported])) {
     try {
       if (!spec.managed.includes(channel) && (await isRemoved(channel, clients))) continue;
-      const reader = new ChannelReader({ channel }, clients, new Deadline(spec.deadlineSeconds));
-      const genesisHash = Object.hasOwn(spec.genesisHashes, channel)
-        ? spec.genesisHashes[channel]
-        : await reader.witnessedGenesisHash();
-      if (genesisHash === undefined)
-        throw new Error(
-          "its genesis block is not in the state, and too few servers run an orderer to verify it",
-        );
-      await addCrls(
-        new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, runtime),
-        spec.organizations,
-      );
-      process.stderr.write(`${channel}: the CRLs are up to date\n`);
+      await addCrls(await orderersOf(channel, spec, secrets, runtime), spec.organizations, spec.retiredCas);
+      process.stderr.write(`${channel}: the CAs and CRLs are up to date\n`);
     } catch (error) {
       failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
     }
@@ -85,6 +79,26 @@ export async function publishTo(
     );
 }
 
+/** Returns the client for any channel on the orderers. @throws Error if its genesis block cannot be verified */
+export async function orderersOf(
+  channel: string,
+  spec: Pick<PublishCrlsSpec, "orderers" | "deadlineSeconds" | "genesisHashes">,
+  secrets: ConfigureChannelSecrets,
+  runtime: Runtime,
+): Promise<ChannelOrderers> {
+  const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, secrets.sender, runtime));
+  const genesisHash = Object.hasOwn(spec.genesisHashes, channel)
+    ? spec.genesisHashes[channel]
+    : await new ChannelReader(
+        { channel },
+        clients,
+        new Deadline(spec.deadlineSeconds),
+      ).witnessedGenesisHash();
+  if (genesisHash === undefined)
+    throw new Error("its genesis block is not in the state, and too few servers run an orderer to verify it");
+  return new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, runtime);
+}
+
 /** Checks whether a channel was removed. An orderer's metrics list a removed channel until the orderer restarts. */
 async function isRemoved(channel: string, clients: readonly OrdererClient[]): Promise<boolean> {
   const responses = await Promise.all(
@@ -93,15 +107,16 @@ async function isRemoved(channel: string, clients: readonly OrdererClient[]): Pr
   return responses.every((response) => !(response instanceof Uint8Array) && response?.status === "NOT_FOUND");
 }
 
-/** Adds these organisations' CRLs to a channel, and changes nothing else. */
+/** Adds these organisations' CRLs to a channel and applies their CA rotations. It changes nothing else. */
 export async function addCrls(
   orderers: ChannelOrderers,
   organizations: readonly PublicOrganization[],
+  retiredCas: readonly string[] = [],
 ): Promise<void> {
   for (;;) {
     const { config, root } = configOf(await orderers.configBlock());
-    const to = withCrls(root, organizations);
+    const to = withCrls(root, organizations, retiredCas);
     if (!to) return;
-    await orderers.change(config, { what: "CRLs are added", to });
+    await orderers.change(config, { what: "CRLs or CAs change", to });
   }
 }

@@ -1,7 +1,7 @@
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { isUp } from "../../topology/quorum/health.js";
-import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
+import { downMembers, isUp } from "../../topology/quorum/health.js";
+import { lossWithout, obstaclesToStopping } from "../../topology/quorum/may-restart.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
@@ -33,6 +33,31 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
         connections,
         replaced && !precaution ? "pass on" : "give back",
         () => waitUntilStoppable(quorum, member.name, runtime, replaced ? [] : [{ ...member, ...secrets }]),
+      );
+    }),
+};
+
+/**
+ * Passes if the other members form a quorum without this one, even if it is down already. A member that restarts with a
+ * new key has no vote until they have accepted that key.
+ */
+export const rekeyCheck: Step<{ readonly quorum: GateQuorum; readonly member: string }, GateSecrets> = {
+  run: ({ member, ...spec }, secrets) =>
+    withRuntime((runtime) => {
+      const quorum = withClient(spec.quorum, secrets);
+      return waitForQuorum(
+        {
+          title: `${quorum.name}: ${member} did not get its new key`,
+          goal: `the other members of ${quorum.name} form a quorum`,
+          quorum,
+          stopping: [member],
+          evaluate(health) {
+            const { refused } = lossWithout(quorum, health, member);
+            return refused ? [{ member: "refused", condition: refused }, ...downMembers(quorum, health)] : [];
+          },
+          again: "start the other members with npx consortium start, and run pulumi up again",
+        },
+        runtime,
       );
     }),
 };

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
+import { stripVTControlCharacters } from "node:util";
 import { pack } from "tar-stream";
 import { readArchive } from "../../artifacts/images/archive.js";
 import {
@@ -114,7 +115,7 @@ async function ensureBuilt(
   const started = Date.now();
   progress(`${name}: building ${directory} on ${builder.place}`);
   const log: string[] = [];
-  const onLine = (line: string) => log.push(line) > logLines && log.shift();
+  const onLine = (line: string) => log.push(stripVTControlCharacters(line)) > logLines && log.shift();
   const { code } = await builder.run(words, { stdin: tarOf(files), onLine });
   if (code !== 0)
     throw new Error(

@@ -17,6 +17,7 @@ export interface AddressOverride {
  * new peer starts with those of block 0. Once all of them are gone, every former endpoint leads to a current orderer.
  * External endpoints lead to internal ones, so that peers do not depend on NAT or a load balancer. So do former
  * ones: peers are replaced before the channels are updated, and a new peer replays the blocks that list them.
+ * After a CA rotation, every endpoint has an override, because the earlier blocks do not have the new TLS CA.
  * @param endpoints the internal endpoints, by orderer
  * @param external the external endpoints, by orderer
  */
@@ -38,11 +39,16 @@ export function addressOverrides(
     ({ channel, endpoints: first }) =>
       (channel === undefined || Object.hasOwn(fabric.channels, channel)) && first.every(isGone),
   );
-  const former = (needed ? listed : everExternal).filter(isGone);
+  const isRotated = targets.some(({ owner }) => Object.hasOwn(fabric.caRotations, owner));
+  const former = (needed || isRotated ? listed : everExternal).filter(isGone);
   return [
-    ...targets
-      .filter(({ to, published }) => published !== to)
-      .map(({ to, published, owner }) => ({ from: published, to, organization: owner })),
+    ...targets.flatMap(({ to, published, current, owner }) =>
+      (isRotated ? [...new Set(current)] : published === to ? [] : [published]).map((from) => ({
+        from,
+        to,
+        organization: owner,
+      })),
+    ),
     ...[...new Set(former)].sort(byName).flatMap((from, index) => {
       const target = targets.find(({ name }) => name === from) ?? targets[index % targets.length];
       return target ? [{ from, to: target.to, organization: target.owner }] : [];

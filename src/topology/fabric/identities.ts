@@ -44,6 +44,7 @@ export function fabricIdentities(fabric: FabricSettings, plan: Plan): PlannedIde
         path: formatPath(["fabric", "ordering", role, name]),
         within: [],
         ports: { port: "client" },
+        namedOnly: true,
         reason: "the running members connect to its current endpoint, and its server holds its data",
         instead: "to replace the machine, give the new one the old address (docs/guides/teardown.md)",
       }),
@@ -69,7 +70,10 @@ function addressRule({ ordering, organizations }: FabricSettings, plan: Plan, no
   const free = { address: "free" } as const;
   const endpoint = plan.networks.fabric?.ordering.endpoints[node];
   if (endpoint && usesBrokers(ordering))
-    return { insteadOfAddress: "add an orderer on a server with the new address, then remove this one" };
+    return {
+      insteadOfAddress: "add an orderer on a server with the new address, then remove this one",
+      namedOnly: true,
+    } as const;
   if (endpoint) return endpoint.host === node ? free : { insteadOfAddress: addressChangeRemedy };
   const server = plan.services.find(({ name }) => name === node)?.server;
   if (plan.servers.some(({ name, hosts }) => name === server && hosts)) return free;
@@ -86,11 +90,13 @@ function addressRule({ ordering, organizations }: FabricSettings, plan: Plan, no
 
 /** Returns the organisations that have a CA in the state. */
 export function storedOrganizations(state: readonly StoredResource[]): Identity[] {
-  return state.flatMap(({ urn, outputs }) => {
-    const name = /:Organization\$.*:SelfSignedCert::(.+)-tlsca-cert$/.exec(urn)?.[1];
+  // During a CA rotation, an organisation has two.
+  const found = state.flatMap(({ urn, outputs }) => {
+    const name = /:Organization\$.*:SelfSignedCert::(.+)-tlsca(?:-\d+)?-cert$/.exec(urn)?.[1];
     const traits = [`domain ${Object(outputs.subject).organization}`];
     return name === undefined ? [] : [{ id: `organisation ${name}`, fixed: {}, traits }];
   });
+  return [...new Map(found.map((one) => [one.id, one])).values()];
 }
 
 const channelIdentity = (name: string): Identity => ({

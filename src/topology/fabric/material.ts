@@ -10,9 +10,13 @@ export const material = {
   ca: (organization: string) => `${organization}/ca`,
   /** CRL of an organisation's identity CA. It exists once a key is revoked. */
   crl: (organization: string) => `${organization}/crl`,
-  /** Certificate of an organisation's TLS CA. */
+  /** During a CA rotation: the identity CA that is trusted, but issues no certificates. */
+  otherCa: (organization: string) => `${organization}/other-ca`,
+  /** CRL of that CA. */
+  otherCrl: (organization: string) => `${organization}/other-crl`,
+  /** Certificates of an organisation's TLS CAs. There are two during a CA rotation. */
   tlsCa: (organization: string) => `${organization}/tlsca`,
-  /** Certificate of the CA whose clients may use the admin port of an organisation's orderers. */
+  /** Certificates of the CAs whose clients may use the admin port of an organisation's orderers. */
   adminCa: (organization: string) => `${organization}/adminca`,
   /** Enrollment certificate of an identity, e.g. `peer0.org1.example.com` or `Admin@org1.example.com`. */
   certificate: (identity: string) => `${identity}/msp/cert`,
@@ -76,11 +80,13 @@ export function nodeFiles(directory: string, organization: string, node: string)
   ];
 }
 
-/** Adds the organisation's CRL to a node's files, if they include a local MSP. */
-export function withCrlFile(files: readonly PlannedFile[], organization: string): readonly PlannedFile[] {
-  const path = files
-    .find((file) => file.path.endsWith("/msp/config.yaml"))
-    ?.path.replace(/[^/]+$/, "crls/crl.pem");
-  if (path === undefined || files.some((file) => file.path === path)) return files;
-  return [...files, publicFile(path, material.crl(organization))];
+/** Adds material to a node's local MSP, if its files include one. @param added material names by path in the MSP */
+export function withMspFiles(
+  files: readonly PlannedFile[],
+  added: Readonly<Record<string, string>>,
+): readonly PlannedFile[] {
+  const msp = files.find(({ path }) => path.endsWith("/msp/config.yaml"))?.path.replace(/[^/]+$/, "");
+  if (msp === undefined) return files;
+  const missing = Object.entries(added).filter(([path]) => files.every((file) => file.path !== msp + path));
+  return [...files, ...missing.map(([path, name]) => publicFile(msp + path, name))];
 }

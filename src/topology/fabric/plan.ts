@@ -17,7 +17,7 @@ import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } fro
 import { usesBrokers } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
-import { withLocalCrls } from "./pki/revocation.js";
+import { withLocalMsps } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
 import type { PeerOnServer, PlannedChannel, PlannedOrganization } from "./types.js";
 import { minorVersion } from "./versions.js";
@@ -116,10 +116,11 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
         ...planExternal(context, [...orderers, ...peers]),
         certificates: lifetimeOf(fabric),
         revoked: fabric.revoked,
+        ...(Object.keys(fabric.caRotations).length > 0 ? { caRotations: fabric.caRotations } : {}),
       },
     },
   } satisfies NetworkPart;
-  return withLocalCrls(part, part.own.fabric);
+  return withLocalMsps(part, part.own.fabric);
 }
 
 function enrollmentsOf(

@@ -1,4 +1,4 @@
-import type { Revocation } from "../../config/fabric/certificates.js";
+import type { CaRotation, Revocation } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
 import type { CollectionSettings } from "../../config/fabric/schema.js";
 import type { Lifetime } from "../model/lifetime.js";
@@ -148,6 +148,8 @@ export interface FabricPlan {
   readonly sans?: Readonly<Record<string, readonly string[]>>;
   readonly certificates: Lifetime;
   readonly revoked: readonly Revocation[];
+  /** The latest CA rotation of each organisation, by name. Absent if there is none. */
+  readonly caRotations?: Readonly<Record<string, CaRotation>>;
 }
 
 declare module "../model/plan.js" {

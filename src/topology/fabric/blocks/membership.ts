@@ -98,6 +98,27 @@ export function removeFromConsenterSet(root: common.ConfigGroup, address: string
   membership?.set(root, root, left);
 }
 
+/**
+ * Returns a copy of a configuration in which a Raft consenter has another TLS certificate. Fabric then keeps its Raft ID
+ * and log. Returns undefined if there is no such consenter, or if it has the certificate's key already.
+ * @param isConsenter selects the consenter by `host:port`
+ */
+export function withConsenterCertificate(
+  root: common.ConfigGroup,
+  isConsenter: (address: string) => boolean,
+  certificate: Uint8Array,
+): { readonly to: common.ConfigGroup; readonly consenter: string } | undefined {
+  const raft = raftIn(root);
+  const found = raft.getConsentersList().find((one) => isConsenter(addressOf(one)));
+  if (!found || keyFingerprint(found.getClientTlsCert_asU8()) === keyFingerprint(certificate))
+    return undefined;
+  found.setClientTlsCert(certificate);
+  found.setServerTlsCert(certificate);
+  const to = root.cloneMessage();
+  setConsensusMetadata(to, raft.serializeBinary());
+  return { to, consenter: addressOf(found) };
+}
+
 /** Returns the addresses of a configuration block's consenters, except those with different keys in `desired`. */
 export function consentersOf(configBlock: Uint8Array, desired: common.ConfigGroup): string[] {
   const { root } = configOf(configBlock);

@@ -9,8 +9,10 @@ export interface PublicOrganization {
   readonly mspId: string;
   /** Certificate of its identity CA, PEM. */
   readonly caCertificate: string;
-  /** Certificate of its TLS CA, PEM. */
+  /** Certificate of its TLS CA, PEM. With `otherCas`, only the first certificate counts. */
   readonly tlsCaCertificate: string;
+  /** During a CA rotation: the CAs that are trusted, but issue no certificates. */
+  readonly otherCas?: Pick<PublicOrganization, "caCertificate" | "tlsCaCertificate">;
   /** Certificate revocation lists of its identity CA, one PEM block each. Default: none. */
   readonly crls?: readonly string[];
   readonly clientCas?: ClientCas;
@@ -35,11 +37,15 @@ export function mspConfig({
   mspId,
   caCertificate,
   tlsCaCertificate,
+  otherCas,
   crls = [],
   clientCas: { roots, intermediates, crls: clientCrls } = { roots: [], intermediates: [], crls: [] },
 }: PublicOrganization): msp.MSPConfig {
   const ca = pemBytes(caCertificate, `CA certificate of ${mspId}`);
   const bytesOf = (pem: string) => pemBytes(pem, `client CA of ${mspId}`);
+  const tlsCas = otherCas
+    ? [tlsCaCertificate.replace(/(?<=-----END CERTIFICATE-----).*/s, ""), otherCas.tlsCaCertificate]
+    : [tlsCaCertificate];
   const unit = (name: string) =>
     create(msp.FabricOUIdentifier, {
       organizationalUnitIdentifier: name,
@@ -47,9 +53,9 @@ export function mspConfig({
     });
   const config = create(msp.FabricMSPConfig, {
     name: mspId,
-    rootCertsList: [ca, ...roots.map(bytesOf)],
+    rootCertsList: [ca, ...[...roots, ...(otherCas ? [otherCas.caCertificate] : [])].map(bytesOf)],
     intermediateCertsList: intermediates.map(bytesOf),
-    tlsRootCertsList: [pemBytes(tlsCaCertificate, `TLS CA certificate of ${mspId}`)],
+    tlsRootCertsList: tlsCas.map((pem) => pemBytes(pem, `TLS CA certificate of ${mspId}`)),
     revocationListList: [...crls, ...clientCrls].map((crl) => Buffer.from(crl)),
     cryptoConfig: create(msp.FabricCryptoConfig, {
       signatureHashFamily: "SHA2",
@@ -133,10 +139,15 @@ export function mspValues(group: common.ConfigGroup): Map<string, Uint8Array> {
   return new Map(own ? [[mspIdOf(own), own], ...below] : below);
 }
 
-/** Returns a copy of a configuration with these organisations' CRLs added, or undefined if none is missing. */
+/**
+ * Returns a copy of a configuration with these organisations' CRLs and the second CAs of their rotations added, or
+ * undefined if nothing changes.
+ * @param retiredCas fingerprints of the CAs to remove, as `sha256:HASH`
+ */
 export function withCrls(
   root: common.ConfigGroup,
   organizations: readonly PublicOrganization[],
+  retiredCas: readonly string[] = [],
 ): common.ConfigGroup | undefined {
   let changed = false;
   const visit = (group: common.ConfigGroup) => {
@@ -148,7 +159,12 @@ export function withCrls(
       .getRootCertsList_asU8()
       .map((one) => Buffer.from(one).toString().trim());
     const own = organizations.find(({ caCertificate }) => roots.includes(caCertificate.trim()));
-    const merged = own ? mergeMsp(present, mspConfig(own).serializeBinary(), () => false) : present;
+    const rotated = [
+      ...Object.values(own?.otherCas ?? {}).map(keyFingerprint),
+      ...retiredCas.map((key) => key.slice("sha256:".length).slice(0, 32)),
+    ];
+    const inScope: Scope = (setting) => rotated.some((key) => setting.endsWith(`/${key}`));
+    const merged = own ? mergeMsp(present, mspConfig(own).serializeBinary(), inScope) : present;
     changed ||= merged !== present;
     value.setValue(merged);
   };

@@ -1,5 +1,5 @@
 import { createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
-import type { Revocation } from "../../../config/fabric/certificates.js";
+import type { CaRotation, Revocation } from "../../../config/fabric/certificates.js";
 import { storedSteps } from "../../model/state.js";
 import type { StoredResource } from "../../model/stored-resource.js";
 import { sha256 } from "../../sha256.js";
@@ -19,6 +19,16 @@ export interface CaDatabase {
   readonly clientCas?: Readonly<Record<string, readonly string[]>> | undefined;
   /** CRLs that list every certificate that a client CA has ever revoked, PEM. Absent if there is none. */
   readonly clientCrls?: readonly string[] | undefined;
+  /** The phases that an update has started to apply, by organisation. Absent if there is none. */
+  readonly caRotations?: Readonly<Record<string, CaRotation>> | undefined;
+  /** The certificates that a rotation has replaced. Absent if there is none. */
+  readonly retired?: readonly RetiredCertificate[] | undefined;
+}
+
+/** A certificate of a former CA, or for a former TLS key. */
+export interface RetiredCertificate extends CertificateSummary {
+  /** When the rotation was requested. ISO 8601. */
+  readonly date: string;
 }
 
 /** A private key of an identity in the state. */
@@ -26,7 +36,7 @@ export interface IdentityKey {
   readonly identity: string;
   /** Logical name of its resource. */
   readonly resource: string;
-  /** Starts at 1 and increases with each revocation. */
+  /** Starts at 1 and increases with each revocation or rotation. */
   readonly generation: number;
   /** `sha256:` and the hash of the public key. */
   readonly fingerprint: string;
@@ -35,6 +45,12 @@ export interface IdentityKey {
 /** The identities in a state. */
 export interface Issued extends CaDatabase {
   readonly keys: readonly IdentityKey[];
+  /** The TLS keys of nodes, and of the clients of the orderers' admin ports. */
+  readonly tlsKeys: readonly IdentityKey[];
+  /** The current certificates of CAs and of these TLS keys, PEM. */
+  readonly otherCertificates: readonly string[];
+  /** The phases that have reached every node and channel, by organisation. */
+  readonly appliedRotations: Readonly<Record<string, CaRotation>>;
   /** Revoked serial numbers that have reached every node and channel. */
   readonly enforced: readonly string[];
   /** Names of the orderers in the last successful update of any channel. */
@@ -56,29 +72,44 @@ export interface CertificateSummary {
   readonly notAfter: string;
 }
 
+/** Matches the keys and certificates of users, of nodes' identities, of TLS, and of CAs. */
+const pkiResourceName =
+  /^(?:(.+@.+)|(.+)-identity|(.+-(?:tls|operator))|(.+-(?:tls|admin)?ca(?:-\d+)?))-(cert|key)(?:-(\d+))?$/;
+
 /** Reads the CA database from the state and adds certificates missing after an upgrade or an interrupted run. */
 export function issuedIn(state: readonly StoredResource[]): Issued {
   const recorded = state.find(({ name }) => name === caDatabaseName)?.outputs.input as CaDatabase | undefined;
   const certificates = new Set(recorded?.certificates);
   const keys: IdentityKey[] = [];
-  for (const { name, outputs } of state.filter(isPkiResource)) {
-    const [, user, node, kind, generation = 1] =
-      /^(?:(.+@.+)|(.+)-identity)-(cert|key)(?:-(\d+))?$/.exec(name) ?? [];
-    const identity = user ?? node;
-    if (identity === undefined) continue;
-    if (kind === "cert") certificates.add(String(outputs.certPem));
-    else {
-      const fingerprint = fingerprintOf(String(outputs.publicKeyPem));
-      keys.push({ identity, resource: name, generation: Number(generation), fingerprint });
-    }
+  const tlsKeys: IdentityKey[] = [];
+  const otherCertificates: string[] = [];
+  for (const { name, urn, outputs } of state.filter(isPkiResource)) {
+    const [, user, node, tls, ca, kind, generation = 1] = pkiResourceName.exec(name) ?? [];
+    const signer = user ?? node;
+    if (signer === undefined && !urn.includes("consortium:fabric:Organization$")) continue;
+    if (kind === "cert" && signer !== undefined) certificates.add(String(outputs.certPem));
+    else if (kind === "cert") otherCertificates.push(String(outputs.certPem));
+    else if (kind === "key" && ca === undefined)
+      (signer === undefined ? tlsKeys : keys).push({
+        identity: signer ?? tls?.replace(/-tls$/, "") ?? "",
+        resource: name,
+        generation: Number(generation),
+        fingerprint: fingerprintOf(String(outputs.publicKeyPem)),
+      });
   }
+  const published = storedSteps<{ serials: string[] } & Pick<CaDatabase, "caRotations">>(
+    state,
+    "publish-crls",
+  );
   return {
+    ...recorded,
     certificates: [...certificates].sort(),
     revoked: recorded?.revoked ?? [],
-    clientCas: recorded?.clientCas,
-    clientCrls: recorded?.clientCrls,
     keys,
-    enforced: storedSteps<{ serials: string[] }>(state, "publish-crls").flatMap(({ spec }) => spec.serials),
+    tlsKeys,
+    otherCertificates,
+    appliedRotations: published[0]?.spec.caRotations ?? {},
+    enforced: published.flatMap(({ spec }) => spec.serials),
     orderers: storedSteps<{ orderers: { name: string }[] }>(state, "configure-channel").flatMap(({ spec }) =>
       spec.orderers.map(({ name }) => name),
     ),

@@ -3,7 +3,7 @@ import type { Finding, RuleDescription } from "../../../config/findings.js";
 import type { Plan } from "../../model/plan.js";
 import type { PlannedService } from "../../model/service.js";
 import { type Rule, runRules } from "../../rules/rule.js";
-import { withCrlFile } from "../material.js";
+import { material, withMspFiles } from "../material.js";
 import { isByzantine } from "../ordering/traits.js";
 import type { Enrollment, FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
 import { attributesIn } from "./certificate.js";
@@ -16,6 +16,7 @@ import {
   latestKey,
   summarize,
 } from "./issued.js";
+import { caGenerations, retiredCertificates, rotationRules } from "./rotation.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
@@ -39,6 +40,7 @@ export function mergeRevocations(
     const first = merged.get(entry.key) ?? entry;
     const issued = certificates.filter(({ key }) => key === entry.key).map(({ serial }) => serial);
     merged.set(entry.key, {
+      ...entry,
       ...first,
       serials: [...new Set([...first.serials, ...entry.serials, ...issued])].sort(),
     });
@@ -46,18 +48,25 @@ export function mergeRevocations(
   return [...merged.values()];
 }
 
-/** Adds a CRL to the local MSP of every node whose organisation has revoked a key. */
-export function withLocalCrls<Part extends Pick<Plan, "services" | "quorums">>(
+/** Adds CRLs, and the second CA of a rotation, to the local MSPs of the nodes whose organisation has them. */
+export function withLocalMsps<Part extends Pick<Plan, "services" | "quorums">>(
   part: Part,
   fabric: FabricPlan,
 ): Part {
   const amend = (service: PlannedService): PlannedService => {
     const organization = organizationOf(fabric, service.name);
-    const revoked = fabric.revoked.filter(({ identity }) => domainOf(identity) === organization?.domain);
-    if (!organization || revoked.length === 0) return service;
+    if (!organization) return service;
+    const { name, domain } = organization;
+    const revoked = fabric.revoked.filter(({ identity }) => domainOf(identity) === domain);
+    const isRotating = caGenerations(fabric, name).other !== undefined;
+    if (revoked.length === 0 && !isRotating) return service;
     return {
       ...service,
-      files: withCrlFile(service.files, organization.name),
+      files: withMspFiles(service.files, {
+        ...(isRotating ? { "cacerts/other.pem": material.otherCa(name) } : {}),
+        ...(revoked.length > 0 ? { "crls/crl.pem": material.crl(name) } : {}),
+        ...(revoked.length > 0 && isRotating ? { "crls/other.pem": material.otherCrl(name) } : {}),
+      }),
       ...(revoked.some(({ identity }) => identity === service.name) ? { rekeyed: true } : {}),
     };
   };
@@ -78,7 +87,7 @@ export function reconcileRevocations(
   const revoked = mergeRevocations([...issued.revoked, ...written.revoked], certificates);
   const fabric = withRecordedCrls({ ...written, revoked }, issued);
   return {
-    plan: withLocalCrls({ ...plan, networks: { ...plan.networks, fabric } }, fabric),
+    plan: withLocalMsps({ ...plan, networks: { ...plan.networks, fabric } }, fabric),
     findings: runRules(rules, { stack: plan.stack, written, fabric, issued, certificates, revoked }, [
       "fabric",
     ]),
@@ -214,7 +223,9 @@ const earlierKeyValid: Rule<Subject> = {
       users.flatMap((user, index) => {
         const identity = `${user}@${domain}`;
         const requested = requestsOf(written).find((one) => one.identity === identity)?.key;
-        const keys = new Set(certificates.filter((one) => one.name === identity).map(({ key }) => key));
+        const retired = retiredCertificates(written, issued).map(({ serial }) => serial);
+        const own = certificates.filter((one) => one.name === identity && !retired.includes(one.serial));
+        const keys = new Set(own.map(({ key }) => key));
         // A user with a CSR also has a key in the state. It was exported only if the CSR is new.
         const isNew = requested !== undefined && !keys.has(requested);
         return [...keys]
@@ -301,6 +312,7 @@ const rules: readonly Rule<Subject>[] = [
   revocationMismatch,
   revokedConsenter,
   ...clientCaRules,
+  ...rotationRules,
 ];
 
 /** Rules that compare the stack file with the certificates in the state. */

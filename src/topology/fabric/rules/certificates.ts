@@ -54,11 +54,22 @@ export const certificateLifetime: Rule<FabricStack> = {
 export const revokedOrganization: Rule<FabricStack> = {
   id: "revoked-organization",
   severity: "error",
-  holds: "every entry of `revoked` must belong to an organisation of the stack",
+  holds: "every entry of `revoked` and `caRotations` must belong to an organisation of the stack",
   source: "project rule: only the issuing CA can revoke a certificate",
   check({ fabric }, at) {
     const domains = everyOrganization(fabric).map(({ domain }) => domain);
-    return fabric.revoked.flatMap(({ identity }, index) =>
+    const names = everyOrganization(fabric).map(({ name }) => name);
+    const rotations = Object.keys(fabric.caRotations)
+      .filter((name) => !names.includes(name))
+      .map((name) =>
+        at(["fabric", "caRotations", name], {
+          message: "no organisation has this name",
+          found: name,
+          allowed: names.join(", "),
+          remedy: "correct the name; if the organisation has left the stack, delete this entry",
+        }),
+      );
+    const revocations = fabric.revoked.flatMap(({ identity }, index) =>
       domains.includes(domainOf(identity))
         ? []
         : at(["fabric", "revoked", index, "identity"], {
@@ -68,5 +79,6 @@ export const revokedOrganization: Rule<FabricStack> = {
             remedy: "correct the name; if the organisation has left the stack, delete this entry",
           }),
     );
+    return [...revocations, ...rotations];
   },
 };

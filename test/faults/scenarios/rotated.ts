@@ -1,0 +1,165 @@
+import { X509Certificate } from "node:crypto";
+import { once } from "node:events";
+import { connect } from "node:tls";
+import { endpointOf } from "../../../components/fabric/locations.js";
+import { Participation } from "../../../src/steps/fabric/participation.js";
+import { serverOf } from "../../../src/steps/gates/member.js";
+import type { TlsClient } from "../../../src/steps/tls-over.js";
+import { fingerprintOf } from "../../../src/topology/fabric/pki/issued.js";
+import { peerAdded } from "../changes.js";
+import { interruptUp } from "../interrupt.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
+import { summaryText, type TestEnvironment } from "../test-environment.js";
+import { underLoad } from "../under-load.js";
+import { expectAccess, steal } from "./revoked.js";
+
+const admin = "Admin@org5.example.com";
+const peer = "foo27.org5.example.com";
+const orderers = ["orderer1.example.com", "orderer2.example.com"];
+
+export const rotated: Scenario = {
+  name: "rotated",
+  title:
+    "two orderers, a peer and an admin get new keys; then the CAs of the orderers and of Org5 are rotated, with one kill, and a peer is added",
+  holds:
+    "nothing is lost; the old identities and the old TLS client are refused; the new peer replicates from block 0",
+  starts: "network",
+  testEnv: "raftKept",
+  async run(stage) {
+    await rotateKeys(stage);
+    const before = await adminPortClient(stage.testEnv);
+    await rotateCas(stage, /-orderer\d\S* created replacement/);
+    const { ca } = await adminPortClient(stage.testEnv);
+    for (const [client, expected] of [
+      [{ ...before, ca }, /alert|hang up|closed|ECONNRESET/i],
+      [await adminPortClient(stage.testEnv), /^mychannel$/],
+    ] as const) {
+      const answer = await listChannels(stage.testEnv, client).catch(String);
+      stage.findings.expect(expected.test(answer), `the admin port answered ${answer}, not ${expected}`);
+    }
+  },
+};
+
+export const kafkaRotated: Scenario = {
+  name: "kafka-rotated",
+  title:
+    "two orderers, a peer and an admin get new keys; then the CAs of the orderers and of Org5 are rotated, and a peer is added",
+  holds: "nothing is lost; the old identities are refused; the new peer replicates from block 0",
+  starts: "network",
+  testEnv: "kafkaTls",
+  async run(stage) {
+    await rotateKeys(stage);
+    await rotateCas(stage);
+  },
+};
+
+async function rotateKeys(stage: ScenarioContext): Promise<void> {
+  const { testEnv, findings } = stage;
+  // The commands edit the stack file, and the next scenario must start with a new network.
+  await testEnv.configurePermanently(() => {});
+  const stolen = await steal(testEnv, [admin, `${peer}-identity`]);
+  const before = await servedCertificates(testEnv);
+  for (const identity of [...orderers, peer, admin])
+    await testEnv.stack.consortium("certs", "rotate", identity, "--yes");
+  await underLoad(`${stage.testEnv.stack.name}-keys`, stage, async () => {
+    await testEnv.up("--skip-preview=false");
+  });
+  const changed = [...(await servedCertificates(testEnv))]
+    .filter(([name, { publicKey }]) => !before.get(name)?.publicKey.equals(publicKey))
+    .map(([name]) => name);
+  findings.expect(
+    changed.sort().join() === [peer, ...orderers].join(),
+    `new TLS keys: ${changed.join(", ")}`,
+  );
+  await expectAccess(stage, stolen, ["mychannel"], "denied");
+  findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+}
+
+/** @param killAt the progress line at which the update of the phase `reissue` is killed */
+async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void> {
+  const { testEnv, findings } = stage;
+  const stolen = await steal(testEnv, [admin, "User1@org5.example.com", `${peer}-identity`]);
+  const before = await servedCertificates(testEnv);
+  for (const expected of ["trust", "reissue", "complete"]) {
+    // The repeated call must not skip a phase.
+    for (const organization of ["OrdererOrg", "Org5", "Org5"]) {
+      const { phase } = await testEnv.stack.consortium<{ phase: string }>(
+        "certs",
+        "rotate-ca",
+        organization,
+        "--yes",
+      );
+      findings.expect(phase === expected, `rotate-ca ${organization} recorded ${phase}, not ${expected}`);
+    }
+    // Each load starts with the current profiles and identities, as the guide tells applications to.
+    await underLoad(`${testEnv.stack.name}-${expected}`, stage, async () => {
+      if (killAt && expected === "reissue") {
+        const { at } = await interruptUp(testEnv.stack, {
+          when: (line) => killAt.test(line),
+          delayMs: 0,
+          how: "kill",
+        });
+        findings.expect(at !== undefined, "the update was not killed");
+        await testEnv.stack.consortium("repair", "--yes");
+      }
+      await testEnv.up("--skip-preview=false");
+    });
+    await expectAccess(stage, stolen, ["mychannel"], expected === "complete" ? "denied" : "granted");
+    await testEnv.up("--expect-no-changes");
+  }
+
+  const listed = await testEnv.stack.consortium<{ key: string; status: string }[]>("certs", "list");
+  const { orderers: ordering, organizations } = await testEnv.operations();
+  const roots = [ordering, ...organizations].flatMap(({ tlsCaCertificate }) =>
+    tlsCaCertificate.split(/(?=-----BEGIN)/),
+  );
+  for (const [name, old] of [...before].filter(([node]) => !node.includes(".org1."))) {
+    const statuses = listed
+      .filter(({ key }) => key === fingerprintOf(old.publicKey))
+      .map(({ status }) => status);
+    findings.expect(
+      statuses.join() === "retired",
+      `the old TLS key of ${name} is listed as ${statuses.join()}`,
+    );
+    const isTrusted = roots.some((root) => old.verify(new X509Certificate(root).publicKey));
+    findings.expect(!isTrusted, `clients still trust the old TLS certificate of ${name}`);
+  }
+
+  const { revoked, caRotations } = (await testEnv.plan()).networks.fabric ?? {};
+  await testEnv.configurePermanently((config) => {
+    Object.assign(config["consortium:fabric"], { revoked, caRotations });
+    peerAdded.edit(config);
+  });
+  await testEnv.up();
+  await testEnv.stack.consortium("verify");
+  await testEnv.stack.consortium("drift");
+  findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+}
+
+/** Returns the TLS certificate that each orderer and peer presents, by name. */
+async function servedCertificates(testEnv: TestEnvironment): Promise<Map<string, X509Certificate>> {
+  const { orderers: ordering, organizations } = await testEnv.operations();
+  const served = new Map<string, X509Certificate>();
+  for (const { name, address, port } of [...ordering.nodes, ...organizations.flatMap(({ peers }) => peers)]) {
+    const socket = connect({ host: address, port, ALPNProtocols: ["h2"], rejectUnauthorized: false });
+    await once(socket, "secureConnect");
+    served.set(name, new X509Certificate(socket.getPeerCertificate().raw));
+    socket.destroy();
+  }
+  return served;
+}
+
+async function adminPortClient(testEnv: TestEnvironment): Promise<TlsClient> {
+  const client = (await testEnv.operations()).ordering?.[0]?.client;
+  if (!client) throw new Error("the orderers have no admin port");
+  return client;
+}
+
+function listChannels(testEnv: TestEnvironment, client: TlsClient): Promise<string> {
+  return testEnv.withContext(async ({ plan, runtime }) => {
+    const service = plan.services.find(({ name }) => name === orderers[0]);
+    if (!service) throw new Error("the plan has no orderer");
+    const orderer = { ...service, ...endpointOf(service, "admin"), server: serverOf(plan, service) };
+    return (await new Participation(orderer, client, runtime).channels()).others.join();
+  });
+}
