@@ -55,6 +55,14 @@ export interface PlannedSidecar {
   readonly prove: (container: Workload) => pulumi.Resource;
 }
 
+/** A member's key that the other members of its quorum must accept. */
+export interface NewKey {
+  /** Whether the member got the key in an earlier run. */
+  readonly isDeployed: boolean;
+  /** Registers the resource that makes the key known after the member's in-sync gate. The next member waits for it. */
+  announce(gate: pulumi.Resource): pulumi.Resource;
+}
+
 /** The options of a quorum. */
 export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   /**
@@ -68,11 +76,8 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   readonly startCheck?: StepArgs | undefined;
   /** Returns a step that runs in a hook before a member's quorum check. */
   readonly beforeStop?: ((member: string) => StepArgs) | undefined;
-  /**
-   * The members that restart with a key that the others do not know yet, by name. Each function receives the member's
-   * in-sync gate, and registers the resource that makes the key known. The next member waits for that resource.
-   */
-  readonly newKeys?: ReadonlyMap<string, (gate: pulumi.Resource) => pulumi.Resource> | undefined;
+  /** The members whose new key the others do not know yet, by name. */
+  readonly newKeys?: ReadonlyMap<string, NewKey> | undefined;
   /** The previous server of each member that gets new volumes in this run. The old ones are retained. Docker only. */
   readonly movedFrom?: Readonly<Record<string, string | undefined>>;
   /** Sidecars, which the quorum creates and updates together with their members. Default: none. */

@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { listCertificates } from "../src/cli/fabric/certs.js";
-import { planRevocation, withFabricSetting } from "../src/cli/fabric/certs-revoke.js";
+import { planRevocation } from "../src/cli/fabric/certs-revoke.js";
+import { withSetting } from "../src/cli/operations/edit-stack-file.js";
 import type { Revocation } from "../src/config/fabric/certificates.js";
 import { issueCrl } from "../src/topology/fabric/pki/crl.js";
 import { issuedIn, summarize } from "../src/topology/fabric/pki/issued.js";
@@ -176,7 +177,7 @@ describe("certs revoke", () => {
 
   test.each(["Pulumi.dev.yaml", "Pulumi.prod.yaml"])("only adds lines to %s", (file) => {
     const text = readFileSync(file, "utf8");
-    const edited = withFabricSetting(text, "revoked", [entry]);
+    const edited = withSetting(text, "fabric", "revoked", [entry]);
     expect(edited.replace(/^ {4}revoked:\n( {6}.*\n)+/m, "")).toBe(text);
     expect(parse(edited, { version: "1.1" }).config["consortium:fabric"].revoked).toEqual([entry]);
   });
@@ -187,17 +188,17 @@ describe("certs revoke", () => {
     "\n    revoked: [] # none\n    version: a",
     "\r\n    revoked:\r\n    - old\r\n    # why\r\n    version: a\r",
   ])("replaces the revocation list when it edits the YAML %j a second time", (fabric) => {
-    const once = withFabricSetting(`config:\n  consortium:fabric: ${fabric}\n  other: b\n`, "revoked", [
+    const once = withSetting(`config:\n  consortium:fabric: ${fabric}\n  other: b\n`, "fabric", "revoked", [
       { ...entry, serials: ["1"] },
     ]);
-    expect(parse(withFabricSetting(once, "revoked", [entry])).config).toEqual({
+    expect(parse(withSetting(once, "fabric", "revoked", [entry])).config).toEqual({
       "consortium:fabric": { version: "a", revoked: [entry] },
       other: "b",
     });
   });
 
   test("edits settings that pulumi config set stored as JSON", () => {
-    const edited = withFabricSetting(`config:\n  consortium:fabric: '{"version":"2.5"}'\n`, "revoked", [
+    const edited = withSetting(`config:\n  consortium:fabric: '{"version":"2.5"}'\n`, "fabric", "revoked", [
       entry,
     ]);
     expect(JSON.parse(parse(edited).config["consortium:fabric"])).toEqual({

@@ -1,11 +1,12 @@
 import { describe, expect, test, vi } from "vitest";
 import { pinnedConsenterKeys } from "../components/fabric/consenter-keys.js";
 import { planRotation } from "../src/cli/fabric/certs-rotate.js";
-import type { CaRotation } from "../src/config/fabric/certificates.js";
+import type { CaRotation } from "../src/config/ca-rotation.js";
 import { heldVariable } from "../src/steps/gates/member.js";
+import { caGenerations, nextPhase } from "../src/topology/ca-rotation.js";
 import { issuedIn, summarize } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
-import { caGenerations, nextPhase, retiredCertificates } from "../src/topology/fabric/pki/rotation.js";
+import { retiredCertificates } from "../src/topology/fabric/pki/rotation.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { fabricPlanOf, referenceStack } from "../src/topology/testing/stack.js";
 import { stored, testCa } from "./support/test-ca.js";
@@ -44,7 +45,10 @@ function stateWith(started?: CaRotation, applied?: CaRotation, tls = oldTls, dep
     ...tls,
     stored("fabric-ca-database", { input: { certificates: [], revoked: [], caRotations: entries(started) } }),
     succeeded("publish-crls", { serials: [], caRotations: entries(applied) }),
-    succeeded("configure-channel", { orderers: deployed.map((name) => ({ name })) }),
+    succeeded("configure-channel", {
+      orderers: deployed.map((name) => ({ name })),
+      wanted: { ordering: { consensus: { type: "etcdraft", consenters: [] } } },
+    }),
   ];
 }
 
@@ -68,7 +72,7 @@ test.each([
   { from: at("complete"), to: at("trust", 3), cas: { issuing: 2, other: 3 } },
 ])("$from.phase is followed by $to.phase, which trusts $cas", ({ from, to, cas }) => {
   expect(nextPhase(from, date)).toEqual(to);
-  expect(caGenerations({ caRotations: { Org1: to } }, "Org1")).toEqual(cas);
+  expect(caGenerations(to)).toEqual(cas);
 });
 
 describe("a CA rotation", () => {
@@ -76,6 +80,18 @@ describe("a CA rotation", () => {
   test.each([
     { case: "starts", file: trust, state: stateWith(), says: "" },
     { case: "repeats a failed phase", file: trust, state: stateWith(trust), says: "" },
+    {
+      case: "continues after forget",
+      file: reissue,
+      state: stateWith(reissue, undefined, oldTls, []),
+      says: "",
+    },
+    {
+      case: "starts after a restore",
+      file: trust,
+      state: stateWith(undefined, undefined, oldTls, []),
+      says: "",
+    },
     { case: "advances", file: reissue, state: stateWith(trust, trust), says: "" },
     { case: "completes", file: complete, state: stateWith(reissue, reissue, newTls), says: "" },
     { case: "names any phase in a new stack", file: complete, state: [], says: "" },
@@ -153,11 +169,12 @@ describe("consenters keep the TLS keys that their channels know", async () => {
   const plan = planWith(at("reissue"));
   const running = (names: readonly string[]) =>
     names.flatMap((name) => [stored(`${name}-in-sync`, {}), stored(`prod-${name}`, {})]);
-  const record = { ...stored(`${first}-consenter-key`, { input: 2 }), type: "pulumi:index:Stash" };
+  const record = { ...stored(`${first}-deployed-key`, { input: 2 }), type: "pulumi:index:Stash" };
   test.each([
     { when: "all run", up: orderers, tls: oldTls, held: undefined, pinned: [] },
     { when: "one container is missing", up: orderers.slice(1), tls: oldTls, held: undefined, pinned: [] },
     { when: "two containers are missing", up: [first], tls: oldTls, held: undefined, pinned: [2, 1, 1] },
+    { when: "a peer is rebuilt", up: orderers, tls: oldTls, held: "", pinned: [] },
     { when: "one is rebuilt", up: orderers, tls: oldTls, held: first, pinned: [2, 1, 1] },
     {
       when: "certificates have expired",

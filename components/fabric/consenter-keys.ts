@@ -1,31 +1,35 @@
 /**
  * Rotation of Raft consenters' TLS keys. The channels identify a consenter by that key, so each orderer restarts with
  * its new key, and the channels accept it before the next orderer stops. For each orderer whose key has changed, the
- * state records the generation of the key that its channels know.
+ * state records the generation of the key that it has started with, and of the key that all its channels know.
  */
 import * as pulumi from "@pulumi/pulumi";
+import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
 import { heldMembers } from "../../src/steps/gates/member.js";
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
 import { material } from "../../src/topology/fabric/material.js";
-import { hasRaftLog } from "../../src/topology/fabric/ordering/traits.js";
+import { hasRaftLog, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
 import { issuedIn, type RetiredCertificate, summarize } from "../../src/topology/fabric/pki/issued.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
-import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
+import type { DeploymentTarget, NewKey, QuorumOptions } from "../deployment-target.js";
 import { runStep } from "../quorum/run-step.js";
 import { onlyAfter } from "../revision.js";
 import { administrators, ordererAdmins, ordererInputs } from "./channel-configuration.js";
 import { adminDeadlineSeconds } from "./locations.js";
 import type { Organization } from "./organization.js";
 
-const recordSuffix = "-consenter-key";
+const suffixes = { deployed: "-deployed-key", known: "-consenter-key" } as const;
+type KeyRecord = keyof typeof suffixes;
 
 /** Returns the recorded generations by orderer, including removed orderers. Without a record, the generation is 1. */
-function knownGenerations(previous: readonly StoredResource[]): Map<string, number> {
+function generations(previous: readonly StoredResource[], record: KeyRecord): Map<string, number> {
+  const suffix = suffixes[record];
   return new Map(
     previous
-      .filter(({ type, name }) => type.endsWith(":Stash") && name.endsWith(recordSuffix))
-      .map(({ name, outputs }) => [name.slice(0, -recordSuffix.length), Number(outputs.input)]),
+      .filter(({ type, name }) => type.endsWith(":Stash") && name.endsWith(suffix))
+      .map(({ name, outputs }) => [name.slice(0, -suffix.length), Number(outputs.input)]),
   );
 }
 
@@ -51,12 +55,17 @@ export function pinnedConsenterKeys(
     ({ name, container }) =>
       orderers.includes(name) && !(isStored(`${name}-in-sync`) && (plan.cluster || isStored(container))),
   );
-  const hasExpired = otherCertificates
+  // After an interrupted renewal, the orderers may still run with the certificates of the last channel update.
+  const applied = storedSteps<ConfigureChannelSpec>(previous, "configure-channel").flatMap(({ spec }) => {
+    const { consensus } = spec.wanted.ordering;
+    return usesBrokers(consensus) ? [] : consensus.consenters.map(({ certificate }) => certificate);
+  });
+  const hasExpired = [...otherCertificates, ...applied]
     .map(summarize)
     .some(({ name, notAfter }) => orderers.includes(name) && Date.parse(notAfter) < Date.now());
   if (missing.length < 2 && !hasExpired && heldMembers().length === 0) return new Map();
-  const known = knownGenerations(previous);
-  const pinned = new Map(orderers.map((name) => [name, known.get(name) ?? 1]));
+  const deployed = generations(previous, "deployed");
+  const pinned = new Map(orderers.map((name) => [name, deployed.get(name) ?? 1]));
   const postponed = tlsKeys
     .filter(({ identity, generation }) => pinned.get(identity) === generation)
     .filter(({ fingerprint }) => retired.some(({ key }) => key === fingerprint))
@@ -76,15 +85,21 @@ export function consenterKeys(
   previous: readonly StoredResource[],
   parent: pulumi.Resource,
 ): QuorumOptions["newKeys"] {
-  const known = knownGenerations(previous);
-  const record = (name: string, input: number, opts: pulumi.CustomResourceOptions = {}) =>
-    new pulumi.Stash(name + recordSuffix, { input }, { ...opts, parent, protect: plan.data === "keep" });
+  const stored = { deployed: generations(previous, "deployed"), known: generations(previous, "known") };
+  const record = (kind: KeyRecord, name: string, input: number, opts: pulumi.CustomResourceOptions = {}) =>
+    new pulumi.Stash(name + suffixes[kind], { input }, { ...opts, parent, protect: plan.data === "keep" });
   const owners = organizations.filter(({ planned }) => planned.orderers.length > 0);
-  const newKeys = new Map<string, (gate: pulumi.Resource) => pulumi.Resource>();
-  for (const name of raftOrderers(plan)) {
-    const owner = owners.find(({ planned }) => planned.orderers.includes(name));
-    const generation = owner?.pki.tlsGenerations.get(name) ?? 1;
-    if (!owner || generation === (known.get(name) ?? 1)) continue;
+  const newKeys = new Map<string, NewKey>();
+  for (const [name, owner] of owners.flatMap((one) =>
+    one.planned.orderers.map((node) => [node, one] as const),
+  )) {
+    const generation = owner.pki.tlsGenerations.get(name) ?? 1;
+    if (generation === (stored.known.get(name) ?? 1)) continue;
+    if (!raftOrderers(plan).includes(name)) {
+      // A migration to Raft writes the current keys into the channels.
+      for (const records of Object.values(stored)) records.set(name, generation);
+      continue;
+    }
     const channels = [
       ...plan.networks.fabric.channels.map((channel) => channel.name),
       ...Object.keys(formerChannels(plan, previous)),
@@ -103,8 +118,16 @@ export function consenterKeys(
       }),
     );
     const hooks = { beforeCreate: [rotate], beforeUpdate: [rotate] };
-    newKeys.set(name, ({ urn }) => record(name, generation, { dependsOn: onlyAfter(urn), hooks }));
+    newKeys.set(name, {
+      isDeployed: stored.deployed.get(name) === generation,
+      announce({ urn }) {
+        // Recorded first: once one channel has the key, the orderer must never return to the old one.
+        const deployed = record("deployed", name, generation, { dependsOn: onlyAfter(urn) });
+        return record("known", name, generation, { dependsOn: [deployed], hooks });
+      },
+    });
   }
-  for (const [name, generation] of known) if (!newKeys.has(name)) record(name, generation);
+  for (const kind of ["deployed", "known"] as const)
+    for (const [name, generation] of stored[kind]) if (!newKeys.has(name)) record(kind, name, generation);
   return newKeys;
 }

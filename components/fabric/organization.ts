@@ -4,7 +4,7 @@ import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { domainOf, type IdentityKey } from "../../src/topology/fabric/pki/issued.js";
-import { caGenerations } from "../../src/topology/fabric/pki/rotation.js";
+import { casOf } from "../../src/topology/fabric/pki/rotation.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { addressesOf } from "../../src/topology/placement/addresses.js";
@@ -61,7 +61,7 @@ export class Organization extends pulumi.ComponentResource {
         tlsKeys: args.tlsKeys,
         revoked: plan.networks.fabric.revoked.filter(isOwn),
         retired: args.retired,
-        cas: caGenerations(plan.networks.fabric, organization.name),
+        cas: casOf(plan.networks.fabric, organization.name),
         pinned: args.pinned,
       },
       this,

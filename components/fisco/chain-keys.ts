@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
+import { caGenerations } from "../../src/topology/ca-rotation.js";
 import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
 import { certificateId, type PlannedKey, planKeys } from "../../src/topology/fisco/certificates/planned.js";
 import { keyPem, nodeId } from "../../src/topology/fisco/keys.js";
@@ -53,19 +54,32 @@ export class ChainKeys extends pulumi.ComponentResource {
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:fisco:ChainKeys", name, {}, opts);
+    const { issuing, other } = caGenerations(plan.caRotation);
     const stored = previous.flatMap(({ name: resource, type, outputs }) => {
-      const [, kind, owner = ""] = new RegExp(`^${name}-(node|agency)-(.+)$`).exec(resource) ?? [];
+      const [, generation = 1, kind, owner = ""] =
+        new RegExp(`^${name}-(?:(\\d+)-)?(node|agency)-(.+)$`).exec(resource) ?? [];
       const key = keyTypes[type];
-      return kind && key
+      return kind && key && (kind === "node" || Number(generation) === issuing)
         ? [{ id: `${kind}/${owner}`, key, permanent: true, owner, hex: String(outputs.hex) }]
         : [];
     });
     const keys = new Map<string, PlannedKey>([...stored, ...planKeys(plan)].map((key) => [key.id, key]));
+    // Each rotation has its own RSA keys. The secp256k1 keys of 3.x are node IDs and an account, which stay.
+    const resourceOf = ({ id, key }: PlannedKey) => {
+      const [generation, own] =
+        id === certificateId.otherChain ? [other, certificateId.chain] : [issuing, id];
+      const prefix = key === "rsa-2048" && generation !== 1 ? `${name}-${generation}` : name;
+      return `${prefix}-${own.replaceAll("/", "-")}`;
+    };
     this.#plan = plan;
     this.#sources = new Map(
-      [...keys.values()].map(({ id, key, permanent }) => {
-        const resource = `${name}-${id.replaceAll("/", "-")}`;
-        const own = { parent: this, protect: protect && permanent };
+      [...keys.values()].map((planned) => {
+        const { id, key, permanent } = planned;
+        const resource = resourceOf(planned);
+        // The phase after `trust` deletes the agencies' CAs.
+        const isReplaced =
+          plan.caRotation?.phase === "trust" && key === "rsa-2048" && id !== certificateId.chain;
+        const own = { parent: this, protect: protect && permanent && !isReplaced };
         const source =
           key === "secp256k1"
             ? new random.RandomBytes(resource, { length: 32 }, trackedKey(resource, own)).hex

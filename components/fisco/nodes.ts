@@ -1,7 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
-import { deadlineSeconds, gateMember } from "../../src/steps/gates/member.js";
+import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
 import type { GateMember } from "../../src/steps/specs.js";
-import { appliedNodes, completedUpdate, movingNodes, nextRecord } from "../../src/topology/fisco/history.js";
+import {
+  appliedNodes,
+  appliedRotation,
+  completedUpdate,
+  movingNodes,
+  nextRecord,
+} from "../../src/topology/fisco/history.js";
 import { free } from "../../src/topology/fisco/membership.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
@@ -133,11 +139,13 @@ export function chainNodes(
     await simulate(simulated);
     if (!pulumi.runtime.isDryRun()) await runStep({ step: "fisco-membership", spec, secrets });
   };
+  // Held nodes keep their files, so the phase has not reached them.
+  const caRotation = heldMembers().length > 0 ? appliedRotation(previous) : fisco.caRotation;
   const membership = step(
     "fisco-membership",
     {
       step: "fisco-membership",
-      spec: { ...spec, revision: record.revision, changed },
+      spec: { ...spec, revision: record.revision, changed, ...(caRotation ? { caRotation } : {}) },
       ...(keys.admin ? { secrets } : {}),
       previousResult: "in PULUMI_COMMAND_STDOUT",
     },

@@ -113,9 +113,9 @@ export class Quorum extends pulumi.ComponentResource {
       const stored = (suffix: string) =>
         args.previous.some((one) => one.name === `${service.name}-${suffix}`);
       const unguarded = !held && stored("in-sync") && !stored("quorum-check");
-      const announceKey = args.newKeys?.get(service.name);
+      const newKey = args.newKeys?.get(service.name);
       const firstChecks = [
-        ...(announceKey ? [quorumStep("rekey-check", { member: service.name })] : []),
+        ...(newKey?.isDeployed === false ? [quorumStep("rekey-check", { member: service.name })] : []),
         ...(unguarded ? [quorumStep("quorum-check", { member, precaution: true })] : []),
       ];
       const container = deletions.protect(
@@ -150,7 +150,7 @@ export class Quorum extends pulumi.ComponentResource {
         { parent: this, dependsOn: [container.resource] },
       );
       rollout.inSync.set(service.name, inSync);
-      if (announceKey) rollout.announced.set(service.name, announceKey(inSync));
+      if (newKey) rollout.announced.set(service.name, newKey.announce(inSync));
     }
     const ids = running.map(({ id }) => id);
     const containers = running.map(({ resource }) => resource);

@@ -1,6 +1,8 @@
-/** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block` and `tx`. See `networks.ts`. */
+/** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block`, `tx` and `certs rotate-ca`. See `networks.ts`. */
 import type { Command, Option } from "commander";
+import type { CaRotation } from "../config/ca-rotation.js";
 import type { NetworkKey } from "../config/networks.js";
+import type { RotationRefusal } from "../topology/ca-rotation.js";
 import type { DescribedBlock } from "../topology/model/ledger.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";
 import type { Starter } from "../topology/starter/text.js";
@@ -109,6 +111,26 @@ export interface BundleExporter<Options = never> extends CommandExtension {
   readonly organizationsKey: string;
   /** @throws UsageError */
   bundle(place: StackRef, organization: string, options: Options): Promise<ClientBundle>;
+}
+
+/** The CAs that one rotation replaces. */
+export interface RotatedCas {
+  /** Their owner, for messages. */
+  readonly owner: string;
+  /** The phase in the stack file, and the last phase that an update has completed. */
+  readonly written: CaRotation | undefined;
+  readonly applied: CaRotation | undefined;
+  /** The key of the network's settings that holds the phase. */
+  readonly setting: string;
+  /** Returns the value of that key for a phase. */
+  valueFor(rotation: CaRotation): Promise<object>;
+  refusal(rotation: CaRotation): RotationRefusal | undefined;
+}
+
+/** A network type's part of `certs rotate-ca`. */
+export interface CaRotator extends CommandExtension {
+  /** @throws UsageError if the organisation is unknown, missing or not deployed */
+  read(place: StackRef, organization: string | undefined): Promise<RotatedCas>;
 }
 
 /** Returns a command's help: its introduction, each type's paragraphs, all examples and the exit statuses. */

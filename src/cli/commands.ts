@@ -1,5 +1,6 @@
 import type { AnyCommand } from "./command.js";
 import { backup } from "./commands/backup.js";
+import { certs } from "./commands/certs.js";
 import { check } from "./commands/check.js";
 import { drift } from "./commands/drift.js";
 import { events } from "./commands/events.js";
@@ -32,7 +33,7 @@ import { authoringCommands, clientCommands, networkChangeCommands } from "./netw
 
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
-  Configure: [init, ...authoringCommands, validate, check, plan, firewall],
+  Configure: [init, ...authoringCommands, certs, validate, check, plan, firewall],
   Inspect: [status, ps, logs, stats, images, drift, events],
   Connect: [verify, block, tx, ...clientCommands, sdk, exec],
   Operate: [restart, stop, start, hibernate, wake, backup],

@@ -1,8 +1,9 @@
 import type { Plan } from "../topology/model/plan.js";
 import type { AnyCommand } from "./command.js";
-import type { BundleExporter, Initializer, LedgerReader, Verifier } from "./command-extension.js";
+import type { BundleExporter, CaRotator, Initializer, LedgerReader, Verifier } from "./command-extension.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
-import { certs } from "./fabric/certs.js";
+import { fabricCertificateCommands } from "./fabric/certs.js";
+import { fabricCaRotator } from "./fabric/certs-rotate.js";
 import { chaincode } from "./fabric/chaincode.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fabricInitializer } from "./fabric/init.js";
@@ -12,6 +13,7 @@ import { recoverQuorum } from "./fabric/recover-quorum.js";
 import { fabricBundleExporter } from "./fabric/sdk.js";
 import { shell } from "./fabric/shell.js";
 import { fabricVerifier } from "./fabric/verify.js";
+import { fiscoCaRotator } from "./fisco/certs-rotate.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
 import { fiscoInitializer } from "./fisco/init.js";
 import { fiscoLedgerReader } from "./fisco/ledger-reader.js";
@@ -40,11 +42,17 @@ export const bundleExporters: readonly BundleExporter[] = [fabricBundleExporter,
 /** Each network type's part of `block` and `tx`. */
 export const ledgerReaders: readonly LedgerReader[] = [fabricLedgerReader, fiscoLedgerReader];
 
+/** Each network type's part of `certs rotate-ca`. */
+export const caRotators: readonly CaRotator[] = [fabricCaRotator, fiscoCaRotator];
+
+/** Network-specific subcommands of `certs`. */
+export const certificateCommands = fabricCertificateCommands;
+
 /** Network-specific commands that act as a client. */
 export const clientCommands: readonly AnyCommand[] = [chaincode, shell];
 
 /** Network-specific commands that help to complete a stack file. */
-export const authoringCommands: readonly AnyCommand[] = [wefePackage, certs];
+export const authoringCommands: readonly AnyCommand[] = [wefePackage];
 
 /** Network-specific commands that change the whole network. */
 export const networkChangeCommands: readonly AnyCommand[] = [migrate, recoverQuorum];

@@ -1,5 +1,6 @@
 import { fiscoMembership, fiscoMoveFailed } from "./fisco/membership.js";
 import { fiscoNodeKilled, fiscoSealersRestarted } from "./fisco/node-killed.js";
+import { fiscoRotated } from "./fisco/rotated.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
 import { randomFabric } from "./random/fabric.js";
@@ -126,6 +127,7 @@ export const scenarios: readonly Scenario[] = [
   fiscoMembership,
   fiscoMoveFailed,
   fiscoUpgraded,
+  fiscoRotated,
   randomFisco,
   fiscoServerLost,
   ...backupScenarios,

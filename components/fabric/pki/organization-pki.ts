@@ -1,13 +1,13 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Revocation } from "../../../src/config/fabric/certificates.js";
 import type { TlsClient } from "../../../src/steps/tls-over.js";
+import { type CaGenerations, caLabel } from "../../../src/topology/ca-rotation.js";
 import { certificateNames } from "../../../src/topology/fabric/certificate-names.js";
 import { material } from "../../../src/topology/fabric/material.js";
 import { enroll } from "../../../src/topology/fabric/pki/certificate.js";
 import { issueCrl } from "../../../src/topology/fabric/pki/crl.js";
 import { type IdentityKey, latestKey } from "../../../src/topology/fabric/pki/issued.js";
 import { hasRevokedKey } from "../../../src/topology/fabric/pki/revocation.js";
-import { type CaGenerations, caLabel } from "../../../src/topology/fabric/pki/rotation.js";
 import type { Enrollment } from "../../../src/topology/fabric/types.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { CertificateAuthority, type KeyPair, profiles } from "../../pki/certificate-authority.js";

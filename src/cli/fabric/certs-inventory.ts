@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { caLabel } from "../../topology/ca-rotation.js";
 import { enroll } from "../../topology/fabric/pki/certificate.js";
 import {
   type CertificateSummary,
@@ -12,7 +13,7 @@ import {
   summarize,
 } from "../../topology/fabric/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/pki/revocation.js";
-import { caGenerations, caLabel } from "../../topology/fabric/pki/rotation.js";
+import { casOf } from "../../topology/fabric/pki/rotation.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";
 import { UsageError } from "../cli-command.js";
 import { runPulumi } from "../operations/pulumi.js";
@@ -41,7 +42,7 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
   const { fabric } = (await loadPlan(place)).networks;
   if (!fabric)
     throw new UsageError(
-      `stack ${place.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. If a key was stolen, see docs/guides/revocation.md`,
+      `stack ${place.stack} has no Fabric network. For expiry dates, run pulumi stack output certificates. To replace keys, see docs/guides/rotation.md`,
     );
   const args = ["stack", "export", "--show-secrets", "--non-interactive"];
   const state = resourcesOf(JSON.parse(await runPulumi(args, { ...place, timeoutSeconds: 120 })))
@@ -65,7 +66,7 @@ export async function readInventory(place: StackRef, from: readonly string[]): P
     const organization = fabric.organizations.find((one) => one.domain === domain);
     const enrollment = organization?.enrollments?.[user];
     const owner = organization?.name ?? "";
-    const ca = `${owner}-${caLabel("ca", caGenerations(issued, owner).issuing)}-key`;
+    const ca = `${owner}-${caLabel("ca", casOf(issued, owner).issuing)}-key`;
     const caKey = state.find(({ name }) => name === ca)?.outputs.privateKeyPem;
     const copy = enrollment && typeof caKey === "string" ? enroll(pem, enrollment, caKey) : pem;
     return issued.certificates.includes(copy) ? copy : pem;

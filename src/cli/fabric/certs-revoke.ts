@@ -1,6 +1,4 @@
-import { readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
-import { isAlias, isMap, isNode, isScalar, parseDocument, stringify } from "yaml";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { suggestion } from "../../config/findings.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
@@ -11,8 +9,8 @@ import {
   mergeRevocations,
   organizationOf,
 } from "../../topology/fabric/pki/revocation.js";
-import { UsageError } from "../cli-command.js";
 import type { Change, Outcome } from "../command.js";
+import { writeSetting } from "../operations/edit-stack-file.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { logProgress } from "../output/output.js";
 import type { CertificateInventory } from "./certs-inventory.js";
@@ -61,7 +59,7 @@ export function revokeIdentity(
     async apply() {
       // Read again: another revocation may have been recorded while this one waited for confirmation.
       const present = (await loadPlan(place)).networks.fabric?.revoked ?? [];
-      writeFabricSetting(place, "revoked", mergeRevocations([...present, ...planned.revoked], []));
+      writeSetting(place, "fabric", "revoked", mergeRevocations([...present, ...planned.revoked], []));
       return { report: { ...report, written: true }, notice: `Recorded ${next}` };
     },
   };
@@ -128,47 +126,4 @@ export function planRevocation(
       `the TLS certificate of ${identity} stays valid until it expires, because Fabric does not check CRLs for TLS. To end it earlier, run npx consortium certs rotate-ca ${organization.name}`,
     );
   return { organization: organization.name, revoked, warnings };
-}
-
-/** Sets one key of `consortium:fabric` in the stack file, atomically. */
-export function writeFabricSetting(place: StackRef, setting: string, value: object): void {
-  const file = realpathSync(place.file);
-  const text = withFabricSetting(readFileSync(file, "utf8"), setting, value);
-  writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
-  renameSync(`${file}.${process.pid}`, file);
-}
-
-/** Sets one key of `consortium:fabric` in the text of a stack file and preserves all other lines. */
-export function withFabricSetting(text: string, setting: string, value: object): string {
-  const document = parseDocument(text);
-  const node = document.getIn(["config", "consortium:fabric"], true);
-  const fabric = isAlias(node) ? node.resolve(document) : node;
-  const startOf = (part: unknown) => (isNode(part) ? part.range?.[0] : undefined);
-  const endOf = (part: unknown) => text.slice(0, isNode(part) ? part.range?.[1] : undefined).trimEnd().length;
-  const splice = (start: number, end: number, insert: string) =>
-    text.slice(0, start) + insert + text.slice(end);
-  const start = startOf(fabric) ?? 0;
-  // `pulumi config set` stores a map as JSON text.
-  if (isScalar(fabric))
-    return splice(
-      start,
-      endOf(fabric),
-      JSON.stringify(JSON.stringify({ ...JSON.parse(String(fabric.value)), [setting]: value })),
-    );
-  const inline = `"${setting}": ${JSON.stringify(value)}`;
-  if (!isMap(fabric)) throw new UsageError(`cannot edit consortium:fabric; add this to it: ${inline}`);
-
-  const newline = `\n${" ".repeat(start - text.lastIndexOf("\n", start) - 1)}`;
-  // Quote all strings. Otherwise Pulumi would read the date as a timestamp and some serials as numbers.
-  const style = { defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN", lineWidth: 0 } as const;
-  const pair = fabric.flow
-    ? inline
-    : stringify({ [setting]: value }, style)
-        .trimEnd()
-        .replaceAll("\n", newline);
-  const present = fabric.items.find(({ key }) => isScalar(key) && key.value === setting);
-  if (present) return splice(startOf(present.key) ?? start, endOf(present.value), pair);
-  return fabric.flow
-    ? splice(start + 1, start + 1, `${pair}, `)
-    : splice(endOf(fabric), endOf(fabric), newline + pair);
 }

@@ -5,7 +5,7 @@ import type { CliCommand, ParentCommand } from "../command.js";
 import { table } from "../output/table.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
 import { planRevocation, revokeIdentity } from "./certs-revoke.js";
-import { planRotation, rotateCa } from "./certs-rotate.js";
+import { planRotation } from "./certs-rotate.js";
 
 const listDetails = `
 Reads the certificates from the Pulumi state, without contacting any server. Each has one of these statuses:
@@ -56,25 +56,6 @@ Examples:
 
 Exit status:
   0  the rotation was recorded in the stack file
-  1  a precondition failed
-  2  the Pulumi state could not be read`;
-
-const rotateCaDetails = `
-Replaces the identity CA and the TLS CA of an organisation, and the CA of its orderers' admin port. Each call records
-the next phase in fabric.caRotations in the stack file, and pulumi up applies it:
-
-  trust      the nodes and channels trust the old and the new CAs
-  reissue    every node, admin and user gets a new key and a certificate from the new CAs
-  complete   the old CAs are removed, so all their certificates are refused
-
-Until a phase has been applied, the command records nothing new. After complete, it starts another rotation.
-
-Examples:
-  npx consortium certs rotate-ca Org1 --stack prod --dry-run
-  npx consortium certs rotate-ca Org1 --stack prod
-
-Exit status:
-  0  the phase was recorded in the stack file
   1  a precondition failed
   2  the Pulumi state could not be read`;
 
@@ -142,26 +123,7 @@ const rotate: CliCommand<object> = {
   },
 };
 
-const rotateCas: CliCommand<object> = {
-  name: "rotate-ca",
-  summary: "Replace an organisation's CAs, one phase at a time",
-  details: rotateCaDetails,
-  needs: "stack",
-  configure: (command) => command.argument("<organization>", "the organisation's name in the stack file"),
-  dryRun: "show the next phase",
-  json: "print the result as JSON",
-  run: async ({ place }, organization: string) =>
-    rotateCa(place, await readInventory(place, []), organization, new Date()),
-};
-
-export const certs: ParentCommand = {
-  name: "certs",
-  summary: "List, revoke and rotate certificates",
-  description: "List, revoke and rotate the certificates of a Fabric network.",
-  details:
-    "\nExamples:\n  npx consortium certs list\n  npx consortium certs revoke Eve@org1.example.com\n\nExit status:\n  0  success\n  1  a precondition failed\n  2  the Pulumi state could not be read",
-  subcommands: [list, revoke, rotate, rotateCas],
-};
+export const fabricCertificateCommands: ParentCommand["subcommands"] = [list, revoke, rotate];
 
 /** Returns every certificate with its status, sorted by issuer and name. */
 export function listCertificates({ fabric, issued, current, identities }: CertificateInventory, now: Date) {

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { timestamp } from "../ca-rotation.js";
 import { milliseconds } from "../server-schema.js";
 
 /** Validity of leaf certificates. */
@@ -17,12 +18,6 @@ export const certificates = z.strictObject({
 
 const fingerprint = z.string().regex(/^sha256:[0-9a-f]{64}$/, "sha256: and 64 hexadecimal digits");
 const exampleFingerprint = `sha256:${"0123456789abcdef".repeat(4)}`;
-
-const timestamp = z
-  .string()
-  // YAML tools drop the quotes around a timestamp, and Pulumi then converts it to Go's time format.
-  .overwrite((text) => text.replace(/^(\S+) (\S+) \+0000 UTC$/, "$1T$2Z"))
-  .check(z.iso.datetime());
 
 /** A revoked key. */
 export const revocation = z.strictObject({
@@ -58,28 +53,3 @@ export const revocation = z.strictObject({
 });
 
 export type Revocation = z.output<typeof revocation>;
-
-/** The phases of a CA rotation, in order. Each is applied by one `pulumi up`. */
-export const rotationPhases = ["trust", "reissue", "complete"] as const;
-
-/** The latest rotation of an organisation's CAs. */
-export const caRotation = z.strictObject({
-  generation: z
-    .int()
-    .min(2)
-    .max(1000)
-    .meta({
-      description: "Generation of the new CAs. An organisation starts with generation 1.",
-      examples: [2],
-    }),
-  phase: z.enum(rotationPhases).meta({
-    description:
-      "`trust`: the old and the new CAs are trusted. `reissue`: nodes and users get new keys from the new CAs. `complete`: the old CAs are removed.",
-  }),
-  date: timestamp.meta({
-    description: "When the phase was requested, UTC. It is recorded with the retired certificates.",
-    examples: ["2026-12-01T09:30:00Z"],
-  }),
-});
-
-export type CaRotation = z.output<typeof caRotation>;

@@ -1,8 +1,9 @@
 import { z } from "zod";
+import { caRotation } from "../ca-rotation.js";
 import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
 import { domain, name, port } from "../server-schema.js";
-import { caRotation, certificates, revocation } from "./certificates.js";
+import { certificates, revocation } from "./certificates.js";
 import { mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
 

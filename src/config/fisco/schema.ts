@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { caRotation } from "../ca-rotation.js";
 import { overrideFields } from "../overrides.js";
 import { bytes, diskDirectory, milliseconds, name, port } from "../server-schema.js";
 
@@ -152,6 +153,10 @@ export const fisco = z.strictObject({
     })
     .prefault({})
     .meta({ description: "Certificates of the chain." }),
+  caRotation: caRotation.optional().meta({
+    description:
+      "3.x only: the latest rotation of the chain's and the agencies' CAs. Written by `npx consortium certs rotate-ca`. Keep it after the rotation is complete.",
+  }),
   logs,
   genesis,
 });

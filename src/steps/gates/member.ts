@@ -64,5 +64,5 @@ export const heldVariable = "CONSORTIUM_HELD_MEMBERS";
 
 /** Returns the names of the members that this update leaves unchanged. */
 export function heldMembers(): string[] {
-  return process.env[heldVariable]?.split(",") ?? [];
+  return process.env[heldVariable]?.split(",").filter(Boolean) ?? [];
 }

@@ -52,7 +52,8 @@ export const rekeyCheck: Step<{ readonly quorum: GateQuorum; readonly member: st
           quorum,
           stopping: [member],
           evaluate(health) {
-            const { refused } = lossWithout(quorum, health, member);
+            const loss = lossWithout(quorum, health, member);
+            const refused = loss.refused ?? loss.warnings[0];
             return refused ? [{ member: "refused", condition: refused }, ...downMembers(quorum, health)] : [];
           },
           again: "start the other members with npx consortium start, and run pulumi up again",

@@ -1,4 +1,5 @@
-import type { CaRotation, Revocation } from "../../config/fabric/certificates.js";
+import type { CaRotation } from "../../config/ca-rotation.js";
+import type { Revocation } from "../../config/fabric/certificates.js";
 import type { BftOrderingSettings, RaftOrderingSettings } from "../../config/fabric/ordering.js";
 import type { CollectionSettings } from "../../config/fabric/schema.js";
 import type { Lifetime } from "../model/lifetime.js";

@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
+import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
+import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { storedSteps } from "../model/state.js";
@@ -45,7 +47,7 @@ export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
   holds:
-    "an update must not downgrade the nodes, change a node's agency, or move more than one node or a node that is not deployed",
+    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, change a node's agency, or move more than one node or a node that is not deployed",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
@@ -90,6 +92,13 @@ export function completedUpdate(state: State): Pick<ChainRecord, "revision" | "v
   type Spec = { readonly revision: number; readonly chain: { readonly version: string } };
   const [step] = storedSteps<Spec>(state, "fisco-membership");
   return step && { revision: step.spec.revision, version: step.spec.chain.version };
+}
+
+/** Returns the last phase of a CA rotation that has reached every node. */
+export function appliedRotation(
+  state: readonly Partial<Pick<StoredResource, "outputs">>[],
+): CaRotation | undefined {
+  return storedSteps<Pick<FiscoPlan, "caRotation">>(state, "fisco-membership")[0]?.spec.caRotation;
 }
 
 /** Returns the nodes as they were last applied, by name. A node is listed until its container is deleted. */
@@ -161,6 +170,8 @@ export function unsupportedChanges(plan: Plan, fisco: FiscoPlan, state: State): 
       allowed: `${running} or later`,
       remedy: `restore version ${running} and its image`,
     });
+  const misplaced = completedUpdate(state) && phaseOutOfOrder(fisco.caRotation, appliedRotation(state));
+  if (misplaced) findings.push({ path: "fisco.caRotation", ...misplaced, ...phaseValues(fisco.caRotation) });
   for (const { name, agency } of fisco.nodes) {
     const was = last.nodes[name]?.agency ?? agency;
     if (was !== agency)

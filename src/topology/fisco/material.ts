@@ -47,14 +47,17 @@ export function planMaterial(
       return one.issuer === id ? [one] : [...withIssuers(one.issuer), one];
     });
   const ofCertificates = plan.certificates.flatMap(({ id, use }) => {
-    const path = withIssuers(id);
+    // The file of the chain's CA lists every trusted root.
+    const ids = id === certificateId.chain ? [id, certificateId.otherChain] : [id];
+    const path = ids.flatMap(withIssuers);
     const part = (name: string, field: "bundle" | "key"): PlannedMaterial => ({
       name,
       secret: field === "key",
       keys: path.map((one) => one.id),
       generate(keys, notBefore) {
         const term: ValidityPeriod = { notBefore, validityDays: plan.validityDays };
-        return issueAll(path, keys, term).get(id)?.[field] ?? "";
+        const issued = issueAll(path, keys, term);
+        return ids.map((one) => issued.get(one)?.[field] ?? "").join("");
       },
     });
     const certificate = part(fiscoMaterial.certificate(id), "bundle");

@@ -43,6 +43,7 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
   }));
   const air = isAir(fisco);
   const { version, sdkCertificate = "rsa" } = fisco;
+  const rotation = fisco.caRotation ? { caRotation: fisco.caRotation } : {};
   const sdks = agencies.map(({ name }) => planSdk(name, { version, sdkCertificate, nodes }));
   const consoleSdk = sdks.find(({ agency }) => agency === fisco.console?.agency);
   const console = !air && fisco.console && consoleSdk && planConsole(context, fisco.console, consoleSdk);
@@ -62,7 +63,8 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
       ...(air ? { permissionControl: fisco.genesis.permissionControl ?? true } : {}),
     },
     sdkCertificate,
-    certificates: planCertificates({ version, agencies, sdkCertificate }),
+    certificates: planCertificates({ version, agencies, sdkCertificate, ...rotation }),
+    ...rotation,
     validityDays: fisco.certificates.validityDays,
     sdks,
     ...(console ? { console: consoleName } : {}),

@@ -1,3 +1,4 @@
+import type { CaRotation } from "../../config/ca-rotation.js";
 /** A FISCO BCOS chain as plain data, known before any server is contacted or any key is generated. */
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import type { StackContext } from "../context.js";
@@ -105,6 +106,8 @@ export interface FiscoPlan {
   readonly sdkCertificate: "rsa" | "ec";
   readonly certificates: readonly PlannedFiscoCertificate[];
   readonly validityDays: number;
+  /** 3.x: the latest rotation of the CAs. */
+  readonly caRotation?: CaRotation;
   readonly sdks: readonly FiscoSdk[];
   /** Name of the console's service, if there is one. */
   readonly console?: string;

@@ -129,6 +129,7 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
   await testEnv.configurePermanently((config) => {
     Object.assign(config["consortium:fabric"], { revoked, caRotations });
     peerAdded.edit(config);
+    Object.assign(config, { "consortium:overrides": { peer: { cpus: 0.1 } } });
   });
   await testEnv.up();
   await testEnv.stack.consortium("verify");

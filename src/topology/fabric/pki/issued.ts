@@ -1,5 +1,6 @@
 import { createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
-import type { CaRotation, Revocation } from "../../../config/fabric/certificates.js";
+import type { CaRotation } from "../../../config/ca-rotation.js";
+import type { Revocation } from "../../../config/fabric/certificates.js";
 import { storedSteps } from "../../model/state.js";
 import type { StoredResource } from "../../model/stored-resource.js";
 import { sha256 } from "../../sha256.js";

@@ -16,7 +16,7 @@ import {
   latestKey,
   summarize,
 } from "./issued.js";
-import { caGenerations, retiredCertificates, rotationRules } from "./rotation.js";
+import { casOf, retiredCertificates, rotationRules } from "./rotation.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
@@ -58,7 +58,7 @@ export function withLocalMsps<Part extends Pick<Plan, "services" | "quorums">>(
     if (!organization) return service;
     const { name, domain } = organization;
     const revoked = fabric.revoked.filter(({ identity }) => domainOf(identity) === domain);
-    const isRotating = caGenerations(fabric, name).other !== undefined;
+    const isRotating = casOf(fabric, name).other !== undefined;
     if (revoked.length === 0 && !isRotating) return service;
     return {
       ...service,

@@ -1,5 +1,13 @@
 /** Rotation of an organisation's CAs and of its nodes' TLS keys. */
-import { type CaRotation, rotationPhases } from "../../../config/fabric/certificates.js";
+import type { CaRotation } from "../../../config/ca-rotation.js";
+import {
+  type CaGenerations,
+  caGenerations,
+  phaseCount,
+  phaseOutOfOrder,
+  phaseValues,
+  resetTo,
+} from "../../ca-rotation.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
 import type { FabricPlan } from "../types.js";
@@ -10,41 +18,9 @@ export function rotationOf(rotations: Issued["caRotations"], organization: strin
   return new Map(Object.entries(rotations ?? {})).get(organization);
 }
 
-/** The generations of an organisation's trusted CAs. */
-export interface CaGenerations {
-  /** The generation that issues certificates. */
-  readonly issuing: number;
-  /** During a rotation: the next generation, or the previous one. */
-  readonly other?: number;
-}
-
-export function caGenerations(
-  { caRotations }: Pick<Issued, "caRotations">,
-  organization: string,
-): CaGenerations {
-  const { generation = 1, phase = "complete" } = rotationOf(caRotations, organization) ?? {};
-  if (phase === "trust") return { issuing: generation - 1, other: generation };
-  return phase === "reissue" ? { issuing: generation, other: generation - 1 } : { issuing: generation };
-}
-
-/** Returns the first label of a CA's common name. Fabric rejects two roots with one subject, so each has its own. */
-export function caLabel(kind: "ca" | "tlsca" | "adminca", generation: number): string {
-  return generation === 1 ? kind : `${kind}-${generation}`;
-}
-
-/** Counts the phases of all rotations so far. */
-function phaseCount(rotation: CaRotation | undefined): number {
-  return rotation ? (rotation.generation - 2) * 3 + rotationPhases.indexOf(rotation.phase) + 1 : 0;
-}
-
-/** Checks whether two entries name the same phase of the same rotation. */
-export const isSamePhase = (one: CaRotation | undefined, other: CaRotation | undefined): boolean =>
-  phaseCount(one) === phaseCount(other);
-
-/** Returns the phase that follows. After `complete`, a new rotation starts. */
-export function nextPhase(rotation: CaRotation | undefined, date: string): CaRotation {
-  const count = phaseCount(rotation);
-  return { generation: Math.floor(count / 3) + 2, phase: rotationPhases[count % 3] ?? "trust", date };
+/** Returns the generations of an organisation's trusted CAs. */
+export function casOf({ caRotations }: Pick<Issued, "caRotations">, organization: string): CaGenerations {
+  return caGenerations(rotationOf(caRotations, organization));
 }
 
 const organizationsOf = ({ organizations, ordering }: FabricPlan) => [
@@ -60,7 +36,7 @@ export function retiredCertificates(fabric: FabricPlan, issued: Issued): Retired
       organizationsOf(fabric).find(({ domain }) => domain === domainOf(certificate.issuer)) ?? {};
     const generation = Number(/^[a-z]+-(\d+)\./.exec(certificate.issuer)?.[1] ?? 1);
     const cause =
-      generation < caGenerations(fabric, name).issuing
+      generation < casOf(fabric, name).issuing
         ? rotationOf(fabric.caRotations, name)
         : fabric.revoked.find(({ tlsKey }) => tlsKey === certificate.key);
     if (cause && !retired.has(certificate.serial))
@@ -77,8 +53,11 @@ export function cannotRekeyOrderer({ ordering }: FabricPlan, issued: Issued) {
       remedy: "replace the orderers by orderers of a new organisation (docs/networks/fabric-bft.md)",
     };
   const planned = ordering.organizations.flatMap(({ orderers }) => orderers);
+  // `forget` and `restore` remove the channels' updates from the state, but not the keys.
+  const deployed =
+    issued.orderers.length > 0 ? issued.orderers : issued.tlsKeys.map(({ identity }) => identity);
   // Between its restart and the channel update, the consenter has no vote. The others must order that update.
-  if (hasRaftLog(ordering.consensus) && planned.filter((name) => issued.orderers.includes(name)).length < 3)
+  if (hasRaftLog(ordering.consensus) && planned.filter((name) => deployed.includes(name)).length < 3)
     return {
       message: "with fewer than 3 deployed orderers, the channels would lose their quorum",
       remedy: "add orderers until there are 3, and run pulumi up first",
@@ -91,16 +70,11 @@ export function cannotRotateCa(fabric: FabricPlan, issued: Issued, organization:
   const planned = organizationsOf(fabric).find(({ name }) => name === organization);
   const [desired, started] = [fabric, issued].map(({ caRotations }) => rotationOf(caRotations, organization));
   const steps = phaseCount(desired) - phaseCount(started);
-  const restore = started ? `set ${JSON.stringify(started)}` : "delete the entry";
   // In a new organisation, no node or channel trusts an earlier CA.
   if (!planned || issued.keys.every(({ identity }) => domainOf(identity) !== planned.domain))
     return undefined;
-  if (steps < 0) return { message: "a CA rotation cannot be reverted", remedy: restore };
-  if (steps > 1)
-    return {
-      message: "each phase of a CA rotation needs its own update",
-      remedy: `${restore}, and let npx consortium certs rotate-ca ${organization} write each phase`,
-    };
+  const misplaced = phaseOutOfOrder(desired, started);
+  if (misplaced) return misplaced;
   const stillRetired = () => {
     const retired = retiredCertificates(fabric, issued).map(({ key }) => key);
     return planned.orderers.some((name) =>
@@ -109,24 +83,26 @@ export function cannotRotateCa(fabric: FabricPlan, issued: Issued, organization:
   };
   if (
     steps === 1 &&
-    (!isSamePhase(started, rotationOf(issued.appliedRotations, organization)) ||
+    (phaseCount(started) !== phaseCount(rotationOf(issued.appliedRotations, organization)) ||
       (desired?.phase === "complete" && stillRetired()))
   )
     return {
       message: `the phase ${started?.phase} has not reached every node and channel yet`,
-      remedy: `${restore}, and run pulumi up first`,
+      remedy: `${resetTo(started)}, and run pulumi up first`,
     };
-  if (caGenerations(fabric, organization).other === undefined) return undefined;
+  if (casOf(fabric, organization).other === undefined) return undefined;
   if (planned.clientCas)
     return {
       message:
         "Fabric can restrict admins and nodes to only one CA, so the client CAs could issue them during a rotation",
       remedy: `remove the clientCas of ${organization} until the rotation is complete`,
     };
-  return planned.orderers.length > 0 ? cannotRekeyOrderer(fabric, issued) : undefined;
+  // A phase that has started must be able to finish.
+  return steps === 1 && planned.orderers.length > 0 ? cannotRekeyOrderer(fabric, issued) : undefined;
 }
 
 interface Subject {
+  readonly written: FabricPlan;
   readonly fabric: FabricPlan;
   readonly issued: Issued;
 }
@@ -139,10 +115,8 @@ const caRotationOrder: Rule<Subject> = {
   check: ({ fabric, issued }, at) =>
     organizationsOf(fabric).flatMap(({ name }) => {
       const refusal = cannotRotateCa(fabric, issued, name);
-      const desired = rotationOf(fabric.caRotations, name);
-      const found = desired ? `${desired.phase} of generation ${desired.generation}` : "no entry";
-      const allowed = "the phase in the Pulumi state, or the next one";
-      return refusal ? at(["caRotations", name], { ...refusal, found, allowed }) : [];
+      const values = phaseValues(rotationOf(fabric.caRotations, name));
+      return refusal ? at(["caRotations", name], { ...refusal, ...values }) : [];
     }),
 };
 
@@ -151,8 +125,9 @@ const ordererTlsKey: Rule<Subject> = {
   severity: "error",
   holds: "the TLS key of a consenter may change only in a Raft network with at least 3 orderers",
   source: "Fabric docs, raft_configuration.md: TLS certificate rotation for an orderer node",
-  check: ({ fabric, issued }, at) =>
-    fabric.revoked.flatMap(({ tlsKey }, index) => {
+  check: ({ written, fabric, issued }, at) =>
+    written.revoked.flatMap(({ tlsKey }, index) => {
+      if (issued.revoked.some((recorded) => recorded.tlsKey === tlsKey)) return [];
       const orderer = fabric.ordering.organizations
         .flatMap(({ orderers }) => orderers)
         .find((name) => tlsKey && latestKey({ keys: issued.tlsKeys }, name)?.fingerprint === tlsKey);

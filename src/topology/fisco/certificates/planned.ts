@@ -1,9 +1,12 @@
+import { caGenerations, caLabel } from "../../ca-rotation.js";
 import { isAir } from "../release.js";
 import type { FiscoPlan, PlannedFiscoCertificate, SubjectName } from "../types.js";
 
 /** IDs of a chain's certificates. Each also identifies the certificate's key. */
 export const certificateId = {
   chain: "chain",
+  /** During a CA rotation: the chain CA that is trusted, but issues no certificates. */
+  otherChain: "other-chain",
   agency: (agency: string) => `agency/${agency}`,
   /** A node's consensus key. In 3.x, it has no certificate. */
   node: (node: string) => `node/${node}`,
@@ -23,7 +26,7 @@ export const certificateId = {
  * RSA channel CA, so an SDK can connect only to its own agency's nodes.
  */
 export function planCertificates(
-  chain: Pick<FiscoPlan, "version" | "agencies" | "sdkCertificate">,
+  chain: Pick<FiscoPlan, "version" | "agencies" | "sdkCertificate" | "caRotation">,
 ): PlannedFiscoCertificate[] {
   const { agencies, sdkCertificate } = chain;
   if (isAir(chain)) return planAirCertificates(chain);
@@ -45,15 +48,22 @@ export function planCertificates(
 }
 
 /** In 3.x, all certificates are RSA. Each agency has an intermediate CA for its nodes and its SDK. */
-function planAirCertificates({ agencies }: Pick<FiscoPlan, "agencies">): PlannedFiscoCertificate[] {
+function planAirCertificates({
+  agencies,
+  caRotation,
+}: Pick<FiscoPlan, "agencies" | "caRotation">): PlannedFiscoCertificate[] {
   const key = "rsa-2048";
+  const { issuing, other } = caGenerations(caRotation);
+  const root = (id: string, generation: number) =>
+    planCa(id, key, subjectName(caLabel("chain", generation), "chain"), id);
   return [
-    planCa(certificateId.chain, key, subjectName("chain", "chain"), certificateId.chain),
+    root(certificateId.chain, issuing),
+    ...(other === undefined ? [] : [root(certificateId.otherChain, other)]),
     ...agencies.flatMap(({ name, nodes }): PlannedFiscoCertificate[] => {
       const issuer = certificateId.agency(name);
       const leaf = (id: string, subject: SubjectName) => ({ id, key, subject, use: "node", issuer }) as const;
       return [
-        planCa(issuer, key, subjectName(name, "agency"), certificateId.chain),
+        planCa(issuer, key, subjectName(caLabel(name, issuing), "agency"), certificateId.chain),
         ...nodes.map((node) => leaf(certificateId.tls(node), subjectName(node, "node"))),
         leaf(certificateId.sdk(name), subjectName("sdk", "sdk")),
       ];
@@ -63,7 +73,7 @@ function planAirCertificates({ agencies }: Pick<FiscoPlan, "agencies">): Planned
 
 /** A key in the Pulumi state. */
 export interface PlannedKey extends Pick<PlannedFiscoCertificate, "id" | "key"> {
-  /** Whether it can never be replaced on a running chain. The keys of TLS connections and SDKs can. */
+  /** Whether a running chain cannot do without it. The keys of TLS connections and SDKs can be generated again. */
   readonly permanent: boolean;
 }
 

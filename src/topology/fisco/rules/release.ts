@@ -70,7 +70,10 @@ export const releaseSettings: Rule<FiscoStack> = {
       const { maxFileSize } = fisco.logs;
       const tooSmall = maxFileSize < minLogFileBytes ? `${maxFileSize / 1024 ** 2}MiB` : undefined;
       reject(["fisco", "logs", "maxFileSize"], tooSmall, "too small for 3.x", "100MiB or more", "raise it");
-    } else absent(["fisco", "genesis", "permissionControl"], fisco.genesis.permissionControl);
+    } else {
+      absent(["fisco", "genesis", "permissionControl"], fisco.genesis.permissionControl);
+      absent(["fisco", "caRotation"], fisco.caRotation?.phase);
+    }
     for (const { path, role, settings } of placementsOf(fisco)) {
       if (air) absent([...path, "channelPort"], settings.channelPort, "; SDKs connect to rpcPort");
       if (!air) absent([...path, "weight"], settings.weight);

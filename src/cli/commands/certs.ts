@@ -1,0 +1,108 @@
+import type { CaRotation } from "../../config/ca-rotation.js";
+import { nextPhase, phaseCount } from "../../topology/ca-rotation.js";
+import type { CliCommand, ParentCommand } from "../command.js";
+import { extendedHelp, extensionsFor } from "../command-extension.js";
+import { caRotators, certificateCommands } from "../networks.js";
+import { writeSetting } from "../operations/edit-stack-file.js";
+import { logProgress } from "../output/output.js";
+
+const introduction = `
+Each call records the next phase in the stack file, and pulumi up applies it:
+
+  trust      the network trusts the old and the new CAs
+  reissue    nodes and clients get new keys and certificates from the new CAs
+  complete   the old CAs are removed, so all their certificates are refused
+
+Until a phase has been applied, the command records nothing new. After complete, it starts another rotation.`;
+
+const exits = `
+  0  the phase was recorded in the stack file
+  1  a precondition failed
+  2  invalid input, or the Pulumi state could not be read`;
+
+/** What the update of each phase does, and what the operator must do before the next one. */
+const phaseTexts: Record<CaRotation["phase"], { readonly effect: string; readonly after: string }> = {
+  trust: {
+    effect: "creates new CAs, which the network trusts in addition to the old ones",
+    after:
+      "give every application the new CA certificates (npx consortium sdk), or it cannot connect after the next phase",
+  },
+  reissue: {
+    effect: "gives the nodes and clients new keys and certificates from the new CAs",
+    after: "give every application its new key (npx consortium sdk), or it is refused after the next phase",
+  },
+  complete: {
+    effect: "removes the old CAs from the network, and deletes their keys",
+    after:
+      "give every application the CA certificates again (npx consortium sdk), so that it no longer trusts the old ones",
+  },
+};
+
+const rotateCa: CliCommand<object> = {
+  name: "rotate-ca",
+  summary: "Replace CAs while the network serves, one phase at a time",
+  details: extendedHelp(introduction, caRotators, exits),
+  needs: "stack",
+  configure: (command) => command.argument("[organization]", "the organisation's name in the stack file"),
+  dryRun: "show the next phase",
+  json: "print the result as JSON",
+  async run({ place }, organization: string | undefined) {
+    const rotators = await extensionsFor(place, caRotators);
+    // In a stack with several networks, the first type is the one whose CAs belong to organisations.
+    const rotator = (organization === undefined && rotators.at(-1)) || rotators[0];
+    const cas = await rotator.read(place, organization);
+    const { owner, written, setting } = cas;
+    const isPending = written !== undefined && phaseCount(written) !== phaseCount(cas.applied);
+    const rotation = isPending ? written : nextPhase(written, new Date().toISOString().replace(/\.\d+/, ""));
+    const { phase, generation } = rotation;
+    const report = { owner, ...rotation, written: false };
+    const refusal = cas.refusal(rotation);
+    if (refusal) {
+      const refused = `${refusal.message}; ${refusal.remedy}`;
+      return {
+        report: { ...report, refused },
+        notice: `the CAs of ${owner} were not rotated: ${refused}\n`,
+        status: 1,
+      };
+    }
+    logProgress(
+      `stack ${place.stack}: phase ${phase} of the rotation of ${owner} to CA generation ${generation}`,
+    );
+    logProgress(`  pulumi up ${phaseTexts[phase].effect}. It restarts the nodes one at a time`);
+    logProgress(`  afterwards, ${phaseTexts[phase].after}`);
+    const apply = `pulumi up --stack ${place.stack}${phase === "complete" ? "" : ". Then run this command again"}\n`;
+    const next = `in ${place.component ? "the program" : place.file}. To apply it: ${apply}`;
+    if (isPending) return { report, notice: `Already recorded ${next}` };
+    if (place.component) {
+      const notice = `The settings are in your program. Set ${rotator.key}.${setting} to this value, then run: ${apply}`;
+      return {
+        report,
+        text: `${JSON.stringify(await cas.valueFor(rotation), null, 2)}\n`,
+        notice,
+        status: 1,
+      };
+    }
+    return {
+      report,
+      change: {
+        confirm: {
+          question: "An applied phase cannot be reverted. Type the phase to confirm:",
+          answer: phase,
+        },
+        audit: { owner, phase, generation },
+        async apply() {
+          writeSetting(place, rotator.key, setting, await cas.valueFor(rotation));
+          return { report: { ...report, written: true }, notice: `Recorded ${next}` };
+        },
+      },
+    };
+  },
+};
+
+export const certs: ParentCommand = {
+  name: "certs",
+  summary: "List, revoke and rotate certificates",
+  details:
+    "\nExamples:\n  npx consortium certs list\n  npx consortium certs revoke Eve@org1.example.com\n\nExit status:\n  0  success\n  1  a precondition failed\n  2  the Pulumi state could not be read",
+  subcommands: [...certificateCommands, rotateCa],
+};
