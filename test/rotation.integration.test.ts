@@ -168,7 +168,7 @@ describe("certs rotate", () => {
 describe("consenters keep the TLS keys that their channels know", async () => {
   const plan = planWith(at("reissue"));
   const running = (names: readonly string[]) =>
-    names.flatMap((name) => [stored(`${name}-in-sync`, {}), stored(`prod-${name}`, {})]);
+    names.map((name) => ({ ...stored(`prod-${name}`, {}), type: "docker:index/container:Container" }));
   const record = { ...stored(`${first}-deployed-key`, { input: 2 }), type: "pulumi:index:Stash" };
   test.each([
     { when: "all run", up: orderers, tls: oldTls, held: undefined, pinned: [] },

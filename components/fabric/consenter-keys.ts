@@ -50,10 +50,13 @@ export function pinnedConsenterKeys(
   if (retired.length === 0) return new Map();
   const { tlsKeys, otherCertificates } = issuedIn(previous);
   const orderers = raftOrderers(plan).filter((name) => tlsKeys.some(({ identity }) => identity === name));
-  const isStored = (resource: string) => previous.some(({ name }) => name === resource);
+  // A container's resource has the container's name, and a StatefulSet's has the pod's name.
+  const workloads = previous
+    .filter(({ type }) => /:(Container|StatefulSet)$/.test(type))
+    .map(({ name }) => name);
   const missing = plan.services.filter(
-    ({ name, container }) =>
-      orderers.includes(name) && !(isStored(`${name}-in-sync`) && (plan.cluster || isStored(container))),
+    ({ name, container, server }) =>
+      orderers.includes(name) && !workloads.includes(container) && !workloads.includes(server),
   );
   // After an interrupted renewal, the orderers may still run with the certificates of the last channel update.
   const applied = storedSteps<ConfigureChannelSpec>(previous, "configure-channel").flatMap(({ spec }) => {

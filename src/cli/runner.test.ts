@@ -553,7 +553,7 @@ describe("the help", () => {
   test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
     expect(events).toContain(
-      "\n  certs revoke\n  images pin\n  images export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  restart\n",
+      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  restart\n",
     );
   });
 });

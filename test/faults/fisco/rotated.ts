@@ -34,7 +34,7 @@ export const fiscoRotated: Scenario = {
         }
         await testEnv.up("--skip-preview=false");
       });
-      // Each load starts with the current SDK files, as the guide tells applications to.
+      // Each load starts with the current SDK files, like an application that was updated.
       await runEpisodes(`fisco-${expected}`, stage, [update]);
       const answered = await countAnswers(stage, sdks.bank);
       findings.expect(

@@ -91,7 +91,7 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
       );
       findings.expect(phase === expected, `rotate-ca ${organization} recorded ${phase}, not ${expected}`);
     }
-    // Each load starts with the current profiles and identities, as the guide tells applications to.
+    // Each load starts with the current profiles and identities, like an application that was updated.
     await underLoad(`${testEnv.stack.name}-${expected}`, stage, async () => {
       if (killAt && expected === "reissue") {
         const { at } = await interruptUp(testEnv.stack, {
