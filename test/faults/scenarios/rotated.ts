@@ -55,8 +55,11 @@ export const kafkaRotated: Scenario = {
 
 async function rotateKeys(stage: ScenarioContext): Promise<void> {
   const { testEnv, findings } = stage;
-  // The commands edit the stack file, and the next scenario must start with a new network.
-  await testEnv.configurePermanently(() => {});
+  // This leaves room for the peer that is added at the end.
+  await testEnv.configurePermanently((config) =>
+    Object.assign(config, { "consortium:overrides": { peer: { cpus: 0.1 } } }),
+  );
+  await testEnv.up();
   const stolen = await steal(testEnv, [admin, `${peer}-identity`]);
   const before = await servedCertificates(testEnv);
   for (const identity of [...orderers, peer, admin])
@@ -129,7 +132,6 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
   await testEnv.configurePermanently((config) => {
     Object.assign(config["consortium:fabric"], { revoked, caRotations });
     peerAdded.edit(config);
-    Object.assign(config, { "consortium:overrides": { peer: { cpus: 0.1 } } });
   });
   await testEnv.up();
   await testEnv.stack.consortium("verify");
