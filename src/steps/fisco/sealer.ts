@@ -82,8 +82,11 @@ function credentialsOf(service: ServiceHandle, member: GateMember): Promise<Requ
       "reading the node's TLS files",
       await service.run(["cat", ...files]),
     );
-    const [ca = "", ...rest] = text.match(/-----BEGIN [^-]+-----[^-]+-----END [^-]+-----/g) ?? [];
-    return { ca, key: rest.pop() ?? "", certificate: rest.join("\n") };
+    const [first = "", ...rest] = text.match(/-----BEGIN [^-]+-----[^-]+-----END [^-]+-----/g) ?? [];
+    const key = rest.pop() ?? "";
+    // During a CA rotation, ca.crt has a second root. The node's own chain starts with a leaf.
+    const second = rest.length > 1 && new X509Certificate(rest[0] ?? "").ca ? rest.splice(0, 1) : [];
+    return { ca: [first, ...second].join("\n"), key, certificate: rest.join("\n") };
   };
   const known = credentials.get(keyOf(member)) ?? read();
   credentials.set(keyOf(member), known);
