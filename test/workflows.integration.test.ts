@@ -112,13 +112,14 @@ test("jobs that change a stack share a concurrency group, and are never cancelle
   });
 });
 
-test("a job with an SSH key runs in the environment that requires approval, or in the drift environment", () => {
+test("a job with an SSH key runs in the environment that requires approval, or in that of its schedule", () => {
   const withKey = workflows.flatMap((name) =>
     Object.entries(read(name).jobs)
       .filter(([, one]) => JSON.stringify(one).includes("secrets.SSH_PRIVATE_KEY"))
       .map(([id, { environment }]) => `${name} ${id}: ${environment}`),
   );
   expect(withKey.sort()).toEqual([
+    "backup.yml backup: ${{ matrix.stack }}-backup",
     "drift.yml drift: ${{ matrix.stack }}-drift",
     "teardown.yml teardown: ${{ inputs.stack }}",
     "up.yml up: ${{ matrix.stack }}",

@@ -3,13 +3,14 @@ import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { preflightSpec } from "../../src/steps/preflight/specs.js";
-import { resticImage, restoreMarkerIn, savedServices } from "../../src/topology/backup.js";
+import { resticImage, savedServices } from "../../src/topology/backup.js";
 import { registryAddress } from "../../src/topology/images/registry.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
 import { leafLifetime } from "../../src/topology/networks.js";
+import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,
@@ -158,22 +159,7 @@ export class DockerTarget implements DeploymentTarget {
         { parent: server },
       );
     });
-    const restore = restoreMarkerIn(stack.previous);
-    this.#restored =
-      restore && !restore.filled
-        ? [
-            step(
-              "restore",
-              { step: "await-restore", spec: { stack: plan.stack, backup: restore.backup } },
-              // The volumes are registered synchronously after the constructor returns.
-              {
-                dependsOn: Promise.resolve().then<pulumi.Input<pulumi.Resource>[], never>(
-                  () => this.#beforeRestore,
-                ),
-              },
-            ),
-          ]
-        : [];
+    this.#restored = awaitRestore(plan.stack, stack.previous, this.#beforeRestore);
   }
 
   server(name: string): Server {
@@ -282,6 +268,7 @@ export class DockerTarget implements DeploymentTarget {
       protect: this.#keep,
       dependsOn: [this.end],
     });
+    this.#beforeRestore.push(...volumes);
     const waitsFor: Promise<pulumi.Input<pulumi.Resource>[]> = Promise.resolve(after).then((gates) => [
       this.end,
       ...this.#restored,

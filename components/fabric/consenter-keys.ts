@@ -6,10 +6,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
 import { heldMembers } from "../../src/steps/gates/member.js";
+import { summarize } from "../../src/topology/certificate-summary.js";
 import { formerChannels, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasRaftLog, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
-import { issuedIn, type RetiredCertificate, summarize } from "../../src/topology/fabric/pki/issued.js";
+import { issuedIn, type RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";

@@ -3,7 +3,12 @@ import * as random from "@pulumi/random";
 import * as tls from "@pulumi/tls";
 import { caGenerations } from "../../src/topology/ca-rotation.js";
 import { type KeySources, keyFrom } from "../../src/topology/fisco/certificates/issue.js";
-import { certificateId, type PlannedKey, planKeys } from "../../src/topology/fisco/certificates/planned.js";
+import {
+  certificateId,
+  holderOf,
+  type PlannedKey,
+  planKeys,
+} from "../../src/topology/fisco/certificates/planned.js";
 import { keyPem, nodeId } from "../../src/topology/fisco/keys.js";
 import { planMaterial } from "../../src/topology/fisco/material.js";
 import { isAir } from "../../src/topology/fisco/release.js";
@@ -37,13 +42,15 @@ const keyTypes: Readonly<Record<string, PlannedKey["key"]>> = {
 
 /**
  * The keys from which a chain's crypto material is derived. CA keys never leave the encrypted state. The keys of removed
- * nodes and agencies are retained, so that a removal can be completed or reverted after a failure.
+ * nodes and agencies, and rotated node keys, are retained, so that a removal can be completed or reverted after a failure.
  */
 export class ChainKeys extends pulumi.ComponentResource {
   /** The IDs (public keys) of the planned nodes, by name. */
   readonly nodeIds: pulumi.Output<Readonly<Record<string, string>>>;
-  /** The IDs of all nodes whose keys were in the state before this run, by name. Known during preview. */
+  /** The IDs of the planned nodes whose current keys were in the state before this run. Known during preview. */
   readonly storedIds: Readonly<Record<string, string>>;
+  /** The IDs of removed nodes and of rotated keys, with the names of their nodes. */
+  readonly formerIds: readonly (readonly [name: string, id: string])[];
   readonly admin: Admin | undefined;
   readonly #plan: FiscoPlan;
   readonly #sources: ReadonlyMap<string, pulumi.Output<string>>;
@@ -63,7 +70,13 @@ export class ChainKeys extends pulumi.ComponentResource {
         ? [{ id: `${kind}/${owner}`, key, permanent: true, owner, hex: String(outputs.hex) }]
         : [];
     });
-    const keys = new Map<string, PlannedKey>([...stored, ...planKeys(plan)].map((key) => [key.id, key]));
+    // A rotated key is another resource, whose name ends in its generation.
+    const current = (id: string) => {
+      const generation = plan.rotatedKeys?.[holderOf(id) ?? ""];
+      return generation === undefined ? id : `${id}@${generation}`;
+    };
+    const planned = planKeys(plan).map((key) => ({ ...key, id: current(key.id) }));
+    const keys = new Map<string, PlannedKey>([...stored, ...planned].map((key) => [key.id, key]));
     // Each rotation has its own RSA keys. The secp256k1 keys of 3.x are node IDs and an account, which stay.
     const resourceOf = ({ id, key }: PlannedKey) => {
       const [generation, own] =
@@ -72,10 +85,10 @@ export class ChainKeys extends pulumi.ComponentResource {
       return `${prefix}-${own.replaceAll("/", "-")}`;
     };
     this.#plan = plan;
-    this.#sources = new Map(
-      [...keys.values()].map((planned) => {
-        const { id, key, permanent } = planned;
-        const resource = resourceOf(planned);
+    const sources = new Map(
+      [...keys.values()].map((one) => {
+        const { id, key, permanent } = one;
+        const resource = resourceOf(one);
         // The phase after `trust` deletes the agencies' CAs.
         const isReplaced =
           plan.caRotation?.phase === "trust" && key === "rsa-2048" && id !== certificateId.chain;
@@ -88,6 +101,9 @@ export class ChainKeys extends pulumi.ComponentResource {
         return [id, source];
       }),
     );
+    this.#sources = new Map(
+      planKeys(plan).map(({ id }) => [id, sources.get(current(id)) ?? pulumi.output("")]),
+    );
     const chainKeyOf = (id: string) => this.#only([id]).apply((known) => keyFrom(known, id));
     this.nodeIds = pulumi.unsecret(
       pulumi.output(
@@ -96,11 +112,14 @@ export class ChainKeys extends pulumi.ComponentResource {
         ),
       ),
     );
-    this.storedIds = Object.fromEntries(
-      stored
-        .filter(({ id, owner }) => id === certificateId.node(owner))
-        .map(({ id, owner, hex }) => [owner, nodeId(keyFrom({ random: { [id]: hex } }, id))]),
-    );
+    const ids = stored
+      .filter(({ id, owner }) => id === certificateId.node(owner))
+      .map(({ id, owner, hex }) => ({
+        isPlanned: planned.some((key) => key.id === id),
+        entry: [owner.replace(/@\d+$/, ""), nodeId(keyFrom({ random: { [id]: hex } }, id))] as const,
+      }));
+    this.storedIds = Object.fromEntries(ids.filter(({ isPlanned }) => isPlanned).map(({ entry }) => entry));
+    this.formerIds = ids.flatMap(({ isPlanned, entry }) => (isPlanned ? [] : [entry])).sort();
     const { admin } = certificateId;
     this.admin = isAir(plan)
       ? {

@@ -1,11 +1,14 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { FiscoGenesisResult } from "../../src/steps/fisco/genesis-settings.js";
+import { summarize } from "../../src/topology/certificate-summary.js";
+import { holderOf } from "../../src/topology/fisco/certificates/planned.js";
 import { fiscoGenesisSettings } from "../../src/topology/fisco/genesis-changes.js";
 import {
   type DesiredFiscoGenesis,
   type FiscoGenesisSettings,
   withNodeIds,
 } from "../../src/topology/fisco/genesis-record.js";
+import { recordedCertificates, withRetired } from "../../src/topology/fisco/history.js";
 import { certificateName, fiscoMaterial, genesisFile } from "../../src/topology/fisco/material.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
 import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
@@ -145,7 +148,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
         ),
       );
     const { admin, nodeIds } = this.#keys;
-    this.registerOutputs({});
+    this.registerOutputs({ certificates: this.#certificates() });
     return {
       version: plan.networks.fisco.version,
       offers: { ready: [formed, membership, ...consoles], material: this.#material },
@@ -171,17 +174,31 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     };
   }
 
+  /** Returns the record that `certs list` reads. Pulumi does not count the outputs of a component as a change. */
+  #certificates() {
+    const current = this.#plan.networks.fisco.certificates.map(({ id }) =>
+      this.#content(fiscoMaterial.certificate(id)).apply((pem) => {
+        const summary = summarize(pem);
+        return { ...summary, name: holderOf(id) ?? summary.name };
+      }),
+    );
+    return pulumi
+      .all(current)
+      .apply((known) => withRetired(known, recordedCertificates(this.#previous), new Date()));
+  }
+
+  #content(name: string): pulumi.Output<string> {
+    const found = this.#material.get(name);
+    if (!found) throw new Error(`no material named ${name}`);
+    return found;
+  }
+
   #sdk({ peers, material }: FiscoSdk) {
-    const content = (name: string) => {
-      const found = this.#material.get(name);
-      if (!found) throw new Error(`no material named ${name}`);
-      return found;
-    };
     return {
       peers: peers.map((peer) => externalEndpoint(this.#plan, peer)),
-      ca: content(material.ca),
-      certificate: content(material.certificate),
-      key: content(material.key),
+      ca: this.#content(material.ca),
+      certificate: this.#content(material.certificate),
+      key: this.#content(material.key),
     };
   }
 }

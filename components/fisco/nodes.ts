@@ -7,6 +7,7 @@ import {
   completedUpdate,
   movingNodes,
   nextRecord,
+  rekeyedNodes,
 } from "../../src/topology/fisco/history.js";
 import { free } from "../../src/topology/fisco/membership.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
@@ -35,7 +36,7 @@ export interface ChainNodesArgs {
 /**
  * Creates a chain's nodes and reconciles its membership:
  *
- *   simulation → record → move → new and broken nodes → membership → other nodes, one at a time → membership
+ *   simulation → record → move or key rotation → new and broken nodes → membership → other nodes, one at a time → membership
  *
  * The move and the first membership step run in hooks, so they are not recorded in the state.
  * @returns the gate that verifies that all nodes are healthy, and the step that completes the membership
@@ -51,6 +52,7 @@ export function chainNodes(
   const applied = appliedNodes<GateMember>(previous);
   const leaving = [...applied.values()].filter(({ name }) => nodes.every((node) => node.name !== name));
   const [moving] = movingNodes(plan, previous);
+  const rekeyed = rekeyedNodes(fisco, previous);
   const record = nextRecord(fisco, previous);
   const secrets = { admin: keys.admin?.source };
   const completed = completedUpdate(previous);
@@ -65,10 +67,7 @@ export function chainNodes(
     },
     nodes: [
       ...nodes.map(({ name, role, weight }) => ({ name, id: idOf(name), role, weight })),
-      ...Object.entries(keys.storedIds)
-        .filter(([name]) => nodes.every((node) => node.name !== name))
-        .sort()
-        .map(([name, id]) => ({ name, id, ...free })),
+      ...keys.formerIds.map(([name, id]) => ({ name, id, ...free })),
     ],
   });
   const spec = membershipWith((name) => keys.nodeIds.apply((ids) => ids[name] ?? ""));
@@ -93,7 +92,7 @@ export function chainNodes(
     bootstrapped && Object.values(changed).some((revision) => revision > (completed?.revision ?? 0));
   let simulation: Promise<void> | undefined;
   const simulateOnce = () =>
-    (simulation ??= simulate({ ...forHook(simulated), leaving: [], moving: moving?.name }));
+    (simulation ??= simulate({ ...forHook(simulated), leaving: [], moving: moving?.name, rekeyed }));
   const check = pending
     ? [new pulumi.ResourceHook("fisco-simulation", simulateOnce, { onDryRun: true })]
     : [];
@@ -118,6 +117,7 @@ export function chainNodes(
       spec: {
         chain: { version, chainId, groupId, sdkCertificate, nodes },
         membership: forHook(spec),
+        rekeyed,
         previousVersion: completed?.version,
         directories: Object.fromEntries(
           quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),
@@ -145,7 +145,13 @@ export function chainNodes(
     "fisco-membership",
     {
       step: "fisco-membership",
-      spec: { ...spec, revision: record.revision, changed, ...(caRotation ? { caRotation } : {}) },
+      spec: {
+        ...spec,
+        revision: record.revision,
+        changed,
+        ...(caRotation ? { caRotation } : {}),
+        rotatedKeys: fisco.rotatedKeys,
+      },
       ...(keys.admin ? { secrets } : {}),
       previousResult: "in PULUMI_COMMAND_STDOUT",
     },

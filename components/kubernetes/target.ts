@@ -20,6 +20,7 @@ import {
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
   DeploymentTargetArgs,
@@ -47,6 +48,9 @@ export class KubernetesTarget implements DeploymentTarget {
   readonly #formed = new Gates();
   readonly outside: DeploymentTarget["outside"];
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
+  /** The resources that a restore needs before it can fill the volumes. */
+  readonly #beforeRestore: pulumi.Resource[];
+  readonly #restored: readonly pulumi.Resource[];
 
   constructor(
     plan: ClusterPlan,
@@ -93,6 +97,8 @@ export class KubernetesTarget implements DeploymentTarget {
       stored: storedWorkloads(plan, stack.previous),
       login: stack.login ? [pullSecret(stack.login, namespace)] : [],
     };
+    this.#beforeRestore = [...this.#context.login];
+    this.#restored = awaitRestore(plan.stack, stack.previous, this.#beforeRestore);
     const exposed = podsOf(plan).flatMap((pod) => {
       const address = exposePod(this.#context, pod);
       return address ? [[pod.main.name, address] as const] : [];
@@ -124,7 +130,9 @@ export class KubernetesTarget implements DeploymentTarget {
       { metadata: namespace.metadata(pod.name, pod.labels), spec: deploymentSpec(plan, pod, images, hash) },
       namespace.options({
         parent,
-        dependsOn: createDependencies(Promise.resolve(after).then((gates) => [...gates, ...served])),
+        dependsOn: createDependencies(
+          Promise.resolve(after).then((gates) => [...gates, ...served, ...this.#restored]),
+        ),
       }),
     );
     const budget = guestBudget(plan, service);
@@ -139,8 +147,14 @@ export class KubernetesTarget implements DeploymentTarget {
 
   quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {
     const { namespace } = this.#context;
-    const describe = podMembers(this.#context, options);
-    const args = { ...options, quorum, network: this.network, previous: this.#previous, describe };
+    const members = podMembers(this.#context, options);
+    const describe: DescribeMember = (...member) => {
+      const described = members(...member);
+      this.#beforeRestore.push(...described.volumes);
+      return described;
+    };
+    const after = [...options.after, ...this.#restored];
+    const args = { ...options, after, quorum, network: this.network, previous: this.#previous, describe };
     const created = new Quorum(type, quorum.name, args, { parent: options.parent });
     for (const { name } of quorum.members) this.#formed.set(name, created.formed);
     // A PodDisruptionBudget for a single pod would block every node drain.

@@ -8,6 +8,7 @@ import { Command, InvalidArgumentError } from "commander";
 import { cachePath, checkoutPath } from "../../src/cli/checkout.js";
 import { currentLab } from "../lab/lab.js";
 import { ensureProgramsBundle } from "../scripts/setup/programs-bundle.js";
+import { benchBackup } from "./backup.js";
 import { consortium, destroy } from "./consortium.js";
 import { ansible, pyinfra, recipe, shell } from "./contenders.js";
 import { benchDemo } from "./demo.js";
@@ -210,6 +211,12 @@ program
   .description("measure transactions per second with Caliper")
   .option("--runs <number>", "number of runs", parseRuns, 3)
   .action(({ runs }: { runs: number }) => record("throughput", "Throughput", () => benchThroughput(runs)));
+
+program
+  .command("backup")
+  .description("compare the backup and the restore of a 2 GiB volume with plain restic")
+  .option("--runs <number>", "number of runs", parseRuns, 3)
+  .action(({ runs }: { runs: number }) => record("backup", "Backup and restore", () => benchBackup(runs)));
 
 program.parseAsync().catch((error: unknown) => {
   console.error(`bench: ${error instanceof Error ? error.message : String(error)}`);

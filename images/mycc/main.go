@@ -1,4 +1,5 @@
 // Command mycc is the classic two-account chaincode as a service: init, invoke (transfer), query, delete.
+// The function private reads and writes private data.
 package main
 
 import (
@@ -22,7 +23,7 @@ func (a accounts) Init(stub shim.ChaincodeStubInterface) pb.Response {
 	return answer(nil, open(stub, args))
 }
 
-// Invoke dispatches init, invoke, query and delete.
+// Invoke dispatches init, invoke, query, delete and private.
 func (a accounts) Invoke(stub shim.ChaincodeStubInterface) pb.Response {
 	function, args := stub.GetFunctionAndParameters()
 	switch function {
@@ -37,8 +38,25 @@ func (a accounts) Invoke(stub shim.ChaincodeStubInterface) pb.Response {
 			return shim.Error("delete takes one account")
 		}
 		return answer(nil, stub.DelState(args[0]))
+	case "private":
+		return private(stub, args)
 	}
-	return shim.Error(fmt.Sprintf("unknown function %q: use init, invoke, query or delete", function))
+	return shim.Error(fmt.Sprintf("unknown function %q: use init, invoke, query, delete or private", function))
+}
+
+// private takes a collection and a key. It stores the transient field "value" if there is one, and otherwise reads.
+func private(stub shim.ChaincodeStubInterface, args []string) pb.Response {
+	if len(args) != 2 {
+		return shim.Error("private takes a collection and a key")
+	}
+	transient, err := stub.GetTransient()
+	if value, found := transient["value"]; found || err != nil {
+		if err == nil {
+			err = stub.PutPrivateData(args[0], args[1], value)
+		}
+		return answer(nil, err)
+	}
+	return answer(stub.GetPrivateData(args[0], args[1]))
 }
 
 func open(stub shim.ChaincodeStubInterface, args []string) error {

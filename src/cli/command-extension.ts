@@ -1,12 +1,14 @@
-/** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block`, `tx` and `certs rotate-ca`. See `networks.ts`. */
+/** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block`, `tx` and `certs`. See `networks.ts`. */
 import type { Command, Option } from "commander";
 import type { CaRotation } from "../config/ca-rotation.js";
 import type { NetworkKey } from "../config/networks.js";
 import type { RotationRefusal } from "../topology/ca-rotation.js";
+import type { CertificateSummary } from "../topology/certificate-summary.js";
 import type { DescribedBlock } from "../topology/model/ledger.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";
 import type { Starter } from "../topology/starter/text.js";
 import { UsageError } from "./cli-command.js";
+import type { Outcome } from "./command.js";
 import type { EventArguments } from "./operations/event-file.js";
 import { loadPlan, type StackRef } from "./operations/stack-ref.js";
 import { readSettings } from "./project.js";
@@ -83,7 +85,11 @@ export interface LedgerReader<Options = never> extends CommandExtension {
   /** @param number undefined for the latest block @throws UsageError */
   block(place: StackRef, number: number | undefined, options: Options): Promise<DescribedBlock | undefined>;
   /** Like {@link block}, for a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
-  blockIn(place: StackRef, ledger: string, number: number): Promise<DescribedBlock | "unmanaged" | undefined>;
+  blockIn(
+    place: StackRef,
+    ledger: string,
+    number: number | undefined,
+  ): Promise<DescribedBlock | "unmanaged" | undefined>;
   /**
    * Returns the block of a transaction. Other transactions may be omitted.
    * @param id 64 hex digits in lower case @throws UsageError
@@ -127,8 +133,16 @@ export interface RotatedCas {
   refusal(rotation: CaRotation): RotationRefusal | undefined;
 }
 
-/** A network type's part of `certs rotate-ca`. */
-export interface CaRotator extends CommandExtension {
+/** A row of `certs list`. */
+export type ListedCertificate = CertificateSummary & { readonly status: string };
+
+/** A network type's part of `certs`. Its `help` and `examples` are those of `rotate-ca`. */
+export interface CertificateExtension extends CommandExtension {
+  readonly rotateHelp: Pick<CommandExtension, "help" | "examples">;
+  /** @param from files and directories with certificates that the state no longer has @throws UsageError */
+  list(place: StackRef, from: readonly string[]): Promise<ListedCertificate[]>;
+  /** Plans new keys. Returns undefined if the type has no identity of this name. @throws UsageError */
+  rotate(place: StackRef, identity: string): Promise<Outcome | undefined>;
   /** @throws UsageError if the organisation is unknown, missing or not deployed */
   read(place: StackRef, organization: string | undefined): Promise<RotatedCas>;
 }
@@ -190,3 +204,9 @@ export function rejectForeignOptions(
       throw new UsageError(`${set.long} applies only to ${title}, not to ${titles.join(" or ")}; omit it`);
   }
 }
+
+/** The option `--from` of `certs`. */
+export const fromOption = [
+  "--from <paths...>",
+  "PEM files, state backups or directories to search for superseded certificates",
+] as const;

@@ -1,9 +1,15 @@
 import type { Plan } from "../topology/model/plan.js";
 import type { AnyCommand } from "./command.js";
-import type { BundleExporter, CaRotator, Initializer, LedgerReader, Verifier } from "./command-extension.js";
+import type {
+  BundleExporter,
+  CertificateExtension,
+  Initializer,
+  LedgerReader,
+  Verifier,
+} from "./command-extension.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
 import { fabricCertificateCommands } from "./fabric/certs.js";
-import { fabricCaRotator } from "./fabric/certs-rotate.js";
+import { fabricCertificates } from "./fabric/certs-rotate.js";
 import { chaincode } from "./fabric/chaincode.js";
 import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fabricInitializer } from "./fabric/init.js";
@@ -13,7 +19,7 @@ import { recoverQuorum } from "./fabric/recover-quorum.js";
 import { fabricBundleExporter } from "./fabric/sdk.js";
 import { shell } from "./fabric/shell.js";
 import { fabricVerifier } from "./fabric/verify.js";
-import { fiscoCaRotator } from "./fisco/certs-rotate.js";
+import { fiscoCertificates } from "./fisco/certs-rotate.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
 import { fiscoInitializer } from "./fisco/init.js";
 import { fiscoLedgerReader } from "./fisco/ledger-reader.js";
@@ -42,8 +48,8 @@ export const bundleExporters: readonly BundleExporter[] = [fabricBundleExporter,
 /** Each network type's part of `block` and `tx`. */
 export const ledgerReaders: readonly LedgerReader[] = [fabricLedgerReader, fiscoLedgerReader];
 
-/** Each network type's part of `certs rotate-ca`. */
-export const caRotators: readonly CaRotator[] = [fabricCaRotator, fiscoCaRotator];
+/** Each network type's part of `certs`. */
+export const certificateExtensions: readonly CertificateExtension[] = [fabricCertificates, fiscoCertificates];
 
 /** Network-specific subcommands of `certs`. */
 export const certificateCommands = fabricCertificateCommands;

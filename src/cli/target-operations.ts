@@ -1,5 +1,6 @@
 import type { StackSettings } from "../config/schema.js";
 import type { ConnectionPool } from "../runtime/connection-pool.js";
+import type { ExecOptions, ExecResult } from "../runtime/ssh/index.js";
 import type { PreflightReport } from "../steps/preflight/report.js";
 import type { PlannedService } from "../topology/model/service.js";
 import type { Observation } from "../topology/status/observed.js";
@@ -52,7 +53,62 @@ export interface TargetOperations {
   dropState(service: PlannedService, drop: DropOperation, connections: ConnectionPool): Promise<void>;
   /** Allows a member to start with empty volumes, and deletes the resources that the rebuild recreates. Idempotent. */
   resetMember(reset: MemberReset, connections: ConnectionPool): Promise<void>;
+  /** Returns the operations of `backup` and `restore`, which are loaded on demand. */
+  backup(): Promise<BackupOperations>;
 }
+
+/** The parts of a backup and of a restore that differ between servers and a cluster. */
+export interface BackupOperations {
+  /**
+   * Prepares restic's container or pod for a service, and replaces any earlier one.
+   * @throws UsageError if the state has no restic image
+   */
+  openJob(
+    service: PlannedService,
+    pass: JobPass,
+    state: StateExport,
+    connections: ConnectionPool,
+  ): Promise<Job>;
+  /** Removes the container or pod that a killed command left. */
+  removeJob(service: PlannedService, connections: ConnectionPool): Promise<void>;
+  /** Looks for the stack's data wherever the plan or one of these states runs the network. */
+  probe(states: readonly StateExport[]): Promise<ProbedLocation[]>;
+  /** Removes everything that existed on the servers or in the cluster from a state. */
+  forgetAll(state: StateExport): StateExport;
+}
+
+/** What a job does: save a running or a stopped service's volumes, or write to volumes that nothing uses. */
+export type JobPass = "running" | "stopped" | "restore";
+
+/** restic's image with a service's volumes, which are the subdirectories `0`, `1` and so on of its working directory. */
+export interface Job {
+  /** Whether it may change the owner and mode of a volume's root directory. */
+  readonly isRoot: boolean;
+  /** Runs a shell script, which may contain secrets. Exit status 125 means that the script was not started. */
+  run(
+    script: string,
+    options: Pick<ExecOptions, "signal" | "timeoutSeconds" | "onStdout">,
+  ): Promise<ExecResult>;
+  /** Releases the volumes. Idempotent. */
+  close(): Promise<void>;
+}
+
+/** What a server or a namespace has of the stack. */
+export type LocationFinding =
+  | { readonly found: "nothing" | "data" }
+  /** Also if a machine with another host key responds. */
+  | { readonly found: "unreachable" | "unknown"; readonly reason: string };
+
+/** A server or a namespace of a backup, of the current state or of the stack file. */
+export type ProbedLocation = LocationFinding & {
+  readonly name: string;
+  /** The SSH host, or the kubeconfig context. */
+  readonly host: string;
+  /** Its SSH address and host key, or the API server's URL. */
+  readonly machine: string;
+  /** Whether the restored network uses it. */
+  readonly planned: boolean;
+};
 
 type Services = readonly PlannedService[];
 

@@ -1,6 +1,7 @@
 import { ConnectionPool } from "../runtime/connection-pool.js";
 import type { Host } from "../runtime/host.js";
 import { commandLine } from "../runtime/ssh/index.js";
+import type { RestoreMarker } from "../topology/backup.js";
 import type { Step } from "./step.js";
 
 /** A server's restic image. `backup` and `restore` read it from the state. */
@@ -34,10 +35,10 @@ export const checkResticImage: Step<ResticImageSpec> = {
 };
 
 /** Always fails, so that no service starts on the empty volumes of an unfinished restore. */
-export const awaitRestore: Step<{ readonly stack: string; readonly backup: string }> = {
-  async run({ stack, backup }) {
+export const awaitRestore: Step<Pick<RestoreMarker, "backup" | "services"> & { readonly stack: string }> = {
+  async run({ stack, backup, services = [] }) {
     throw new Error(
-      `the servers are prepared, but their volumes are not restored yet, so no node was started.\nNext: npx consortium restore ${backup} --stack ${stack}`,
+      `the volumes are not restored yet, so no service was started.\nNext: npx consortium restore ${[backup, ...services.slice(0, 1)].join(" ")} --stack ${stack}`,
     );
   },
 };

@@ -5,6 +5,7 @@ import { neededImages } from "./images/needed.js";
 import { backupComplete } from "./rules/backup.js";
 import { pathsOf } from "./rules/testing/stack.js";
 import { fabricPlanOf, referenceStack, withCouchdb } from "./testing/stack.js";
+import { planOf as wefePlanOf, wefeStack } from "./wefe/testing/stack.js";
 
 const backup = { repository: "s3:https://s3.example.com/ledger", password: "0123456789abcdef" };
 
@@ -57,9 +58,19 @@ test("restic is delivered only with backup settings, and only to servers with da
 test("backup settings are rejected if a volume would not be saved", () => {
   const withDatabase = (plan: ReturnType<typeof planOf>) => ({
     ...plan,
-    services: plan.services.map((one) => (one.role === "couchdb" ? { ...one, role: "wefe-data" } : one)),
+    services: plan.services.map((one) => (one.role === "couchdb" ? { ...one, role: "chaincode" } : one)),
   });
   expect(pathsOf(backupComplete, planOf("kafka"))).toEqual([]);
   expect(pathsOf(backupComplete, withDatabase(planOf("kafka")))).toEqual(["backup"]);
   expect(pathsOf(backupComplete, withDatabase(planOf("kafka", {})))).toEqual([]);
+});
+
+test("in a federation, the member is saved before the union, and the union before its chain", async () => {
+  const { plan } = await wefePlanOf(wefeStack({}, { backup }));
+  const stages = backupStages(plan).map(({ method, services }) =>
+    method === "with owner"
+      ? [...new Set(services.map(({ owner }) => owner))]
+      : services.map(({ name }) => name),
+  );
+  expect(stages).toEqual([["alpha"], ["union"], ["fisco-console"], ["node0"], ["node1"]]);
 });

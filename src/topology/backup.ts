@@ -45,17 +45,41 @@ export interface BackupStage {
  * blocks, and is never ahead of them after a restore.
  */
 export function backupStages(plan: Pick<Plan, "quorums" | "services">): BackupStage[] {
-  const saved = wavesOf(plan, savedServices(plan))
+  const saved = savedServices(plan);
+  const setOf = (service: PlannedService) => {
+    const method = backupMethodOf(plan, service);
+    if (method === "one member") return quorumOfService(plan, service);
+    return method === "together" ? method : method === "with owner" ? `owner ${service.owner}` : service;
+  };
+  const inStopOrder = wavesOf(plan, plan.services)
     .toReversed()
     .flatMap(({ services }) => services);
-  const together = saved.filter((service) => backupMethodOf(plan, service) === "together");
-  return saved.flatMap((service): BackupStage[] => {
-    const method = backupMethodOf(plan, service);
-    if (method === "together") return service === together.at(-1) ? [{ method, services: together }] : [];
-    if (method !== "one member") return [{ method: "each member", services: [service] }];
-    const services = saved.filter((one) => quorumOfService(plan, one) === quorumOfService(plan, service));
-    return service === services[0] ? [{ method, services }] : [];
+  const stages = [...new Set(inStopOrder.map(setOf))].flatMap((set) => {
+    const services = inStopOrder.filter((one) => setOf(one) === set);
+    const last = services.findLast((one) => saved.includes(one));
+    const method = last && backupMethodOf(plan, last);
+    return last && method && method !== "rebuilt" ? { method, services, last } : [];
   });
+  // One owner's services can depend on another's, although their databases start in the same wave.
+  const rank = ({ method, services, last }: (typeof stages)[number]) => {
+    const own = services.map(({ name }) => name);
+    const isNeeded = plan.services.some(
+      (one) => !own.includes(one.name) && one.after?.some((name) => own.includes(name)),
+    );
+    const ofPhase = inStopOrder.findLastIndex(({ phase }) => phase === last.phase);
+    return method === "with owner" && isNeeded ? ofPhase + 0.5 : inStopOrder.indexOf(last);
+  };
+  return stages.toSorted((a, b) => rank(a) - rank(b)).map(({ method, services }) => ({ method, services }));
+}
+
+/** Whether a stage's services are stopped at the same time, which interrupts their clients. */
+export function isOutage({ method }: Pick<BackupStage, "method">): boolean {
+  return method === "together" || method === "with owner";
+}
+
+/** Returns the directory in which restic sees a service's volumes. It finds the previous snapshot by this path. */
+export function jobDirectory({ name }: PlannedService): string {
+  return `/volumes/${name}`;
 }
 
 /** The repository of the manifests, the state and the project files. No server has its password. */
@@ -76,8 +100,10 @@ export const restoreMarkerType = "consortium:index:Restore";
 /** An unfinished restore. */
 export interface RestoreMarker {
   readonly backup: string;
-  /** The SSH addresses and host keys of its servers. They had no data of the stack when it began to use them. */
+  /** The SSH addresses and host keys of its servers, or the cluster's URL. They had no data of the stack when it began to use them. */
   readonly machines: readonly string[];
+  /** The services that it restores into a running network. Default: the whole network is restored. */
+  readonly services?: readonly string[];
   /** Whether all volumes are restored. No node may start before. */
   readonly filled: boolean;
 }

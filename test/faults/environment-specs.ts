@@ -4,6 +4,7 @@ import { buildFabricImageSet } from "../../dev/lab/images/build.js";
 import { couchdbImage } from "../../dev/lab/images/couchdb/image.js";
 import { referenceHostNames } from "../../dev/lab/names.js";
 import type { SimulatedCapacity } from "../../dev/lab/simulated-capacity.js";
+import { ensureWefePackage } from "../../dev/lab/wefe-package/build.js";
 import { hasMicromamba } from "../../dev/tools/conda.js";
 import { cachePath } from "../../src/cli/checkout.js";
 import { importOnAllNodes } from "./cluster.js";
@@ -140,6 +141,13 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
   fisco,
   // Its scenario removes hosts, so no other scenario can follow it.
   fiscoLosingHosts: fisco,
+  wefe: {
+    stack: "faults-wefe",
+    file: "Pulumi.wefe-demo.yaml",
+    hosts: ["u1", "m1"],
+    capacity: { cpus: 9, memory: "36GiB", disk: "300GiB" },
+    prepare: (logProgress) => ensureWefePackage(logProgress).then(() => () => {}),
+  },
   kubernetes: {
     ...onCluster,
     stack: "faults-k8s",

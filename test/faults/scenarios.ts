@@ -58,6 +58,7 @@ import {
 import { kafkaRotated, rotated } from "./scenarios/rotated.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { stockSshd } from "./scenarios/stock-sshd.js";
+import { wefeBackup } from "./scenarios/wefe-backup.js";
 
 /** All scenarios in execution order. Later scenarios reuse the network that earlier ones deployed. */
 export const scenarios: readonly Scenario[] = [
@@ -131,4 +132,5 @@ export const scenarios: readonly Scenario[] = [
   randomFisco,
   fiscoServerLost,
   ...backupScenarios,
+  wefeBackup,
 ];

@@ -82,23 +82,27 @@ export class TestEnvironment {
     return testEnv;
   }
 
-  get #onCluster(): boolean {
+  /** Whether the stack runs on the lab cluster instead of hosts. */
+  get onCluster(): boolean {
     return this.hosts.length === 0;
   }
 
   async #heal(): Promise<void> {
-    await (this.#onCluster ? healCluster() : healFaults(this.lab, this.hosts));
+    await (this.onCluster ? healCluster() : healFaults(this.lab, this.hosts));
   }
 
   /** Removes the hosts or the cluster. */
   async remove(): Promise<void> {
-    await (this.#onCluster ? clusterDown(() => {}) : downHosts(this.lab, this.hosts, () => {}));
+    await (this.onCluster ? clusterDown(() => {}) : downHosts(this.lab, this.hosts, () => {}));
   }
 
-  /** Replaces all hosts by empty ones with other host keys and addresses. */
+  /** Replaces the cluster by an empty one, or all hosts by empty ones with other host keys and addresses. */
   async replaceHosts(logProgress: (line: string) => void): Promise<void> {
-    await recreateHosts(this.lab, this.#spec, logProgress);
-    await injectFault(this.lab, "new-address", this.hosts, {});
+    const { nodes, stack } = this.#spec;
+    if (nodes === undefined) {
+      await recreateHosts(this.lab, this.#spec, logProgress);
+      await injectFault(this.lab, "new-address", this.hosts, {});
+    } else await recreateCluster(nodes, stack, logProgress);
     await this.#spec.prepare?.(logProgress);
   }
 
@@ -239,7 +243,7 @@ export class TestEnvironment {
         ),
       );
     this.#deploymentState = "nothing";
-    if (this.#onCluster) return waitUntilClusterEmpty();
+    if (this.onCluster) return waitUntilClusterEmpty();
     // The command in docs/guides/teardown.md for the servers that nodes have left.
     const { servers, stack } = await this.plan();
     await onHosts(
@@ -309,11 +313,21 @@ export class TestEnvironment {
     return this.configure();
   }
 
+  /** Makes the rotations that `certs` has recorded in the stack file permanent. */
+  async keepRotations(): Promise<void> {
+    const { fabric, fisco } = (await this.plan()).networks;
+    const { caRotation, rotatedKeys } = fisco ?? {};
+    this.#changes.push((config) => {
+      if (fabric) Object.assign(config["consortium:fabric"], { caRotations: fabric.caRotations });
+      if (fisco) Object.assign(config["consortium:fisco"], { caRotation, rotatedKeys });
+    });
+  }
+
   /** Changes the configuration until the next call. */
   configure(edit: Edit = () => {}): Promise<void> {
     return this.stack.configure((config) => {
       // A non-default lab has its own inventory path.
-      if (!this.#onCluster) config["consortium:inventory"] = relative(root, inventoryFile);
+      if (!this.onCluster) config["consortium:inventory"] = relative(root, inventoryFile);
       for (const one of [this.#own, ...this.#changes, edit]) one?.(config);
     });
   }

@@ -4,8 +4,8 @@ import { resolve } from "node:path";
 import { AsnConvert } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { type Finding, formatPath } from "../../config/findings.js";
+import { fingerprintOf, summarize } from "../../topology/certificate-summary.js";
 import { type ClientCas, crlLimits, serialsInCrl } from "../../topology/fabric/blocks/index.js";
-import { fingerprintOf, summarize } from "../../topology/fabric/pki/issued.js";
 import type { PackageReader } from "../reader.js";
 
 /** An invalid file of a client CA. The message is that of the finding. */

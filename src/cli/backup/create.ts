@@ -13,6 +13,7 @@ import { readStoredState, refuseHibernated } from "../../steps/gates/stored-stat
 import {
   type BackupStage,
   backupStages,
+  isOutage,
   quorumOfService,
   repositoryOf,
   restoreMarkerIn,
@@ -42,10 +43,12 @@ import { exportState, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
 import { sizeText } from "../output/size.js";
+import { operationsOf } from "../target.js";
 import { backupIdAt, type Manifest, requireSnapshots, snapshotOptions } from "./catalog.js";
 import { readBlockHash, waitForHeights } from "./ledgers.js";
 import { copyProjectFiles } from "./project-files.js";
 import { type BackupStore, VolumeJob } from "./restic.js";
+import { unfinished } from "./restore.js";
 
 /** The longest that a backend may keep a service stopped. The second pass uploads only the data of a few minutes. */
 const stoppedSeconds = scaled(600);
@@ -69,8 +72,7 @@ export async function readSource(place: StackRef, context: CommandContext): Prom
   const network = networkOf(state);
   if (network === undefined) throw new UsageError(`stack ${place.stack} has no network yet; run pulumi up`);
   const restoring = restoreMarkerIn(resourcesOf(state));
-  if (restoring)
-    throw new UsageError(`a restore is not finished; run npx consortium restore ${restoring.backup}`);
+  if (restoring) throw new UsageError(unfinished(restoring));
   if (state.deployment?.pending_operations?.length)
     throw new UsageError("an update is running or was killed. Wait for it, or run npx consortium repair");
   for (const quorum of context.plan.quorums.slice(0, 1)) {
@@ -89,6 +91,8 @@ export async function readSource(place: StackRef, context: CommandContext): Prom
 /** Starts the services that an interrupted backup left stopped. */
 export async function startStopped(context: CommandContext): Promise<void> {
   const services = await readStopped(context);
+  const operations = await operationsOf(context.plan).backup();
+  await inParallel(concurrentJobs, services, (service) => operations.removeJob(service, context.connections));
   await startWaves(wavesOf(context.plan, services), context, () => {}, { again });
   await writeStopped(context, services, "running");
 }
@@ -108,7 +112,8 @@ export interface BackupPlan {
 /** Plans a backup, and changes nothing. */
 export async function planBackup({ context }: BackupSource): Promise<BackupPlan> {
   const { plan } = context;
-  const { stopped, absent } = await queryContainerStates(savedServices(plan), context);
+  const involved = backupStages(plan).flatMap(({ services }) => services);
+  const { stopped, absent } = await queryContainerStates(involved, context);
   const refused = [
     ...stopped.map(({ name }) => `${name} is stopped; run npx consortium start ${name}`),
     ...absent.map(({ name }) => `the container of ${name} is missing; run pulumi up --refresh`),
@@ -117,10 +122,10 @@ export async function planBackup({ context }: BackupSource): Promise<BackupPlan>
   const stages = await Promise.all(
     backupStages(plan).map(async (stage) => ({ ...stage, stopping: await servicesToStop(stage, context) })),
   );
-  const rolling = stages.flatMap(({ method, stopping }) => (method === "together" ? [] : stopping));
+  const rolling = stages.flatMap((stage) => (isOutage(stage) ? [] : stage.stopping));
   const restart = await planRestart(wavesOf(plan, rolling), context);
   const outages = stages
-    .filter(({ method }) => method === "together")
+    .filter(isOutage)
     .map(
       ({ services }) =>
         `outage: ${namesOf(services)} are stopped together, because their data must be of one moment`,
@@ -164,28 +169,30 @@ export async function createBackup(
   const { plan } = context;
   const started = new Date();
   const about = { id: backupIdAt(started), stack: plan.stack, network };
-  const jobs = stages
-    .flatMap(({ stopping }) => stopping)
-    .map((one) => new VolumeJob(one, store.repository(repositoryOf(plan, one)), state, context.connections));
+  const site = { plan, connections: context.connections, state, store };
+  const withData = savedServices(plan);
+  const savedIn = ({ stopping }: PlannedStage) => stopping.filter((one) => withData.includes(one));
+  const all = stages.flatMap(savedIn);
   const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
   try {
     const project = await copyProjectFiles(place, settings, join(staging, "files"));
-    for (const repository of new Set([
-      store.repository(stackRepository),
-      ...jobs.map((job) => job.repository),
-    ]))
-      if (!(await repository.exists())) await repository.run(["init"]);
-    await inParallel(concurrentJobs, jobs, (job) => job.probe());
+    for (const name of new Set([stackRepository, ...all.map((one) => repositoryOf(plan, one))]))
+      if (!(await store.repository(name).exists())) await store.repository(name).run(["init"]);
 
     // The first pass uploads most of the data while the services run. Only the second pass is consistent.
     let addedBytes = 0;
-    const parents = new Map<VolumeJob, string>();
-    await inParallel(concurrentJobs, jobs, async (job) => {
-      const saved = await job.save("running", snapshotOptions(about), { signal });
-      logProgress(`${job.service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
-      addedBytes += saved.addedBytes;
-      parents.set(job, saved.id);
-    });
+    const parents = new Map<PlannedService, string>();
+    await inParallel(concurrentJobs, all, (service) =>
+      VolumeJob.during([service], "running", site, async (jobs) => {
+        for (const job of jobs) {
+          await job.probe();
+          const saved = await job.save(snapshotOptions(about), { signal });
+          logProgress(`${service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
+          addedBytes += saved.addedBytes;
+          parents.set(service, saved.id);
+        }
+      }),
+    );
 
     const initial = await waitForHeights(context, {});
     const blocks = await lastBlocks(source, stages, initial);
@@ -193,16 +200,18 @@ export async function createBackup(
     for (const [index, stage] of stages.entries()) {
       signal.throwIfAborted();
       if (stage.method !== "each member") await catchUp(context, stage, stages.slice(0, index), initial);
-      const own = jobs.filter(({ service }) => stage.stopping.includes(service));
-      await whileStopped(stage, context, () =>
-        inParallel(concurrentJobs, own, async (job) => {
-          const args = [...snapshotOptions(about), "--parent", parents.get(job) ?? ""];
-          const saved = await job.save("stopped", args, { signal, timeoutSeconds: stoppedSeconds });
-          addedBytes += saved.addedBytes;
-          const restored = stage.method === "one member" ? stage.services : [job.service];
-          const services = restored.map(({ name, server }) => ({ name, server }));
-          snapshots.push({ repository: job.repository.name, id: saved.id, bytes: saved.bytes, services });
-        }),
+      const save = async (job: VolumeJob) => {
+        const args = [...snapshotOptions(about), "--parent", parents.get(job.service) ?? ""];
+        const saved = await job
+          .save(args, { signal, timeoutSeconds: stoppedSeconds })
+          .finally(() => job.close());
+        addedBytes += saved.addedBytes;
+        const restored = stage.method === "one member" ? stage.services : [job.service];
+        const services = restored.map(({ name, server }) => ({ name, server }));
+        snapshots.push({ repository: job.repository.name, id: saved.id, bytes: saved.bytes, services });
+      };
+      await VolumeJob.during(savedIn(stage), "stopped", site, (jobs) =>
+        whileStopped(stage, context, () => inParallel(concurrentJobs, jobs, save)),
       );
     }
 
@@ -292,7 +301,7 @@ async function whileStopped(
   };
   await writeStopped(context, stopping, "stopping");
   try {
-    if (method === "together")
+    if (isOutage({ method }))
       await stopWaves(waves, context)
         .then(save)
         .finally(() => startWaves(waves, context, () => {}, { again }));

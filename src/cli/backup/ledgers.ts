@@ -48,11 +48,66 @@ export async function waitForHeights(
   return observed;
 }
 
+type SavedBlock = Manifest["blocks"][number];
+
+function readBlock(
+  place: StackRef,
+  { type, ledger }: Pick<SavedBlock, "type" | "ledger">,
+  number: number | undefined,
+) {
+  return ledgerReaders.find(({ key }) => key === type)?.blockIn(place, ledger, number);
+}
+
 /** Returns the hash of a block. Returns undefined if the block does not exist, or `unmanaged`. */
 export async function readBlockHash(
   place: StackRef,
-  { type, ledger, number }: Omit<Manifest["blocks"][number], "hash">,
+  saved: Omit<SavedBlock, "hash">,
 ): Promise<string | undefined> {
-  const block = await ledgerReaders.find(({ key }) => key === type)?.blockIn(place, ledger, number);
+  const block = await readBlock(place, saved, saved.number);
   return block === "unmanaged" ? block : block?.hash;
+}
+
+/** The latest block of a ledger on a surviving node, and the configuration blocks that a backup lacks. */
+export interface SurvivingLedger {
+  readonly latest: number;
+  readonly configs: readonly number[];
+}
+
+/** Queries the nodes that still run. Omits the ledgers for which none responds. */
+export async function survivingLedgers(place: StackRef, blocks: readonly SavedBlock[]) {
+  const found: Record<string, SurvivingLedger> = {};
+  for (const saved of blocks) {
+    const read = async (number: number | undefined) => {
+      const block = await readBlock(place, saved, number);
+      if (typeof block !== "object") throw new Error("no such block");
+      return block;
+    };
+    try {
+      const latest = await read(undefined);
+      const configs: number[] = [];
+      // The numbers must decrease, because they come from a server.
+      for (let at = latest.lastConfig ?? 0; at > saved.number && at < (configs[0] ?? latest.number + 1); ) {
+        configs.unshift(at);
+        at = (await read(at - 1)).lastConfig ?? 0;
+      }
+      found[saved.ledger] = { latest: latest.number, configs };
+    } catch {}
+  }
+  return found;
+}
+
+/** Describes for each ledger what a restore of the whole network loses. */
+export function describeLoss(
+  blocks: readonly Pick<SavedBlock, "ledger" | "number">[],
+  surviving: Readonly<Record<string, SurvivingLedger>>,
+): string[] {
+  return blocks.map(({ ledger, number }) => {
+    const has = `${ledger}: the backup has at least blocks 0 to ${number}`;
+    const { latest, configs } = surviving[ledger] ?? {};
+    if (latest === undefined)
+      return `${has}; which later blocks and configuration changes are lost is unknown`;
+    if (latest <= number) return `${has}; the node that responds has no later block`;
+    const changes = configs?.length ? `, with the configuration changes in blocks ${configs.join(", ")}` : "";
+    return `${has}; at most blocks ${number + 1} to ${latest} would be lost${changes}`;
+  });
 }

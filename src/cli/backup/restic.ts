@@ -1,26 +1,26 @@
-/** Runs restic on the operator's machine and on servers. Secrets reach it in its environment, never as arguments. */
+/** Runs restic on the operator's machine and beside volumes. Secrets reach it in its environment, never as arguments. */
 import { scryptSync } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
 import { type BackupSettings, backup } from "../../config/backup-schema.js";
-import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { noLimit, scaled } from "../../runtime/limits.js";
 import { Lines } from "../../runtime/lines.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
-import { rootShell } from "../../runtime/shell.js";
+import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
-import type { ResticImageSpec } from "../../steps/backup.js";
-import { volumeState } from "../../steps/gates/bootstrap-marker.js";
-import { stackRepository } from "../../topology/backup.js";
+import { repositoryOf, stackRepository } from "../../topology/backup.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { storedSteps } from "../../topology/model/state.js";
+import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import { UsageError } from "../cli-command.js";
+import type { CommandContext } from "../operations/command-context.js";
 import { callBackend } from "../operations/pulumi.js";
 import type { StackRef } from "../operations/stack-ref.js";
-import { resourcesOf, type StateExport } from "../operations/state.js";
+import type { StateExport } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
 import { findProject, readSettings } from "../project.js";
+import { operationsOf } from "../target.js";
+import type { Job, JobPass } from "../target-operations.js";
 
 /** restic retries an unreachable backend for 15 minutes, so the first request gets a deadline. */
 const probeSeconds = scaled(30);
@@ -165,96 +165,117 @@ const backupSummary = z.object({
   data_added: z.int().min(0),
 });
 
-/** The options of one run of restic on a server. */
+/** The options of one run of restic beside a volume. */
 interface JobOptions {
   readonly signal?: AbortSignal;
   /** Default: no limit. */
   readonly timeoutSeconds?: number;
 }
 
-/** Runs restic in a container on a service's server, so that the data goes directly to the repository. */
+/** The stack on whose volumes jobs run. */
+export interface JobSite extends Pick<CommandContext, "plan" | "connections"> {
+  readonly state: StateExport;
+  readonly store: BackupStore;
+}
+
+/** Runs restic beside a service's volumes, so that the data goes directly to the repository. */
 export class VolumeJob {
   readonly service: PlannedService;
   readonly repository: Repository;
-  readonly #image: ResticImageSpec;
-  readonly #connections: Pick<ConnectionPool, "to">;
+  readonly #pass: JobPass;
+  readonly #job: Job;
 
-  /** @throws UsageError if the state has no restic image for the service's server */
-  constructor(
-    service: PlannedService,
-    repository: Repository,
-    state: StateExport,
-    connections: Pick<ConnectionPool, "to">,
-  ) {
-    const image = storedSteps<ResticImageSpec>(resourcesOf(state), "restic-image").find(
-      ({ spec }) => spec.server.name === service.server,
-    );
-    if (!image) throw new UsageError(`${service.server} has no restic image yet; run pulumi up`);
+  private constructor(service: PlannedService, repository: Repository, pass: JobPass, job: Job) {
     this.service = service;
     this.repository = repository;
-    this.#image = image.spec;
-    this.#connections = connections;
-  }
-
-  /** Checks that the server can open the repository. @throws Error */
-  async probe(): Promise<void> {
-    const seconds = String(probeSeconds);
-    const result = await this.#run("none", ["timeout", seconds, "restic", "cat", "config", "--no-lock"], {
-      timeoutSeconds: 2 * probeSeconds,
-    });
-    if (result.code !== 0) throw this.repository.failure(`opening it from ${this.service.server}`, result);
+    this.#pass = pass;
+    this.#job = job;
   }
 
   /**
-   * Saves the service's volumes as the directories `0`, `1` and so on.
-   * @param service a running service may delete files while they are read
+   * Opens a job for each service, and closes them after `work`. They are opened one after another, so that pods that
+   * must not share a node see each other.
    * @throws Error
    */
-  async save(service: "running" | "stopped", args: readonly string[], options: JobOptions) {
-    const paths = this.service.volumes.map((_, index) => String(index));
-    const result = await this.#run("ro", ["restic", "backup", "--json", ...args, ...paths], options);
+  static async during<T>(
+    services: readonly PlannedService[],
+    pass: JobPass,
+    { plan, connections, state, store }: JobSite,
+    work: (jobs: readonly VolumeJob[]) => Promise<T>,
+  ): Promise<T> {
+    const operations = await operationsOf(plan).backup();
+    const jobs: VolumeJob[] = [];
+    const close = () => Promise.all(jobs.map((job) => job.close()));
+    try {
+      for (const service of services) {
+        const job = await operations.openJob(service, pass, state, connections);
+        jobs.push(new VolumeJob(service, store.repository(repositoryOf(plan, service)), pass, job));
+      }
+      const result = await work(jobs);
+      await close();
+      return result;
+    } catch (error) {
+      await close().catch(() => {});
+      throw error;
+    }
+  }
+
+  /** Releases the volumes, so that the service can start on any node. */
+  close(): Promise<void> {
+    return this.#job.close();
+  }
+
+  /** Checks that the repository can be opened from there. @throws Error */
+  async probe(): Promise<void> {
+    const command = `timeout ${probeSeconds} restic cat config --no-lock </dev/null`;
+    const result = await this.#run([command], { timeoutSeconds: 2 * probeSeconds });
+    if (result.code !== 0) throw this.repository.failure(`opening it from ${this.service.server}`, result);
+  }
+
+  /** Saves the service's volumes as the directories `0`, `1` and so on. @throws Error */
+  async save(args: readonly string[], options: JobOptions) {
+    const { name, volumes } = this.service;
+    const paths = volumes.map((_, index) => String(index));
+    const checks = persistentVolumes(this.service).map(
+      (volume) =>
+        `ls -A ${volumes.indexOf(volume)} | grep -q . || { echo ${quote(`volume ${volume.name} has no data`)} >&2; exit ${exitStatus.notStarted}; }`,
+    );
+    const command = commandLine(["restic", "backup", "--json", ...args, ...paths]);
+    const result = await this.#run([...checks, `exec ${command} </dev/null`], options);
     const summary = backupSummary.safeParse(result.summary).data;
-    const isComplete = result.code === 0 || (service === "running" && result.code === exitStatus.incomplete);
-    if (!summary || !isComplete) throw this.repository.failure(`saving ${this.service.name}`, result);
+    // A running service may delete files while they are read.
+    const isComplete =
+      result.code === 0 || (this.#pass === "running" && result.code === exitStatus.incomplete);
+    if (!summary || !isComplete) throw this.repository.failure(`saving ${name}`, result);
     return { id: summary.snapshot_id, bytes: summary.total_bytes_processed, addedBytes: summary.data_added };
+  }
+
+  /** Returns the free bytes on the file systems of the volumes, and the bytes that the volumes already hold. @throws Error */
+  async measure() {
+    const script = "set -e; du -sk . | cut -f 1; df -Pk [0-9]* | tail -n +2";
+    const result = await this.#job.run(script, { timeoutSeconds: scaled(600) });
+    const [used, ...rows] = outputOf(this.service.server, "measuring the disk", result).trim().split("\n");
+    const columns = rows.map((row) => row.split(/\s+/));
+    const free = new Map(columns.map(([device = "", , , available]) => [device, Number(available) * 1024]));
+    return { usedBytes: Number(used) * 1024, free };
   }
 
   /** Makes the service's volumes equal to a snapshot. A repeated call downloads only what is missing. @throws Error */
   async restore(snapshot: string): Promise<void> {
-    const command = ["restic", "restore", snapshot, "--target", ".", "--delete", "--no-lock", "--json"];
-    const result = await this.#run("rw", command, {});
-    if (result.code !== 0) throw this.repository.failure(`restoring ${this.service.name}`, result);
+    const { name, volumes } = this.service;
+    const parts = this.#job.isRoot
+      ? [[snapshot, "."]]
+      : volumes.map((_, index) => [`${snapshot}:/${index}`, `${index}`]);
+    for (const [source = "", target = ""] of parts) {
+      const command = ["restic", "restore", source, "--target", target, "--delete", "--no-lock", "--json"];
+      const result = await this.#run([`exec ${commandLine(command)} </dev/null`], {});
+      if (result.code !== 0) throw this.repository.failure(`restoring ${name}`, result);
+    }
   }
 
-  /** Returns the commands that end an earlier job. SIGTERM lets restic release its lock. */
-  get #removal(): string {
-    const name = quote(`${this.service.container}-restic`);
-    return `docker stop -t 5 ${name} >/dev/null 2>&1 || true; docker rm -f ${name} >/dev/null 2>&1 || true`;
-  }
-
-  async #run(
-    access: "none" | "ro" | "rw",
-    command: readonly string[],
-    { signal, timeoutSeconds = noLimit }: JobOptions,
-  ) {
-    const { name, container } = this.service;
-    const volumes = access === "none" ? [] : this.service.volumes;
-    const { server, image } = this.#image;
+  async #run(commands: readonly string[], { signal, timeoutSeconds = noLimit }: JobOptions) {
     const { env, caFile } = this.repository;
-    // restic finds the previous snapshot of a service by this path.
-    const directory = `/volumes/${name}`;
-    const capabilities =
-      access === "rw" ? ["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID"] : ["DAC_READ_SEARCH"];
-    const run = [
-      ...["docker", "run", "--rm", "--interactive", `--name=${container}-restic`, "--network=host"],
-      ...["--log-driver=none", "--security-opt=no-new-privileges", "--cap-drop=ALL", "--user=0"],
-      // If the server runs out of memory, the kernel kills restic instead of a node.
-      "--oom-score-adj=1000",
-      ...capabilities.map((one) => `--cap-add=${one}`),
-      ...volumes.map((volume, index) => `--volume=${volume.name}:${directory}/${index}:${access}`),
-      ...[`--workdir=${directory}`, "--entrypoint=sh", image, "-s"],
-    ];
-    const inContainer = [
+    const script = [
       ...Object.entries(env).map(([key, value]) => `export ${key}=${quote(value)}`),
       ...(caFile
         ? [
@@ -262,55 +283,22 @@ export class VolumeJob {
             "export RESTIC_CACERT=/tmp/ca.pem",
           ]
         : []),
-      `exec ${commandLine(command)} </dev/null`,
+      ...commands,
     ];
-    const fail = (message: string) => `{ echo ${quote(message)} >&2; exit ${exitStatus.notStarted}; }`;
-    const stdin = [
-      "set -eu",
-      this.#removal,
-      `docker image inspect ${quote(image)} >/dev/null || ${fail("the restic image was removed; run pulumi up --refresh")}`,
-      ...volumes.flatMap(({ name: volume, directory: path }) =>
-        access === "ro"
-          ? // Docker would create a missing volume.
-            `[ "$(${volumeState(volume)})" = data ] || ${fail(`volume ${volume} has no data`)}`
-          : [
-              `docker volume inspect ${quote(volume)} >/dev/null || ${fail(`volume ${volume} is missing`)}`,
-              `users=$(docker ps --all --quiet --filter ${quote(`volume=${volume}`)})`,
-              `[ -z "$users" ] || ${fail(`a container uses volume ${volume}`)}`,
-              // The parent must exist, because it is the mount point of a disk.
-              ...(path
-                ? [`[ -d ${quote(path)} ] || mkdir -m 0700 ${quote(path)} || ${fail("mount the data disk")}`]
-                : []),
-            ],
-      ),
-      // printf is built into the shell, so the secrets are in no process list and no container configuration.
-      `printf '%s\\n' ${quote(inContainer.join("\n"))} | ${commandLine(run)}`,
-      "",
-    ].join("\n");
-
     const lines = new Lines();
     let summary: unknown;
     const onStdout = (chunk: Buffer) => {
       for (const message of lines.push(String(chunk)).map(messageIn)) {
         if (message.message_type === "summary") summary = message;
         else if (Number(message.seconds_elapsed) >= 10)
-          logProgress(`${name}: ${Math.floor(Number(message.percent_done ?? 0) * 100)} %`);
+          logProgress(`${this.service.name}: ${Math.floor(Number(message.percent_done ?? 0) * 100)} %`);
       }
     };
-    const connection = await this.#connections.to(server);
-    const shell = rootShell(server.ssh.user);
-    try {
-      const result = await connection.exec(shell, {
-        stdin,
-        onStdout,
-        timeoutSeconds,
-        ...(signal && { signal }),
-      });
-      signal?.throwIfAborted();
-      return { ...result, summary };
-    } catch (error) {
-      await connection.exec(shell, { stdin: `${this.#removal}\n` }).catch(() => {});
-      throw error;
-    }
+    const result = await this.#job.run(script.join("\n"), {
+      onStdout,
+      timeoutSeconds,
+      ...(signal && { signal }),
+    });
+    return { ...result, summary };
   }
 }

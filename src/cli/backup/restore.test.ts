@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { type ProbedServer, type RestoreRequest, restoreRefusals } from "./restore.js";
+import type { ProbedLocation } from "../target-operations.js";
+import { lackingSpace, type RestoreRequest, restoreRefusals } from "./restore.js";
 
 const services = [{ name: "node0", server: "s1" }];
-const replacement: ProbedServer = {
+const replacement: ProbedLocation = {
   name: "s1",
   host: "10.0.2.1",
   machine: "new",
@@ -10,7 +11,7 @@ const replacement: ProbedServer = {
   found: "nothing",
 };
 const former = { name: "s1", host: "10.0.1.1", machine: "old", planned: false };
-const lost: ProbedServer = { ...former, found: "unreachable", reason: "timed out" };
+const lost: ProbedLocation = { ...former, found: "unreachable", reason: "timed out" };
 const marker = { backup: "B", machines: ["new"], filled: false };
 const safe: RestoreRequest = {
   manifest: { id: "B", snapshots: [{ repository: "shared", id: "1", bytes: 1, services }] },
@@ -86,4 +87,14 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
   expect(restoreRefusals({ ...safe, ...request })).toEqual(
     refused.map((text) => expect.stringContaining(text)),
   );
+});
+
+test.each([
+  { given: "two services that share a disk", second: {}, lacking: ["s1: 150 B free, but a, b need 200 B"] },
+  { given: "another disk", second: { free: new Map([["sdb", 150]]) }, lacking: [] },
+  { given: "another server", second: { server: "s2" }, lacking: [] },
+  { given: "a partly restored volume", second: { usedBytes: 50 }, lacking: [] },
+])("with $given, the disks that are too small are $lacking", ({ second, lacking }) => {
+  const first = { name: "a", server: "s1", bytes: 100, usedBytes: 0, free: new Map([["sda", 150]]) };
+  expect(lackingSpace([first, { ...first, name: "b", ...second }])).toEqual(lacking);
 });

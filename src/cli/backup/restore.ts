@@ -1,9 +1,6 @@
-import { ConnectionPool, failFast, isUnreachable } from "../../runtime/connection-pool.js";
-import type { Host } from "../../runtime/host.js";
+import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { quote, SshError } from "../../runtime/ssh/index.js";
-import { labelKey } from "../../runtime/stored-names.js";
 import {
   type RestoreMarker,
   restoreMarkerIn,
@@ -11,15 +8,19 @@ import {
   savedServices,
 } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { groupedBy } from "../../topology/services-on.js";
 import { commandHooks } from "../networks.js";
 import { collectStatus } from "../operations/collect-status.js";
 import { acceptStaleState } from "../operations/current-state.js";
-import { forgetServer, saveStateBackup, teardownSpecIn } from "../operations/forget-state.js";
+import { saveStateBackup } from "../operations/forget-state.js";
 import { attemptPulumi, streamPulumi } from "../operations/pulumi.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
-import { firstLine, logProgress } from "../output/output.js";
+import { listText, logProgress } from "../output/output.js";
 import { sizeText } from "../output/size.js";
+import { operationsOf } from "../target.js";
+import type { ProbedLocation } from "../target-operations.js";
 import type { Manifest } from "./catalog.js";
 import { readBlockHash } from "./ledgers.js";
 import { type BackupStore, VolumeJob } from "./restic.js";
@@ -36,75 +37,12 @@ export interface Restore {
   readonly plan: Plan;
 }
 
-/** What a server has of the stack. */
-export type ServerFinding =
-  | { readonly found: "nothing" | "data" }
-  /** Also if a machine with another host key responds. */
-  | { readonly found: "unreachable" | "unknown"; readonly reason: string };
-
-/** A server of the backup, of the current state or of the stack file. */
-export type ProbedServer = ServerFinding & {
-  readonly name: string;
-  /** The SSH host. */
-  readonly host: string;
-  /** Its SSH address and host key. */
-  readonly machine: string;
-  /** Whether the restored network uses it. */
-  readonly planned: boolean;
-};
-
-/** A copy of a machine can have its host key, so the address is part of its identity. */
-const machineOf = ({ ssh }: Host) =>
-  `${ssh.host}:${ssh.port} ${ssh.hostKey.split(" ").slice(0, 2).join(" ")}`;
-
-function knownServers(state: StateExport): Host[] {
-  const { servers = [], formerServers = [] } = teardownSpecIn(state);
-  return [...servers, ...formerServers];
-}
-
-/** Looks for the stack's containers and volumes on every machine that has run the network, or is to run it. */
-export function probeServers({ plan, saved, current }: Restore): Promise<ProbedServer[]> {
-  const all = [...knownServers(saved), ...knownServers(current), ...plan.servers];
-  const machines = [...new Map(all.map((server) => [machineOf(server), server])).values()];
-  const label = quote(`label=${labelKey.stack}=${plan.stack}`);
-  // A data disk can outlive its server, and be attached to the replacement.
-  const directories = plan.services.flatMap(({ volumes }) =>
-    volumes.flatMap(({ directory }) => directory ?? []),
-  );
-  const script = [
-    "set -eu",
-    ...directories.map((path) => `[ ! -d ${quote(path)} ] || ls -A ${quote(path)}`),
-    "command -v docker >/dev/null || exit 0",
-    `docker ps --all --quiet --filter ${label}`,
-    `docker volume ls --quiet --filter ${label}`,
-    "",
-  ].join("\n");
-  const probe = (server: Host): Promise<ServerFinding> =>
-    ConnectionPool.during(
-      (connections) => connections.runAsRoot(server, "listing containers", script),
-      failFast,
-    ).then(
-      (printed) => ({ found: printed.trim() === "" ? "nothing" : "data" }),
-      (error: unknown) => {
-        const isGone = error instanceof SshError && (error.failure === "host-key" || isUnreachable(error));
-        return { found: isGone ? "unreachable" : "unknown", reason: firstLine(error) };
-      },
-    );
-  return Promise.all(
-    machines.map(async (server) => ({
-      ...{ name: server.name, host: server.ssh.host, machine: machineOf(server) },
-      planned: plan.servers.some((one) => one === server),
-      ...(await probe(server)),
-    })),
-  );
-}
-
 /** The facts that decide whether a restore is safe. */
 export interface RestoreRequest {
   readonly manifest: Pick<Manifest, "id" | "snapshots">;
   /** The services with data in the stack file. */
   readonly services: readonly { readonly name: string; readonly server: string }[];
-  readonly servers: readonly ProbedServer[];
+  readonly servers: readonly ProbedLocation[];
   /** The unfinished restore in the current state. */
   readonly marker: RestoreMarker | undefined;
   readonly fenced: boolean;
@@ -112,10 +50,16 @@ export interface RestoreRequest {
 
 const startOver = "remove what the restore created (docs/guides/teardown.md) and start again";
 
+/** Returns the refusal for a restore while another one is unfinished. */
+export function unfinished({ backup, services }: RestoreMarker): string {
+  return services
+    ? `the restore of ${services.join(", ")} is not finished. Run npx consortium restore ${backup} ${services[0]}`
+    : `the restore of backup ${backup} is not finished. Finish it, or ${startOver}`;
+}
+
 /** Returns all reasons why a restore could fork the chain, run an identity twice or overwrite data. */
 export function restoreRefusals({ manifest, services, servers, marker, fenced }: RestoreRequest): string[] {
-  if (marker && marker.backup !== manifest.id)
-    return [`the restore of backup ${marker.backup} is not finished. Finish it, or ${startOver}`];
+  if (marker && (marker.backup !== manifest.id || marker.services)) return [unfinished(marker)];
   const describe = (list: RestoreRequest["services"]) =>
     list.map(({ name, server }) => `${name} on ${server}`);
   const [saved, planned] = [describe(manifest.snapshots.flatMap((one) => one.services)), describe(services)];
@@ -130,7 +74,7 @@ export function restoreRefusals({ manifest, services, servers, marker, fenced }:
       if (marker?.filled && server.planned && !isRestoring)
         return `${at} is not the server whose volumes were restored. Use that server, or ${startOver}`;
       if (server.found === "data" && !isRestoring)
-        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, delete it or power the server off`;
+        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, delete it or shut its machines down`;
       if (server.found === "unknown") return `${at} cannot be inspected: ${server.reason}`;
       if (server.found === "unreachable" && server.planned)
         return `${at} is in the stack file, but is unreachable: ${server.reason}. Set its address and hostKey to those of the new server`;
@@ -138,14 +82,14 @@ export function restoreRefusals({ manifest, services, servers, marker, fenced }:
     }),
     ...(unreachable.length > 0 && !fenced
       ? [
-          `these former servers are unreachable, and have the keys of the restored nodes: ${unreachable.map(({ name, host }) => `${name} (${host})`).join(", ")}. Make sure that they never start again, then pass --fenced`,
+          `these cannot be inspected, and may have nodes with the same keys as the restored ones: ${unreachable.map(({ name, host }) => `${name} (${host})`).join(", ")}. Make sure that they never start again, then pass --fenced`,
         ]
       : []),
   ];
 }
 
 /** Returns a state with this marker, instead of any earlier one. */
-function withMarker(state: StateExport, marker: RestoreMarker): StateExport {
+export function withMarker(state: StateExport, marker: RestoreMarker): StateExport {
   const resources = resourcesOf(state).filter(({ type }) => type !== restoreMarkerType);
   const parent = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.urn ?? "";
   const urn = [...parent.split("::").slice(0, 2), restoreMarkerType, "restore"].join("::");
@@ -156,85 +100,134 @@ function withMarker(state: StateExport, marker: RestoreMarker): StateExport {
 /** Volumes that are restored at the same time. */
 const concurrentJobs = 8;
 
-const up = ["up", "--yes", "--skip-preview"];
+/** The arguments of an update during a restore. */
+export const up = ["up", "--yes", "--skip-preview"];
 
 /**
  * Restores the state and the volumes, and starts the network. Each phase can be repeated. Until all volumes are
  * restored, the marker in the state makes every `pulumi up` stop before it starts a node.
  * @throws Error
  */
-export async function restoreNetwork({
-  place,
-  store,
-  manifest,
-  saved,
-  current,
-  plan,
-}: Restore): Promise<void> {
+export async function restoreNetwork(
+  { place, store, manifest, saved, current, plan }: Restore,
+  machines: readonly string[],
+): Promise<void> {
   const earlier = restoreMarkerIn(resourcesOf(current));
   if (versionOf(await exportState(place)) !== versionOf(current))
     throw new Error("the state has changed since this command started");
   const marker = {
     backup: manifest.id,
-    machines: plan.servers.map(machineOf),
+    machines,
     filled: earlier?.filled === true,
   };
   if (!earlier && networkOf(current) !== undefined)
     logProgress(`saved the previous state as ${saveStateBackup(place, "restore", current)}`);
   const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
-  const start = earlier
-    ? current
-    : knownServers(saved).reduce((state, { name }) => forgetServer(state, name).state, merged);
+  const start = earlier ? current : (await operationsOf(plan).backup()).forgetAll(merged);
   await importState(place, withMarker(start, marker));
 
   if (!marker.filled) {
     const deployed = await loadPlan(place);
     // A reused server may have the revision of an update that followed the backup.
     await acceptStaleState(deployed, start);
-    logProgress("preparing the servers");
-    const prepared = await attemptPulumi([...up, "--non-interactive", "--suppress-outputs"], place);
-    if (!`${prepared.stdout}${prepared.stderr}`.includes(`Next: npx consortium restore ${manifest.id} `))
-      throw new Error(
-        `pulumi up did not prepare the servers\n${diagnosticsIn(prepared.stdout)}${prepared.stderr}`,
-      );
-    const state = await exportState(place);
-    await ConnectionPool.during(async (connections) => {
-      const jobs = savedServices(deployed).map((service) => {
-        const snapshot = manifest.snapshots.find(({ services }) =>
-          services.some(({ name }) => name === service.name),
-        );
-        if (!snapshot) throw new Error(`the backup lacks ${service.name}`);
-        return {
-          snapshot,
-          job: new VolumeJob(service, store.repository(snapshot.repository), state, connections),
-        };
-      });
-      await inParallel(concurrentJobs, jobs, async ({ snapshot, job }) => {
-        await job.probe();
-        logProgress(`${job.service.name} on ${job.service.server}: restoring ${sizeText(snapshot.bytes)}`);
-        await job.restore(snapshot.id);
-      });
-    });
+    await createVolumes(place, manifest, up);
+    await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed));
     await importState(place, withMarker(await exportState(place), { ...marker, filled: true }));
   }
   logProgress("starting the network");
   await streamPulumi(place, up);
+  logProgress("applying the key rotations that need a running network");
+  await streamPulumi(place, up);
+}
+
+/** Runs an update that the marker stops as soon as the volumes exist. @throws Error if it stops earlier */
+export async function createVolumes(
+  place: StackRef,
+  { id }: Manifest,
+  command: readonly string[],
+): Promise<void> {
+  logProgress("creating the volumes");
+  const { stdout, stderr } = await attemptPulumi(
+    [...command, "--non-interactive", "--suppress-outputs"],
+    place,
+  );
+  if (!`${stdout}${stderr}`.includes(`Next: npx consortium restore ${id} `))
+    throw new Error(`pulumi up did not create the volumes\n${diagnosticsIn(stdout)}${stderr}`);
+}
+
+/** Restores the volumes of these services, after checking that they all fit. @throws Error */
+export async function fillVolumes(
+  { place, store, manifest, plan }: Pick<Restore, "place" | "store" | "manifest" | "plan">,
+  services: readonly PlannedService[],
+): Promise<void> {
+  logProgress("opening the repository from the volumes' machines");
+  const state = await exportState(place);
+  const snapshotOf = ({ service }: VolumeJob) => {
+    const found = manifest.snapshots.find((one) => one.services.some(({ name }) => name === service.name));
+    if (!found) throw new Error(`the backup lacks ${service.name}`);
+    return found;
+  };
+  await ConnectionPool.during((connections) =>
+    VolumeJob.during(services, "restore", { plan, connections, state, store }, async (jobs) => {
+      const needs = await inParallel(concurrentJobs, jobs, async (job) => {
+        await job.probe();
+        return { ...job.service, ...(await job.measure()), bytes: snapshotOf(job).bytes };
+      });
+      const full = lackingSpace(needs);
+      if (full.length > 0) throw new Error(listText("too little disk space; no volume was written", full));
+      await inParallel(concurrentJobs, jobs, async (job) => {
+        const { id, bytes } = snapshotOf(job);
+        logProgress(`${job.service.name} on ${job.service.server}: restoring ${sizeText(bytes)}`);
+        await job.restore(id);
+      });
+    }),
+  );
+}
+
+/** The size of a service's snapshot, and the space that it has. */
+interface SpaceNeed extends Pick<PlannedService, "name" | "server"> {
+  readonly bytes: number;
+  /** What an interrupted restore has written. */
+  readonly usedBytes: number;
+  /** Free bytes by file system. */
+  readonly free: ReadonlyMap<string, number>;
+}
+
+/** Returns a line for each disk that is too small for the services that share it. */
+export function lackingSpace(needs: readonly SpaceNeed[]): string[] {
+  const disks = groupedBy(needs, ({ server, free }) => JSON.stringify([server, ...free.keys()]));
+  return [...disks.values()].flatMap((sharing) => {
+    const needed = sharing.reduce((sum, { bytes, usedBytes }) => sum + Math.max(0, bytes - usedBytes), 0);
+    const free = [...(sharing[0]?.free.values() ?? [])].reduce((sum, bytes) => sum + bytes, 0);
+    if (!(needed > free)) return [];
+    return `${sharing[0]?.server}: ${sizeText(free)} free, but ${sharing.map(({ name }) => name).join(", ")} need ${sizeText(needed)}`;
+  });
 }
 
 function diagnosticsIn(printed: string): string {
   return printed.slice(Math.max(0, printed.lastIndexOf("Diagnostics:")));
 }
 
-/** Compares the restored ledgers with the backup's block hashes and with each other. Returns the problems. */
-export async function verifyRestore(place: StackRef, { blocks }: Manifest): Promise<string[]> {
-  const problems: string[] = [];
+/** Compares the ledgers with the backup's block hashes. Returns the differences, and the ledgers that cannot be read. */
+export async function compareBlocks(place: StackRef, { blocks }: Manifest) {
+  const [differing, unreadable]: [string[], string[]] = [[], []];
   for (const { hash, ...block } of blocks) {
-    const found = await readBlockHash(place, block).catch(messageOf);
-    if (found !== hash)
-      problems.push(
-        `${block.ledger}: block ${block.number} must have hash ${hash}, found: ${found ?? "no such block"}`,
-      );
+    try {
+      const found = await readBlockHash(place, block);
+      if (found !== hash && found !== "unmanaged")
+        differing.push(
+          `${block.ledger}: block ${block.number} must have hash ${hash}, found: ${found ?? "no such block"}`,
+        );
+    } catch (error) {
+      unreadable.push(`${block.ledger}: block ${block.number} cannot be read: ${messageOf(error)}`);
+    }
   }
+  return { differing, unreadable };
+}
+
+/** Compares the restored ledgers with the backup's block hashes and with each other. Returns the problems. */
+export async function verifyRestore(place: StackRef, manifest: Manifest): Promise<string[]> {
+  const problems = Object.values(await compareBlocks(place, manifest)).flat();
   const plan = await loadPlan(place);
   const { findings } = await collectStatus(place, plan, plan.services);
   const failed = findings.filter(({ level }) => level === "bad");

@@ -1,10 +1,84 @@
 import type { CaRotation } from "../../config/ca-rotation.js";
 import { nextPhase, phaseCount } from "../../topology/ca-rotation.js";
 import type { CliCommand, ParentCommand } from "../command.js";
-import { extendedHelp, extensionsFor } from "../command-extension.js";
-import { caRotators, certificateCommands } from "../networks.js";
+import { extendedHelp, extensionsFor, fromOption } from "../command-extension.js";
+import { certificateCommands, certificateExtensions } from "../networks.js";
 import { writeSetting } from "../operations/edit-stack-file.js";
 import { logProgress } from "../output/output.js";
+import { table } from "../output/table.js";
+
+const listDetails = `
+Reads the certificates from the Pulumi state, without contacting any server. Each has one of these statuses:
+
+  valid        in use
+  superseded   renewed or removed from the stack, but still accepted by the network
+  expired      past its expiry date
+  pending      revoked in the stack file, but the network might still accept the certificate until you run pulumi up
+  revoked      listed in the certificate revocation list (CRL) of every channel and local MSP
+  retired      replaced by a rotation, on the date that --json gives; the network accepts it for as long as it trusts the issuer
+
+Examples:
+  npx consortium certs list --stack prod
+  npx consortium certs list --stack prod --json
+
+Exit status:
+  0  success
+  2  the Pulumi state could not be read`;
+
+const list: CliCommand<{ readonly from?: readonly string[] }> = {
+  name: "list",
+  summary: "List certificates with their expiry and status",
+  details: listDetails,
+  needs: "stack",
+  configure: (command) => command.option(...fromOption),
+  json: "print the result as JSON",
+  async run({ place, options }) {
+    const extensions = await extensionsFor(place, certificateExtensions);
+    const report = (await Promise.all(extensions.map((one) => one.list(place, options.from ?? [])))).flat();
+    const rows = report.map(({ name, issuer, serial, key, notAfter, status }) => [
+      name,
+      issuer,
+      serial,
+      key.slice(0, 19),
+      notAfter.replace(".000", ""),
+      status,
+    ]);
+    return {
+      report,
+      text: `${table([["NAME", "ISSUER", "SERIAL", "KEY", "EXPIRES", "STATUS"], ...rows]).join("\n")}\n`,
+    };
+  },
+};
+
+const rotate: CliCommand<object> = {
+  name: "rotate",
+  summary: "Give a user, an admin or a node new keys, and revoke the old ones",
+  details: extendedHelp(
+    "\nRecords the rotation in the stack file. The next pulumi up generates the keys. A node keeps its ledger.",
+    certificateExtensions.map((one) => ({ ...one, ...one.rotateHelp })),
+    `
+  0  the rotation was recorded in the stack file
+  1  a precondition failed
+  2  the Pulumi state could not be read`,
+  ),
+  needs: "stack",
+  configure: (command) => command.argument("<identity>", "a name that certs list shows"),
+  dryRun: "show what would be revoked",
+  json: "print the result as JSON",
+  async run({ place }, identity: string) {
+    // The first type reports an unknown name itself, with a suggestion.
+    for (const extension of (await extensionsFor(place, certificateExtensions)).toReversed()) {
+      const outcome = await extension.rotate(place, identity);
+      if (outcome) return outcome;
+    }
+    const refused = "the stack has no such node or client; see npx consortium certs list";
+    return {
+      report: { identity, refused, written: false },
+      notice: `${identity} was not rotated: ${refused}\n`,
+      status: 1,
+    };
+  },
+};
 
 const introduction = `
 Each call records the next phase in the stack file, and pulumi up applies it:
@@ -41,13 +115,13 @@ const phaseTexts: Record<CaRotation["phase"], { readonly effect: string; readonl
 const rotateCa: CliCommand<object> = {
   name: "rotate-ca",
   summary: "Replace CAs while the network serves, one phase at a time",
-  details: extendedHelp(introduction, caRotators, exits),
+  details: extendedHelp(introduction, certificateExtensions, exits),
   needs: "stack",
   configure: (command) => command.argument("[organization]", "the organisation's name in the stack file"),
   dryRun: "show the next phase",
   json: "print the result as JSON",
   async run({ place }, organization: string | undefined) {
-    const rotators = await extensionsFor(place, caRotators);
+    const rotators = await extensionsFor(place, certificateExtensions);
     // In a stack with several networks, the first type is the one whose CAs belong to organisations.
     const rotator = (organization === undefined && rotators.at(-1)) || rotators[0];
     const cas = await rotator.read(place, organization);
@@ -104,5 +178,5 @@ export const certs: ParentCommand = {
   summary: "List, revoke and rotate certificates",
   details:
     "\nExamples:\n  npx consortium certs list\n  npx consortium certs revoke Eve@org1.example.com\n\nExit status:\n  0  success\n  1  a precondition failed\n  2  the Pulumi state could not be read",
-  subcommands: [...certificateCommands, rotateCa],
+  subcommands: [list, ...certificateCommands, rotate, rotateCa],
 };

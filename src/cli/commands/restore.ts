@@ -1,24 +1,23 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { restoreMarkerIn, savedServices } from "../../topology/backup.js";
+import { quorumOfService, restoreMarkerIn, savedServices } from "../../topology/backup.js";
+import type { PlannedService } from "../../topology/model/service.js";
 import { type Manifest, readBackup, readSavedFile, verifyBackup } from "../backup/catalog.js";
+import { describeLoss, survivingLedgers } from "../backup/ledgers.js";
 import { openStore } from "../backup/restic.js";
-import {
-  probeServers,
-  type Restore,
-  restoreNetwork,
-  restoreRefusals,
-  verifyRestore,
-} from "../backup/restore.js";
+import { type Restore, restoreNetwork, restoreRefusals, verifyRestore } from "../backup/restore.js";
+import { assessServices, restoredWith, restoreServices } from "../backup/restore-service.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
+import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
+import { operationsOf } from "../target.js";
 
 const details = `
-Restores a network whose servers are lost. First, set the address and hostKey of each server to those of its replacement.
-The command does the following:
+Restores a network whose servers or cluster are lost. First, set the address and hostKey of each server to those of its
+replacement, or cluster.context to the new cluster. The command does the following:
 
   1. Checks the backup, and that no server has data of the stack.
   2. Replaces the Pulumi state with the one in the backup.
@@ -26,12 +25,16 @@ The command does the following:
   4. Runs pulumi up, which also applies the revocations and other changes in the current stack file.
   5. Compares the block hashes with those in the backup.
 
-Transactions after the backup are lost. If the command is interrupted, run it again. If Pulumi was killed, run
+With a service name, the command fills only that service's empty volumes and runs pulumi up --refresh. Services whose
+data must be of one moment are restored together.
+
+Transactions after the backup are lost, unless another node has them. If the command is interrupted, run it again. If Pulumi was killed, run
 npx consortium repair first. See docs/guides/disaster-recovery.md.
 
 Examples:
   npx consortium restore latest --stack prod --dry-run
   npx consortium restore latest --stack prod --fenced
+  npx consortium restore latest node1.example.com --stack prod
   npx consortium restore 20261227T020000Z --stack prod --state
 
 Exit status:
@@ -52,18 +55,22 @@ export interface RestoreReport {
 
 export const restore: CliCommand<{ readonly state?: true; readonly fenced?: true }> = {
   name: "restore",
-  summary: "Restore a backup onto new servers",
+  summary: "Restore a network, a service or the state from a backup",
   details,
   needs: "stack",
   configure: (command) =>
     command
       .argument("<backup>", "backup ID, or latest")
+      .argument("[service]", "restore only this service, whose data is lost, into the running network")
       .option("--state", "restore only the Pulumi state, into an empty stack")
       .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
   dryRun: "check the backup and the servers without changing anything",
   json: "print the result as JSON {stack, backup, blocks, refused, done, problems}; progress goes to stderr",
-  async run({ place, options, show }, id: string) {
+  async run({ place, options, show }, id: string, pattern: string | undefined) {
     const plan = await loadPlan(place);
+    if (pattern !== undefined && (options.state || options.fenced))
+      throw new UsageError("--state and --fenced do not apply to the restore of one service");
+    const service = pattern === undefined ? undefined : selectService(plan, pattern);
     const store = await openStore(place);
     const current = await exportState(place);
     const marker = restoreMarkerIn(resourcesOf(current));
@@ -100,23 +107,17 @@ export const restore: CliCommand<{ readonly state?: true; readonly fenced?: true
       return { report, change: stateChange(run, report) };
     }
 
-    const servers = await probeServers(run);
-    const request = {
-      manifest,
-      services: savedServices(plan),
-      servers,
-      marker,
-      fenced: options.fenced === true,
-    };
-    const refused = restoreRefusals(request);
-    show(intentText(run));
+    const { refused, intent, perform } = await (service
+      ? planService(run, service)
+      : planNetwork(run, options));
+    show(joinLines(listText(`stack ${place.stack}: restore backup ${manifest.id}`, intent)));
     if (refused.length === 0) refused.push(...(await verifyBackup(store, manifest, "structure")));
     if (refused.length > 0) return refuse(refused);
     const change: Change = {
       confirm: { question: "Type the stack's name to restore it:", answer: place.label },
       audit: { backup: manifest.id },
       async apply() {
-        await restoreNetwork(run).catch((error: unknown) => {
+        await perform().catch((error: unknown) => {
           throw new UsageError(
             `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again.`,
           );
@@ -150,14 +151,50 @@ function stateChange({ place, saved, plan, manifest }: Restore, report: RestoreR
   };
 }
 
-function intentText({ place, manifest, plan }: Restore): string {
-  return joinLines(
-    listText(`stack ${place.stack}: restore backup ${manifest.id}`, [
-      `onto ${plan.servers.map(({ name, address }) => `${name} (${address})`).join(", ")}`,
-      ...manifest.blocks.map(
-        ({ ledger, number }) => `${ledger}: the backup has at least blocks 0 to ${number}`,
+/** A restore that was checked, and not yet started. */
+interface PlannedRestore {
+  readonly refused: string[];
+  readonly intent: readonly string[];
+  perform(): Promise<void>;
+}
+
+async function planNetwork(
+  run: Restore,
+  { fenced = false }: { readonly fenced?: boolean },
+): Promise<PlannedRestore> {
+  const { plan, manifest, saved, current } = run;
+  const servers = await (await operationsOf(plan).backup()).probe([saved, current]);
+  const planned = servers.filter((one) => one.planned);
+  const marker = restoreMarkerIn(resourcesOf(current));
+  const hasSurvivor = !marker && planned.some(({ found }) => found === "data");
+  return {
+    refused: restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced }),
+    intent: [
+      `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
+      ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
+    ],
+    perform: () =>
+      restoreNetwork(
+        run,
+        planned.map(({ machine }) => machine),
       ),
-      "later blocks and channel updates are lost; which ones is unknown, because no node of the old network is queried",
-    ]),
-  );
+  };
+}
+
+async function planService(run: Restore, service: PlannedService): Promise<PlannedRestore> {
+  const services = restoredWith(run.plan, service);
+  if (typeof services === "string") return { refused: [services], intent: [], perform: async () => {} };
+  const { refused, warnings } = await assessServices(run, services);
+  return {
+    refused,
+    intent: [
+      `into the empty volumes of ${services.map(({ name }) => name).join(", ")}`,
+      quorumOfService(run.plan, service)
+        ? "later blocks are fetched from the other nodes; later data that only this node had is lost"
+        : "everything that was written to them after the backup is lost",
+      "run pulumi up --refresh, which also applies other pending changes",
+      ...warnings.map((warning) => `warning: ${warning}`),
+    ],
+    perform: () => restoreServices(run, services),
+  };
 }

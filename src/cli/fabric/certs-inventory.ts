@@ -4,14 +4,9 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { caLabel } from "../../topology/ca-rotation.js";
+import { type CertificateSummary, summarize } from "../../topology/certificate-summary.js";
 import { enroll } from "../../topology/fabric/pki/certificate.js";
-import {
-  type CertificateSummary,
-  type Issued,
-  isPkiResource,
-  issuedIn,
-  summarize,
-} from "../../topology/fabric/pki/issued.js";
+import { type Issued, isPkiResource, issuedIn } from "../../topology/fabric/pki/issued.js";
 import { organizationOf } from "../../topology/fabric/pki/revocation.js";
 import { casOf } from "../../topology/fabric/pki/rotation.js";
 import type { FabricPlan } from "../../topology/fabric/types.js";

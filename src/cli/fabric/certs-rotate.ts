@@ -1,12 +1,14 @@
+import { type CertificateSummary, summarize } from "../../topology/certificate-summary.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
-import { identitiesOf, organizationOf } from "../../topology/fabric/pki/revocation.js";
+import { identitiesOf, mergeRevocations, organizationOf } from "../../topology/fabric/pki/revocation.js";
 import { cannotRekeyOrderer, cannotRotateCa, rotationOf } from "../../topology/fabric/pki/rotation.js";
+import { byName } from "../../topology/names.js";
 import { UsageError } from "../cli-command.js";
-import type { CaRotator } from "../command-extension.js";
+import type { CertificateExtension } from "../command-extension.js";
 import { loadPlan } from "../operations/stack-ref.js";
 import { selectNamed } from "./caller.js";
 import { type CertificateInventory, readInventory } from "./certs-inventory.js";
-import { planRevocation, type RevocationPlan } from "./certs-revoke.js";
+import { planRevocation, type RevocationPlan, revokeIdentity } from "./certs-revoke.js";
 
 /** Plans a revocation after which the identity has new keys. A node also gets a new TLS key. */
 export function planRotation(inventory: CertificateInventory, identity: string, now: Date): RevocationPlan {
@@ -35,7 +37,7 @@ export function planRotation(inventory: CertificateInventory, identity: string, 
   };
 }
 
-export const fabricCaRotator: CaRotator = {
+export const fabricCertificates: CertificateExtension = {
   key: "fabric",
   title: "Fabric",
   help: `
@@ -43,6 +45,21 @@ Replaces the identity CA and the TLS CA of one organisation, and the CA of its o
 and users get new keys.`,
   examples: ["certs rotate-ca Org1 --stack prod"],
   options: [],
+  rotateHelp: {
+    help: `
+Takes USER@DOMAIN, or the name of a peer or an orderer, and revokes its keys like certs revoke. A node also gets a new
+TLS key. A Raft orderer restarts, and its channels then get its new TLS certificate. Fabric checks no CRL for TLS, so
+the old TLS certificate stays valid until it expires or you run certs rotate-ca.`,
+    examples: [
+      "certs rotate orderer0.example.com --stack prod",
+      "certs rotate Admin@org1.example.com --stack prod --dry-run",
+    ],
+  },
+  list: async (place, from) => listCertificates(await readInventory(place, from), new Date()),
+  async rotate(place, identity) {
+    const inventory = await readInventory(place, []);
+    return revokeIdentity(place, inventory, identity, planRotation(inventory, identity, new Date()));
+  },
   async read(place, owner = "") {
     const { fabric, issued } = await readInventory(place, []);
     const all = [...fabric.organizations, ...fabric.ordering.organizations];
@@ -68,3 +85,25 @@ and users get new keys.`,
     };
   },
 };
+
+/** Returns every certificate with its status, sorted by issuer and name. */
+export function listCertificates({ fabric, issued, current, identities }: CertificateInventory, now: Date) {
+  const pending = mergeRevocations(
+    [...issued.revoked, ...fabric.revoked],
+    issued.certificates.map(summarize),
+  );
+  const { retired = [] } = issued;
+  const isRetired = (serial: string) => retired.some((one) => one.serial === serial);
+  const isCurrent = (serial: string) => current.some((one) => one.serial === serial);
+  const statusOf = ({ serial, notAfter }: CertificateSummary) => {
+    if (issued.enforced.includes(serial)) return "revoked";
+    if (pending.some(({ serials }) => serials.includes(serial))) return "pending";
+    if (isRetired(serial) && !isCurrent(serial)) return "retired";
+    if (new Date(notAfter) < now) return "expired";
+    return isCurrent(serial) ? "valid" : "superseded";
+  };
+  const order = ({ name, issuer, notBefore }: CertificateSummary) => `${issuer} ${name} ${notBefore}`;
+  return [...new Map([...current, ...identities, ...retired].map((one) => [one.serial, one])).values()]
+    .sort((a, b) => byName(order(a), order(b)))
+    .map((one) => ({ ...one, status: statusOf(one) }));
+}

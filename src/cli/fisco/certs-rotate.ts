@@ -1,13 +1,16 @@
 import { phaseOutOfOrder } from "../../topology/ca-rotation.js";
-import { appliedRotation } from "../../topology/fisco/history.js";
+import { appliedKeys, appliedRotation, recordedCertificates } from "../../topology/fisco/history.js";
 import { isAir } from "../../topology/fisco/release.js";
 import { UsageError } from "../cli-command.js";
-import type { CaRotator } from "../command-extension.js";
-import { exportState } from "../operations/stack-ref.js";
+import type { Change, Outcome } from "../command.js";
+import type { CertificateExtension } from "../command-extension.js";
+import { writeSetting } from "../operations/edit-stack-file.js";
+import { exportState, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf } from "../operations/state.js";
+import { logProgress } from "../output/output.js";
 import { loadChain } from "./load-chain.js";
 
-export const fiscoCaRotator: CaRotator = {
+export const fiscoCertificates: CertificateExtension = {
   key: "fisco",
   title: "FISCO BCOS",
   help: `
@@ -15,6 +18,21 @@ Replaces the CAs of a 3.x chain and of all its agencies, so it takes no organisa
 Node IDs and the admin account stay.`,
   examples: ["certs rotate-ca --stack chain"],
   options: [],
+  rotateHelp: {
+    help: `
+Takes the name of a 3.x node, or sdk@AGENCY. A node gets a new TLS key and a new node ID. Its old ID is removed from
+the chain first, so the chain has one sealer less until the node has rejoined. FISCO BCOS checks no CRL, so the old TLS
+certificate stays valid until it expires or you run certs rotate-ca. The admin account cannot be rotated.`,
+    examples: ["certs rotate node0 --stack chain", "certs rotate sdk@bank --stack chain"],
+  },
+  async list(place) {
+    const now = new Date().toISOString();
+    return recordedCertificates(resourcesOf(await exportState(place))).map((one) => ({
+      ...one,
+      status: one.date ? "retired" : one.notAfter < now ? "expired" : "valid",
+    }));
+  },
+  rotate: rotateKeys,
   async read(place, organization) {
     const { chain } = await loadChain(place);
     if (!isAir(chain))
@@ -37,3 +55,53 @@ Node IDs and the admin account stay.`,
     };
   },
 };
+
+async function rotateKeys(place: StackRef, identity: string): Promise<Outcome | undefined> {
+  const { chain } = await loadChain(place);
+  const node = chain.nodes.find(({ name }) => name === identity);
+  const isSdk = chain.agencies.some(({ name }) => identity === `sdk@${name}`);
+  if (!node && !isSdk && identity !== "admin") return undefined;
+  const state = await exportState(place);
+  const generation = (appliedKeys(resourcesOf(state))[identity] ?? 1) + 1;
+  const report = { identity, generation, written: false };
+  const others = chain.nodes.filter((one) => one !== node && one.role === "sealer");
+  const refused = [
+    !isAir(chain) &&
+      `the keys of FISCO BCOS ${chain.version} cannot be rotated; add a new node and remove this one`,
+    !node && !isSdk && "only the chain's committee can replace a governor; see docs/guides/revocation.md",
+    networkOf(state) === undefined && `the chain is not deployed yet; run pulumi up --stack ${place.stack}`,
+    node && others.length === 0 && "it is the only sealer; add a second one first",
+  ].find((reason) => typeof reason === "string");
+  if (refused)
+    return { report: { ...report, refused }, notice: `${identity} was not rotated: ${refused}\n`, status: 1 };
+  logProgress(`stack ${place.stack}: rotate the keys of ${identity}`);
+  logProgress(
+    node
+      ? `  pulumi up removes the node's ID from the chain, restarts the node with a new ID and TLS key, and restores its role`
+      : "  pulumi up generates a new key; export it with npx consortium sdk",
+  );
+  logProgress(
+    "warning: the old TLS certificate stays valid until it expires, because FISCO BCOS checks no CRL. To end it earlier, run npx consortium certs rotate-ca",
+  );
+  const apply = `pulumi up --stack ${place.stack}\n`;
+  const next = `in ${place.component ? "the program" : place.file}. To apply it: ${apply}`;
+  if ((chain.rotatedKeys?.[identity] ?? 1) >= generation)
+    return { report, notice: `Already recorded ${next}` };
+  if (place.component)
+    return {
+      report,
+      notice: `The settings are in your program. Set fisco.rotatedKeys["${identity}"] to ${generation}, then run: ${apply}`,
+      status: 1,
+    };
+  const change: Change = {
+    confirm: { question: "An applied rotation is permanent. Type the name to confirm:", answer: identity },
+    audit: { identity, generation },
+    async apply() {
+      // Read again: another rotation may have been recorded while this one waited for confirmation.
+      const { rotatedKeys } = (await loadChain(place)).chain;
+      writeSetting(place, "fisco", "rotatedKeys", { ...rotatedKeys, [identity]: generation });
+      return { report: { ...report, written: true }, notice: `Recorded ${next}` };
+    },
+  };
+  return { report, change };
+}

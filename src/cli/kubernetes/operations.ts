@@ -74,6 +74,7 @@ export function clusterOperations(plan: ClusterPlan): TargetOperations {
     dropState: (service, { command }) =>
       runOneOffPod(podOf(plan, service.server), service.container, command),
     resetMember: ({ service, way }) => resetPodMember(plan, service.server, way),
+    backup: async () => (await import("./backup.js")).clusterBackup(plan),
   };
 }
 

@@ -32,12 +32,27 @@ export function teardownSpecIn(state: StateExport): Partial<TeardownSpec> {
  * resources are pruned.
  */
 export function forgetServer(state: StateExport, server: string): ForgetResult {
+  return forgetResources(
+    state,
+    (one) =>
+      (one.type === "consortium:server:Server" && nameIn(one.urn) === server) || serverOf(one) === server,
+    (one) => (isTeardown(one) ? withoutTeardownServer(server, one) : one),
+  );
+}
+
+/**
+ * Removes the lost resources from the state, with their children and the steps that depend on them.
+ * @param edit changes the resources that remain
+ */
+export function forgetResources(
+  state: StateExport,
+  isLost: (resource: StateResource) => boolean,
+  edit: (resource: StateResource) => StateResource = (one) => one,
+): ForgetResult {
   const resources = resourcesOf(state);
   const removed = new Set<string>();
-  for (const { urn, type } of resources)
-    if (type === "consortium:server:Server" && nameIn(urn) === server) removed.add(urn);
   for (const resource of resources)
-    if (removed.has(resource.parent ?? "") || serverOf(resource) === server) removed.add(resource.urn);
+    if (removed.has(resource.parent ?? "") || isLost(resource)) removed.add(resource.urn);
   // A state lists each resource after its dependencies, so one pass also finds steps that depend on removed steps.
   for (const resource of resources)
     if (
@@ -50,7 +65,7 @@ export function forgetServer(state: StateExport, server: string): ForgetResult {
   const { pending_operations: pending, ...deployment } = state.deployment ?? {};
   const left = (deployment.resources ?? [])
     .filter(({ urn }) => !removed.has(urn))
-    .map((one) => pruned(isTeardown(one) ? withoutTeardownServer(server, one) : one, removed));
+    .map((one) => pruned(edit(one), removed));
   const stillPending = pending && {
     pending_operations: pending.filter((one) => !removed.has(one.resource.urn)),
   };

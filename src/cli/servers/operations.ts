@@ -101,11 +101,20 @@ export function serverOperations(plan: Plan): TargetOperations {
       const what = `dropping the state database of ${service.name}`;
       await connections.runAsRoot(hostOf(service), what, script, dropSeconds);
     },
+    backup: async () => (await import("./backup.js")).serverBackup(plan),
     async resetMember({ service, quorum, way, volumes }, connections) {
+      // A sidecar's data is derived from the member's, and must not be ahead of it.
+      const sidecars = sidecarsOf(service, plan.services);
       const emptying = [
-        `docker stop --time ${service.stopSeconds} ${quote(service.container)} >/dev/null 2>&1 || true`,
-        `docker rm -f -v ${quote(service.container)} >/dev/null 2>&1 || true`,
-        ...volumes.map((volume) => `v=${quote(volume)}; ${removeVolume("")}`),
+        "if command -v docker >/dev/null; then",
+        ...[service, ...sidecars].flatMap(({ container, stopSeconds }) => [
+          `docker stop --time ${stopSeconds} ${quote(container)} >/dev/null 2>&1 || true`,
+          `docker rm -f -v ${quote(container)} >/dev/null 2>&1 || true`,
+        ]),
+        ...[...volumes, ...sidecars.flatMap((one) => one.volumes.map(({ name }) => name))].map(
+          (volume) => `v=${quote(volume)}; ${removeVolume("")}`,
+        ),
+        "fi",
         "",
       ].join("\n");
       const accepting = acceptScript({ stack: plan.stack, name: quorum }, service.name);

@@ -157,6 +157,21 @@ export const fisco = z.strictObject({
     description:
       "3.x only: the latest rotation of the chain's and the agencies' CAs. Written by `npx consortium certs rotate-ca`. Keep it after the rotation is complete.",
   }),
+  rotatedKeys: z
+    .record(
+      z.string().regex(/^(sdk@)?[^@]+$/, "a node's name, or sdk@AGENCY"),
+      z
+        .int()
+        .min(2)
+        .max(1000)
+        .meta({ description: "Generation of the keys. The first keys have generation 1." }),
+    )
+    .optional()
+    .meta({
+      description:
+        "3.x only: the nodes and SDKs whose keys were rotated. Written by `npx consortium certs rotate`. Keep the entries afterwards.",
+      examples: [{ node0: 2 }],
+    }),
   logs,
   genesis,
 });

@@ -62,9 +62,7 @@ export async function openClaim(
   const main = containerIn(spec, container);
   const { image, imagePullPolicy, securityContext } = main ?? {};
   const name = `${server.name}-data`;
-  const path = pathOf(namespace, "Pod", name);
-  await deleteAndWait(api, path);
-  defer(() => deleteAndWait(api, path));
+  defer(() => deleteAndWait(api, pathOf(namespace, "Pod", name)));
   // A new volume is provisioned where its first pod runs, so the helper needs the member's scheduling constraints.
   const spreads = access === "write" || !claim.spec?.volumeName;
   const quorum = spreads ? metadata?.labels?.[labelKey.quorum] : undefined;
@@ -96,12 +94,27 @@ export async function openClaim(
       volumes: [{ name: "data", persistentVolumeClaim: { claimName: volume } }],
     },
   });
+  await startHelper({ ...server, name }, container, manifest, [smallResources, main?.resources]);
+  return execIn({ ...server, name });
+}
+
+/**
+ * Creates a helper pod in place of any earlier one, and waits until its container runs.
+ * @param sizes the preferred resources, and those of the service, which a LimitRange or policy is known to admit
+ * @throws ClusterError
+ */
+export async function startHelper(
+  { name, cluster }: Pod,
+  container: string,
+  manifest: (resources: unknown) => object,
+  [preferred, admitted]: readonly [unknown, unknown],
+): Promise<void> {
+  const api = await connectApi(cluster);
+  const path = pathOf(cluster.namespace, "Pod", name);
+  await deleteAndWait(api, path);
   const create = (resources: unknown) =>
-    api.send("POST", pathOf(namespace, "Pod"), manifest(resources)).catch(ignoring(409));
-  // A LimitRange or policy that rejects the small size admits the size of the service.
-  await create(smallResources).catch(
-    (error: unknown) => ignoring(400, 403, 422)(error) ?? create(main?.resources),
-  );
+    api.send("POST", pathOf(cluster.namespace, "Pod"), manifest(resources)).catch(ignoring(409));
+  await create(preferred).catch((error: unknown) => ignoring(400, 403, 422)(error) ?? create(admitted));
   await poll(
     { pauseMs: 500 },
     () => api.get<V1Pod>(path),
@@ -112,7 +125,6 @@ export async function openClaim(
       throw new ClusterError(`helper pod ${name} did not start: ${obstacle?.says ?? helper?.status?.phase}`);
     },
   );
-  return execIn({ ...server, name });
 }
 
 /** Returns a substitute pod template for a PVC whose StatefulSet is missing. Prefers a template of the same role. */

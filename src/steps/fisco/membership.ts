@@ -26,7 +26,7 @@ import { submit } from "./submit.js";
 export interface MembershipSpec {
   readonly chain: ChainIdentity;
   readonly quorum: GateQuorum;
-  /** Every node that the stack has ever had. Other nodes of the chain are left unchanged. */
+  /** Every ID that the stack has ever had, the current ones first. Other nodes of the chain are left unchanged. */
   readonly nodes: readonly DesiredMember[];
   /** Nodes that were removed from the stack file but still have a container. Only hooks pass them. */
   readonly leaving?: readonly GateMember[];
@@ -78,18 +78,26 @@ export const fiscoMembership: Step<ReconcileSpec, MembershipSecrets> = {
 export interface SimulationSpec extends MembershipSpec {
   /** The node whose ledger moves, if any. */
   readonly moving?: string;
+  /** The nodes that get a new ID. */
+  readonly rekeyed?: readonly string[];
 }
 
 /** `fisco-simulate`: lists the changes of membership, and fails if one of them would break the quorum. */
 export const fiscoSimulation: Step<SimulationSpec> = {
   run: (spec) =>
     ConnectionPool.during(async (connections) => {
-      const { quorum, nodes, moving } = spec;
+      const { quorum, nodes, moving, rekeyed } = spec;
       // Under load, a single probe can miss a node.
       const result = await poll(
         { pauseMs: 1000 },
         async () =>
-          simulateChanges(quorum, await observeChain(spec, createRuntime(connections)), nodes, moving),
+          simulateChanges(
+            quorum,
+            await observeChain(spec, createRuntime(connections)),
+            nodes,
+            moving,
+            rekeyed,
+          ),
         (simulated, elapsedMs) => simulated?.obstacle === undefined || elapsedMs > 10_000,
       );
       if (result?.obstacle === undefined) return { changes: result?.changes.map(changeText) };

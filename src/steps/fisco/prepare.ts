@@ -2,11 +2,14 @@ import { dirname } from "node:path/posix";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { asHost } from "../../runtime/pod.js";
+import { poll } from "../../runtime/poll.js";
 import { commandLine, quote } from "../../runtime/ssh/quote.js";
 import { nodeBinary } from "../../topology/fisco/node.js";
 import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
 import { isAir } from "../../topology/fisco/release.js";
+import { runContainerAction } from "../gates/container-action.js";
 import { createUpLease, withLease } from "../gates/lease.js";
+import { confirmationMs } from "../gates/observe-members.js";
 import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import type { GateMember } from "../specs.js";
 import type { Step } from "../step.js";
@@ -26,13 +29,15 @@ export interface PrepareSpec extends Pick<ChainStart, "chain"> {
   /** The directories of the ledgers that are outside Docker's data-root, by node. */
   readonly directories: Readonly<Record<string, string>>;
   readonly move?: Move;
+  /** The nodes that get a new ID. */
+  readonly rekeyed?: readonly string[];
   /** The version of the last completed update, if there was one. */
   readonly previousVersion?: string;
 }
 
 /** `fisco-prepare`: runs once in an update, before any node is stopped or started. */
 export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
-  run: ({ chain, membership, directories, move, previousVersion }, { sources, ...secrets }) =>
+  run: ({ chain, membership, directories, move, rekeyed = [], previousVersion }, { sources, ...secrets }) =>
     ConnectionPool.during(async (connections) => {
       const { quorum } = membership;
       const found = await readStoredState(quorum, connections);
@@ -63,6 +68,7 @@ export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sour
       if (membership.nodes.some(({ role, settled }) => role === "free" && !settled))
         await withUpLease(() => removeInactive(membership, secrets, connections));
       if (move) await withUpLease(() => moveNode(move, membership, secrets, connections));
+      if (rekeyed.length > 0) await withUpLease(() => retireIds(rekeyed, membership, secrets, connections));
       if ((!hasData && found.away.size === 0) || (await isRunning(quorum, connections))) return;
       if (previousVersion !== undefined && previousVersion !== chain.version)
         await refuseHaltedUpgrade(membership, previousVersion, connections);
@@ -132,6 +138,36 @@ async function removeInactive(
     ({ id, role }) => role === "free" && id in consensus.chain.sealers && !consensus.active.has(id),
   );
   if (nodes.length > 0) await applyMembership({ ...spec, nodes }, secrets, runtime);
+}
+
+/** Removes the old IDs of these nodes from the chain, and stops the nodes that use them, so that they are updated first. */
+async function retireIds(
+  names: readonly string[],
+  spec: MembershipSpec,
+  secrets: MembershipSecrets,
+  connections: ConnectionPool,
+): Promise<void> {
+  const runtime = createRuntime(connections);
+  const old = spec.nodes.filter(
+    (node) => names.includes(node.name) && node !== spec.nodes.find(({ name }) => name === node.name),
+  );
+  const consensus = await poll(
+    { pauseMs: 1000 },
+    async () => consensusOf(withLeaving(spec), await observeChain(spec, runtime)),
+    (observed, elapsedMs) => hasQuorum(observed) || elapsedMs > confirmationMs,
+  );
+  const { responding, chain } = consensus;
+  if (hasQuorum(consensus)) await applyMembership({ ...spec, nodes: old }, secrets, runtime);
+  else if (old.some(({ id }) => id in chain.sealers))
+    throw new Error(
+      `fisco.rotatedKeys: the old IDs of ${names.join(", ")} cannot be removed, because the chain has no quorum. No node was changed.\n` +
+        `Next: run npx consortium start --stack ${spec.quorum.stack}, or revert the entries until the chain runs. Then run pulumi up again.`,
+    );
+  for (const member of spec.quorum.members)
+    if (
+      responding.some(({ name, state }) => name === member.name && old.some(({ id }) => id === state.nodeId))
+    )
+      await runContainerAction("stop", { ...member, stopSeconds: 60 }, runtime);
 }
 
 /** The start check would open every stopped node's ledger with the new version, which could not be reverted. */

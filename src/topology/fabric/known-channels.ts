@@ -1,11 +1,12 @@
 import type { Finding } from "../../config/findings.js";
+import { summarize } from "../certificate-summary.js";
 import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { type Rule, runRules } from "../rules/rule.js";
 import type { Genesis } from "./blocks/index.js";
 import type { Managed } from "./managed.js";
 import { clientCasOf } from "./pki/client-cas.js";
-import { domainOf, issuedIn, summarize } from "./pki/issued.js";
+import { domainOf, issuedIn } from "./pki/issued.js";
 import type { PlanWithFabric } from "./types.js";
 
 /** Name of the resource that holds {@link formerChannels}. */

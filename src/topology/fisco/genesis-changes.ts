@@ -63,8 +63,10 @@ export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: Des
       air ? newChain : inConsole("consensus_timeout"),
     ),
     compare("genesis.permissionControl", ({ genesis }) => genesis.permissionControl, newChain),
-    ...Object.entries(desired.nodes).map(([name, { agency, id }]) =>
-      changedKey(`fisco.agencies.${agency}.nodes.${name}`, `node ${name}`, recorded.nodes[name]?.id, id),
+    ...Object.entries(desired.nodes).map(([name, { agency, id, rekeyed }]) =>
+      rekeyed
+        ? []
+        : changedKey(`fisco.agencies.${agency}.nodes.${name}`, `node ${name}`, recorded.nodes[name]?.id, id),
     ),
     changedKey("fisco", "the admin account", recorded.admin, desired.admin),
   ].flat();

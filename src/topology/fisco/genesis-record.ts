@@ -18,6 +18,8 @@ export interface GenesisNode {
   readonly id: string;
   /** Its weight in block 0, or 0 if it was not a sealer. Default: 1. */
   readonly weight?: number;
+  /** Set if its key was rotated, and therefore need not be the one in block 0. */
+  readonly rekeyed?: true;
 }
 
 /** The desired genesis settings. A node's key, and therefore its ID, may not exist yet. */
@@ -30,7 +32,12 @@ export function desiredFiscoGenesis(plan: FiscoPlan): DesiredFiscoGenesis {
   const { version, chainId, groupId, genesis } = plan;
   const nodes = plan.nodes.map(({ name, agency, server, weight }) => [
     name,
-    { agency, server, ...(weight === 1 ? {} : { weight }) },
+    {
+      agency,
+      server,
+      ...(weight === 1 ? {} : { weight }),
+      ...(plan.rotatedKeys?.[name] ? { rekeyed: true } : {}),
+    },
   ]);
   return { version, chainId, groupId, genesis, nodes: Object.fromEntries(nodes) };
 }

@@ -1,8 +1,17 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { restoreMarkerType } from "../backup.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { planNetwork } from "../plan.js";
-import { type ChainRecord, movingNodes, nextRecord, unsupportedChanges, withHistory } from "./history.js";
+import {
+  type ChainRecord,
+  movingNodes,
+  nextRecord,
+  rekeyedNodes,
+  unsupportedChanges,
+  withHistory,
+  withRetired,
+} from "./history.js";
 import { type FiscoInput, genesisRecordOf, serversOf, settingsOf } from "./testing/chain.js";
 
 type Nodes = FiscoInput["agencies"][string]["nodes"];
@@ -35,7 +44,11 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
     errors: unsupportedChanges(planned, fisco, state),
     moving: movingNodes(planned, state).map(({ name }) => name),
     failed: [recorded, ...state.filter(({ name }) => name !== recorded.name)],
-    done: [recorded, ...checks, stored("fisco-membership", "fisco-membership", { chain: input })],
+    done: [
+      recorded,
+      ...checks,
+      stored("fisco-membership", "fisco-membership", { chain: input, rotatedKeys: fisco.rotatedKeys }),
+    ],
   };
 }
 
@@ -202,5 +215,51 @@ describe("a node without a container in the state", () => {
   test("can be recreated in place, or elsewhere after its server was forgotten", () => {
     expect(update([...withoutNodes, volume], initial).errors).toEqual([]);
     expect(update(withoutNodes, { ...initial, n2: "e" }).errors).toEqual([]);
+  });
+});
+
+describe("key rotation", () => {
+  const rotated = update(created.done, initial, { rotatedKeys: { n1: 2 } });
+  const restoring = [...created.done, { urn: "", name: "", type: restoreMarkerType, outputs: {} }];
+  const all = { n1: 2, n2: 2, n3: 2, n4: 2 };
+
+  test.each([
+    { given: "one node", state: created.done, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },
+    { given: "an SDK", state: created.done, keys: { "sdk@bank": 2 }, rekeyed: [], errors: [] },
+    { given: "a new chain", state: [], keys: all, rekeyed: [], errors: [] },
+    { given: "a failed rotation", state: rotated.failed, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },
+    { given: "a failed rotation, reverted", state: rotated.failed, keys: {}, rekeyed: [], errors: [] },
+    { given: "a completed rotation", state: rotated.done, keys: { n1: 2 }, rekeyed: [], errors: [] },
+    { given: "a restore", state: restoring, keys: { n1: 2 }, rekeyed: [], errors: [] },
+    {
+      given: "a completed rotation, reverted",
+      state: rotated.done,
+      keys: {},
+      errors: ["fisco.rotatedKeys.n1"],
+    },
+    { given: "all sealers", state: created.done, keys: all, errors: ["fisco.rotatedKeys"] },
+  ])("with $given, the errors are $errors", ({ state, keys, rekeyed, errors }) => {
+    const next = update(state, initial, { rotatedKeys: keys });
+    expect(next.errors.map(({ path }) => path)).toEqual(errors);
+    if (rekeyed) expect(rekeyedNodes(next.plan.networks.fisco ?? next.fisco, state)).toEqual(rekeyed);
+  });
+
+  test("a retired certificate keeps the date of the update that replaced it", () => {
+    const certificate = (key: string) => ({
+      name: "n1",
+      issuer: "bank",
+      serial: key,
+      key,
+      notBefore: "",
+      notAfter: "",
+    });
+    const first = withRetired([certificate("b")], [certificate("a")], new Date(0));
+    expect(
+      withRetired([certificate("c")], first, new Date(1000)).map(({ key, date }) => [key, date]),
+    ).toEqual([
+      ["c", undefined],
+      ["b", "1970-01-01T00:00:01.000Z"],
+      ["a", "1970-01-01T00:00:00.000Z"],
+    ]);
   });
 });

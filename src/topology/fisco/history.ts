@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
+import { restoreMarkerIn } from "../backup.js";
 import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
+import type { CertificateSummary } from "../certificate-summary.js";
 import type { Plan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
 import { storedSteps } from "../model/state.js";
@@ -28,10 +30,12 @@ export interface RecordedNode extends Standing {
   readonly server: string;
   /** The revision in which it was added or last changed servers. */
   readonly joined: number;
-  /** The last revision that changed its role, weight, server or disk. 0 for the nodes of a chain without a record. */
+  /** The last revision that changed its role, weight, keys, server or disk. 0 for the nodes of a chain without a record. */
   readonly changed: number;
   /** The directory of its ledger, if it has its own. */
   readonly directory?: string;
+  /** The generation of its keys, if they were rotated. */
+  readonly keys?: number;
   /** Set if it is no longer in the stack file. */
   readonly removed?: true;
 }
@@ -47,7 +51,7 @@ export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
   holds:
-    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, change a node's agency, or move more than one node or a node that is not deployed",
+    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the keys of all sealers at once, change a node's agency, or move more than one node or a node that is not deployed",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
@@ -68,7 +72,7 @@ function storedRecord(state: State): ChainRecord | undefined {
 }
 
 /** Returns the record that an update with this plan stores. */
-export function nextRecord({ version, nodes }: FiscoPlan, state: State): ChainRecord {
+export function nextRecord({ version, nodes, rotatedKeys }: FiscoPlan, state: State): ChainRecord {
   const last = storedRecord(state);
   const revision = (last?.revision ?? 0) + 1;
   const withChanged = (name: string, node: Omit<RecordedNode, "changed">): [string, RecordedNode] => {
@@ -78,7 +82,9 @@ export function nextRecord({ version, nodes }: FiscoPlan, state: State): ChainRe
   const current = nodes.map(({ name, agency, server, role, weight, dataDirectory: directory }) => {
     const was = last?.nodes[name];
     const joined = was && !was.removed && was.server === server ? was.joined : revision;
-    return withChanged(name, { agency, server, joined, role, weight, ...(directory ? { directory } : {}) });
+    const keys = rotatedKeys?.[name];
+    const optional = { ...(directory ? { directory } : {}), ...(keys ? { keys } : {}) };
+    return withChanged(name, { agency, server, joined, role, weight, ...optional });
   });
   const former = Object.entries(last?.nodes ?? {})
     .filter(([name]) => nodes.every((node) => node.name !== name))
@@ -99,6 +105,46 @@ export function appliedRotation(
   state: readonly Partial<Pick<StoredResource, "outputs">>[],
 ): CaRotation | undefined {
   return storedSteps<Pick<FiscoPlan, "caRotation">>(state, "fisco-membership")[0]?.spec.caRotation;
+}
+
+/** Returns the key generations of the last completed update. */
+export function appliedKeys(
+  state: readonly Partial<Pick<StoredResource, "outputs">>[],
+): Readonly<Record<string, number>> {
+  return storedSteps<Pick<FiscoPlan, "rotatedKeys">>(state, "fisco-membership")[0]?.spec.rotatedKeys ?? {};
+}
+
+/** Returns the names of the deployed nodes that get a new ID in this update. */
+export function rekeyedNodes({ nodes, rotatedKeys = {} }: FiscoPlan, state: State): string[] {
+  const [applied, deployed] = [appliedKeys(state), storedRecord(state)?.nodes ?? {}];
+  return nodes
+    .map(({ name }) => name)
+    .filter((name) => completedUpdate(state) && name in deployed && rotatedKeys[name] !== applied[name]);
+}
+
+/** A certificate that a chain has, or had. */
+export interface RecordedCertificate extends CertificateSummary {
+  /** When an update replaced or removed it, ISO 8601. */
+  readonly date?: string;
+}
+
+/** Returns the certificates in the outputs of the chain's component. */
+export function recordedCertificates(
+  state: readonly { readonly type: string; readonly outputs?: unknown }[],
+): readonly RecordedCertificate[] {
+  return Object(state.find(({ type }) => type === "consortium:fisco:Chain")?.outputs).certificates ?? [];
+}
+
+/** Returns the current certificates, followed by all earlier ones with the date of their retirement. */
+export function withRetired(
+  current: readonly CertificateSummary[],
+  earlier: readonly RecordedCertificate[],
+  now: Date,
+): RecordedCertificate[] {
+  const retired = earlier.filter(
+    ({ serial, key }) => !current.some((one) => one.serial === serial && one.key === key),
+  );
+  return [...current, ...retired.map((one) => ({ date: now.toISOString(), ...one }))];
 }
 
 /** Returns the nodes as they were last applied, by name. A node is listed until its container is deleted. */
@@ -127,7 +173,8 @@ export function movingNodes({ services }: Plan, state: State): PlannedService[] 
  * is connected without a restart of any of them. Such nodes are also updated first, so that a connection is never
  * dropped by one node before the other dials it.
  */
-export function withHistory(plan: Plan, fisco: FiscoPlan, state: State): Plan {
+export function withHistory(plan: Plan, planned: FiscoPlan, state: State): Plan {
+  const fisco = heldInRestore(planned, state);
   const record = nextRecord(fisco, state);
   const joined = ({ name }: { readonly name: string }) => record.nodes[name]?.joined ?? 0;
   const order = fisco.nodes.toSorted((a, b) => joined(a) - joined(b) || byName(a.name, b.name));
@@ -153,8 +200,14 @@ export function withHistory(plan: Plan, fisco: FiscoPlan, state: State): Plan {
   };
 }
 
+/** Only a running chain can remove a node's old ID, so keys are rotated in the update after a restore. */
+function heldInRestore(fisco: FiscoPlan, state: State): FiscoPlan {
+  return fisco.rotatedKeys && restoreMarkerIn(state) ? { ...fisco, rotatedKeys: appliedKeys(state) } : fisco;
+}
+
 /** Returns the changes of a plan that violate {@link fiscoChangeRule}. */
-export function unsupportedChanges(plan: Plan, fisco: FiscoPlan, state: State): Finding[] {
+export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State): Finding[] {
+  const fisco = heldInRestore(planned, state);
   const last = storedRecord(state);
   if (!last) return [];
   const { id: rule, severity } = fiscoChangeRule;
@@ -203,6 +256,30 @@ export function unsupportedChanges(plan: Plan, fisco: FiscoPlan, state: State): 
       });
   }
   const moving = movingNodes(plan, state).map(({ name }) => name);
+  // An unfinished rotation can be reverted.
+  for (const [name, generation] of Object.entries(appliedKeys(state))) {
+    const found = planned.rotatedKeys?.[name];
+    if ((found ?? 1) < generation)
+      findings.push({
+        path: `fisco.rotatedKeys.${name}`,
+        message: `${name} cannot return to a key that was rotated, because that key may be stolen`,
+        found: String(found ?? "no entry"),
+        allowed: `${generation} or more`,
+        remedy: `set it to ${generation}`,
+      });
+  }
+  const rekeyed = rekeyedNodes(fisco, state).filter((name) => fisco.rotatedKeys?.[name]);
+  const staying = fisco.nodes.filter(
+    ({ name, role }) => role === "sealer" && last.nodes[name]?.role === "sealer" && !rekeyed.includes(name),
+  );
+  if (rekeyed.length > 0 && (staying.length === 0 || moving.length > 0))
+    findings.push({
+      path: "fisco.rotatedKeys",
+      message: "a node leaves consensus while its key is rotated",
+      found: `new keys for ${rekeyed.join(", ")}`,
+      allowed: "an update in which another sealer keeps its key, and no node moves",
+      remedy: "split the change into several updates. If the chain has one sealer, add a second one first",
+    });
   if (moving.length > 1)
     findings.push({
       path: "fisco.agencies",

@@ -65,6 +65,7 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
     sdkCertificate,
     certificates: planCertificates({ version, agencies, sdkCertificate, ...rotation }),
     ...rotation,
+    ...(fisco.rotatedKeys ? { rotatedKeys: fisco.rotatedKeys } : {}),
     validityDays: fisco.certificates.validityDays,
     sdks,
     ...(console ? { console: consoleName } : {}),

@@ -20,6 +20,7 @@ const logFiles = "/data/log/log_*";
 export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
   "fisco-node": {
     title: "FISCO BCOS nodes",
+    backup: "each member",
     callers: { p2p: ["fisco-node"], channel: ["fisco-console", "clients"] },
     needsIpAddress: true,
     hostOnly: ["rpc"],
@@ -36,5 +37,9 @@ export const fiscoRoles: Readonly<Record<string, RoleTraits>> = {
     logFiles,
     dataPaths: () => ["/data/data"],
   },
-  "fisco-console": { title: "FISCO BCOS console", dataPaths: () => ["/console/account"] },
+  "fisco-console": {
+    title: "FISCO BCOS console",
+    backup: "each member",
+    dataPaths: () => ["/console/account"],
+  },
 };

@@ -108,6 +108,8 @@ export interface FiscoPlan {
   readonly validityDays: number;
   /** 3.x: the latest rotation of the CAs. */
   readonly caRotation?: CaRotation;
+  /** 3.x: the generation of each rotated key, by node name or `sdk@AGENCY`. */
+  readonly rotatedKeys?: Readonly<Record<string, number>>;
   readonly sdks: readonly FiscoSdk[];
   /** Name of the console's service, if there is one. */
   readonly console?: string;

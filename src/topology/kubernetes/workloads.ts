@@ -11,7 +11,7 @@ import { sizeQuantity } from "./quantity.js";
 
 /** The image references used in pod specs. */
 export interface PodImages {
-  of(service: PlannedService): PodImage;
+  of(service: Pick<PlannedService, "image">): PodImage;
   /** Whether pulling requires credentials. */
   readonly login: boolean;
 }

@@ -8,6 +8,8 @@ export interface DescribedBlock {
   readonly previousHash: string;
   /** ISO 8601. Absent if the network type has no block time. */
   readonly time?: string;
+  /** The number of the latest configuration block up to this one. Absent if the network type has none. */
+  readonly lastConfig?: number;
   readonly transactions: readonly DescribedTransaction[];
 }
 

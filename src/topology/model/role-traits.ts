@@ -21,9 +21,10 @@ export interface ReservedEnv {
  * - `one member`: one member is stopped, and all members of its quorum are restored from its data. Members that were
  *   saved at different times could elect a leader that lacks committed blocks.
  * - `together`: all such services are stopped at once, because their data refers to each other.
+ * - `with owner`: like `together`, but separately for each owner. Services without a volume are stopped too.
  * - `rebuilt`: the volumes are not saved, because their content is derived from other data.
  */
-export type BackupMethod = "each member" | "one member" | "together" | "rebuilt";
+export type BackupMethod = "each member" | "one member" | "together" | "with owner" | "rebuilt";
 
 /** Properties shared by all services of a role. Each network type defines them for its roles. */
 export interface RoleTraits {

@@ -28,14 +28,6 @@ const serversOnly: Rule<LoadedSettings> = {
           remedy: "move this network to a separate stack that runs on servers",
         }),
       );
-    if (settings.backup)
-      networks.push(
-        at(["backup"], {
-          ...about,
-          message: "backups are not supported on a cluster",
-          remedy: "remove consortium:backup, and take volume snapshots while the network is hibernated",
-        }),
-      );
     if (!settings.images.registry) return networks;
     return [
       ...networks,

@@ -28,6 +28,7 @@ const wefeRoles: Readonly<Record<string, RoleTraits>> = {
   // Only services on the same server connect to a data service (WeFe deployment manual, 3.3, 5, 7.13).
   "wefe-data": {
     title: "WeFe data",
+    backup: "with owner",
     packaged: true,
     published: "on its server",
     reservedEnv: [
@@ -40,6 +41,7 @@ const wefeRoles: Readonly<Record<string, RoleTraits>> = {
   },
   "wefe-service": {
     title: "WeFe services",
+    backup: "with owner",
     packaged: true,
     callers: {
       union: ["wefe-service", "clients"],
@@ -53,6 +55,7 @@ const wefeRoles: Readonly<Record<string, RoleTraits>> = {
   },
   "wefe-website": {
     title: "WeFe websites",
+    backup: "with owner",
     packaged: true,
     callers: { portal: ["clients"], "manager-pages": ["wefe-website"] },
     published: "anywhere",

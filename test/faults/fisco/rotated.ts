@@ -1,15 +1,19 @@
+import type { ListedCertificate } from "../../../src/cli/command-extension.js";
 import type { TlsClient } from "../../../src/steps/tls-over.js";
+import { documented } from "../../support/guides.js";
 import { connectToChain } from "../../support/load/fisco.js";
 import { runEpisodes } from "../episodes.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
-import { initialNodes } from "./environment.js";
+import { initialNodes, useNodes } from "./environment.js";
 import { chainEpisode } from "./episode.js";
 
 export const fiscoRotated: Scenario = {
   name: "fisco-rotated",
-  title: "the CAs of a FISCO BCOS chain are rotated, with one kill",
-  holds: "no call fails; the old SDK key works until the last phase, and is then refused by every node",
+  title:
+    "a sealer, an observer and an SDK get new keys; then the chain's CAs are rotated; each with one kill",
+  holds:
+    "no call fails; the old node IDs are not members; the old SDK key works until the last phase, and is then refused by every node",
   starts: "network",
   testEnv: "fisco",
   async run(stage) {
@@ -18,6 +22,7 @@ export const fiscoRotated: Scenario = {
       config["consortium:data"] = "keep";
     });
     await testEnv.up();
+    await rotateKeys(stage);
     const { sdks, nodeIds } = await testEnv.chain();
     for (const expected of ["trust", "reissue", "complete"]) {
       // The repeated call must not skip a phase.
@@ -45,8 +50,39 @@ export const fiscoRotated: Scenario = {
     const after = await testEnv.chain();
     findings.expect(JSON.stringify(after.nodeIds) === JSON.stringify(nodeIds), "node IDs have changed");
     await testEnv.stack.consortium("drift");
+    await testEnv.keepRotations();
+    const added = { agency: "bank", server: "f5", role: "observer" } as const;
+    await testEnv.configurePermanently(useNodes({ ...initialNodes, node5: added }));
+    await runEpisodes("fisco-added", stage, [chainEpisode("a node is added", ["node5"], () => testEnv.up())]);
   },
 };
+
+/** The episode checks that the chain's members are exactly the new IDs. */
+async function rotateKeys(stage: ScenarioContext): Promise<void> {
+  const { testEnv, findings } = stage;
+  const before = await testEnv.chain();
+  const names = ["node1", "node4", "sdk@insurer"];
+  for (const name of [...names, "node1"])
+    await testEnv.stack.consortium(
+      ...documented("rotation.md", /^certs rotate node/, { node1: name }),
+      "--yes",
+    );
+  const update = chainEpisode("new keys", ["node1", "node4"], async () => {
+    const when = (line: string) => /node[14] (created|replaced|deleted)/.test(line);
+    const { at } = await interruptUp(testEnv.stack, { when, delayMs: 0, how: "kill" });
+    findings.expect(at !== undefined, "the update was not killed");
+    await testEnv.stack.consortium("repair", "--yes");
+    await testEnv.up("--skip-preview=false");
+  });
+  await runEpisodes("fisco-keys", stage, [update]);
+  const { nodeIds, sdks } = await testEnv.chain();
+  const changed = Object.keys(nodeIds).filter((name) => nodeIds[name] !== before.nodeIds[name]);
+  findings.expect(String(changed) === "node1,node4", `these nodes have new IDs: ${changed}`);
+  findings.expect(sdks.insurer?.key !== before.sdks.insurer?.key, "the SDK has its old key");
+  const listed = await testEnv.stack.consortium<ListedCertificate[]>("certs", "list");
+  const retired = listed.filter(({ status }) => status === "retired").map(({ name }) => name);
+  findings.expect(String(retired.sort()) === String(names), `these certificates are retired: ${retired}`);
+}
 
 /** Counts the nodes that answer a client that trusts the current CAs and presents this key. */
 async function countAnswers({ testEnv }: ScenarioContext, old: TlsClient | undefined): Promise<number> {

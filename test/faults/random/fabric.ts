@@ -12,6 +12,7 @@ import { type Edit, organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { findOrdererLeader, quorumOf, updateChannelManually } from "../orderers.js";
 import type { Scenario } from "../scenario.js";
+import { withBackups } from "../scenarios/backup.js";
 import { crashingImage } from "../scenarios/reverted.js";
 import type { TestEnvironment } from "../test-environment.js";
 import { mistakes, type ReversibleEdit, validEdits } from "./edits.js";
@@ -19,7 +20,7 @@ import { commonBlock, requiredMembers, requireEqualHashes, requireRevoked, userO
 import type { RequiredMembers } from "./quorum-history.js";
 import { quorumLosses } from "./quorum-history.js";
 import { Run, runSteps } from "./run.js";
-import { drawSteps, type Step } from "./schedule.js";
+import { drawSteps, type LifecycleChoices, type Step, withLifecycleSteps } from "./schedule.js";
 import { watchContainers } from "./watch.js";
 
 /** A randomised run on Fabric. */
@@ -93,6 +94,10 @@ class FabricRun extends Run<Step> {
     this.#revocation = undefined;
   }
 
+  protected override async onRecorded(): Promise<void> {
+    this.#revocation = [...((await this.testEnv.plan()).networks.fabric?.revoked ?? [])];
+  }
+
   protected async quorumMembers(member: string): Promise<readonly string[]> {
     return this.#quorums.find(({ members }) => members.includes(member))?.members ?? [];
   }
@@ -117,13 +122,8 @@ class FabricRun extends Run<Step> {
   async #revoke(): Promise<string> {
     if (!this.#revocation) {
       this.#revoked.push(userOf(await this.testEnv.operations(), "Org5", "Eve"));
-      const report = await this.testEnv.stack.consortium<{ revoked: Revocation[] }>(
-        "certs",
-        "revoke",
-        "Eve@org5.example.com",
-        "--yes",
-      );
-      this.#revocation = report.revoked;
+      await this.testEnv.stack.consortium("certs", "revoke", "Eve@org5.example.com", "--yes");
+      await this.onRecorded();
     }
     return this.up();
   }
@@ -172,12 +172,23 @@ async function revokeManually(testEnv: TestEnvironment): Promise<UserCredentials
   return user;
 }
 
-function randomised(on: EnvironmentName): Scenario {
-  const name = `random-${on}`;
+const lifecycleChoices: LifecycleChoices = {
+  restorable: ["foo27.org5.example.com", "bar.org5.example.com"],
+  identities: [
+    "orderer0.example.com",
+    "orderer2.example.com",
+    "bar.org5.example.com",
+    "Admin@org1.example.com",
+  ],
+  cas: ["Org5", "Org5", "OrdererOrg"],
+};
+
+/** @param lifecycle adds backups, restores and rotations, which require micromamba */
+function randomised(on: EnvironmentName, lifecycle?: LifecycleChoices): Scenario {
+  const name = `random-${on}${lifecycle ? "-lifecycle" : ""}`;
   return {
     name,
-    title:
-      "a random sequence of stack file edits, mistakes, interruptions, commands, new addresses and member faults runs under load",
+    title: `a random sequence of stack file edits, mistakes, interruptions, commands, new addresses${lifecycle ? ", backups, restores, rotations" : ""} and member faults runs under load`,
     holds:
       "no transaction is lost, block hashes match, no command takes a quorum down, revocations stay in effect, and up converges",
     starts: "nothing",
@@ -192,18 +203,29 @@ function randomised(on: EnvironmentName): Scenario {
       await testEnv.up();
       const quorums = requiredMembers(await testEnv.plan());
       const edits = validEdits(on, testEnv.hosts);
+      // CAs cannot be rotated while an organisation has client CAs.
+      if (lifecycle) delete edits["client CA with a large CRL"];
       const revoked = await revokeManually(testEnv);
-      const steps = drawSteps(chance, stage.steps ?? 20, {
+      const count = stage.steps ?? 20;
+      const steps = drawSteps(chance, count, {
         quorums: Object.fromEntries(quorums.map((quorum) => [quorum.name, quorum.members])),
         edits,
         mistakes: Object.keys(mistakes),
         recoverable: on === "raft",
         movable: on === "raft",
       });
-      await runSteps(name, stage, steps, (load) => new FabricRun(testEnv, load, { quorums, edits, revoked }));
+      const run = (all: readonly Step[]) =>
+        runSteps(name, stage, all, (load) => new FabricRun(testEnv, load, { quorums, edits, revoked }));
+      await (lifecycle
+        ? withBackups(stage, () => run(withLifecycleSteps(chance, steps, count, lifecycle)))
+        : run(steps));
     },
   };
 }
 
 /** Jepsen-style randomised fault tests. */
-export const randomFabric: readonly Scenario[] = [randomised("raft"), randomised("kafka")];
+export const randomFabric: readonly Scenario[] = [
+  randomised("raft"),
+  randomised("raft", lifecycleChoices),
+  randomised("kafka"),
+];

@@ -2,10 +2,10 @@ import { setTimeout as pause } from "node:timers/promises";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { changedContainers, onHost } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
-import type { Load } from "../../support/load/load.js";
+import { type Load, retryUntil } from "../../support/load/load.js";
 import { between, longestGap } from "../../support/load/record.js";
 import { type Edit, useArchives } from "../edits.js";
-import { changingResource, interruptUp } from "../interrupt.js";
+import { changingResource, interruptCommand, interruptUp } from "../interrupt.js";
 import type { ScenarioContext } from "../scenario.js";
 import type { TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
@@ -23,6 +23,7 @@ export abstract class Run<OwnStep extends Step> {
   /** Persistent faults by member. */
   readonly #faults = new Map<string, Fault>();
   #converged = true;
+  #hasNewKeys = false;
 
   constructor(testEnv: TestEnvironment, load: Load) {
     this.testEnv = testEnv;
@@ -43,14 +44,25 @@ export abstract class Run<OwnStep extends Step> {
   protected abstract compareLedgers(): Promise<number>;
   /** Called when an update has completed. */
   protected onApplied(): void {}
+  /** Called when `certs` has edited the stack file. */
+  protected async onRecorded(): Promise<void> {}
 
   /** @returns a short description of the outcome. @throws Error if an invariant is violated */
   async runStep(step: OwnStep, id: number): Promise<string> {
     if (step.op === "fault") return this.#inject(step.fault, step.member);
     if (step.op === "heal") await this.#undoFaults();
+    if (step.op === "restore") {
+      if (!this.healthy || !(step.member in (await this.testEnv.containers())))
+        return "skipped: the network is not healthy";
+      await this.testEnv.loseDisk(step.member);
+    }
     const act = () => {
       if (step.op === "command") return this.#command(step.command, step.member);
       if (step.op === "resume") return this.up();
+      if (step.op === "backup") return this.#backUp(step.killAt);
+      if (step.op === "restore") return this.#restore(step.member, step.killAt);
+      if (step.op === "rotate" || step.op === "rotate-ca")
+        return this.#rotate(step.op, step.edit, step.interruption);
       return step.op === "heal" ? this.#heal() : this.act(step, id);
     };
     let outcome = "";
@@ -59,6 +71,9 @@ export abstract class Run<OwnStep extends Step> {
     });
     if (violations.length > 0) throw new Error(violations.join("; "));
     if (this.healthy && step.op !== "mistake") {
+      // Applications load their identities and connection profiles again.
+      if (this.#hasNewKeys) await this.load.interrupt();
+      this.#hasNewKeys = false;
       await this.load.waitForCommits(5, 180);
       await this.checkHealthyNetwork();
     }
@@ -133,6 +148,58 @@ export abstract class Run<OwnStep extends Step> {
     return code === 0 ? "done" : "refused";
   }
 
+  /** Kills a command after one of its progress lines. @returns the line, in brackets */
+  async #kill(command: readonly string[], progress: RegExp, killAt: number | undefined): Promise<string> {
+    if (killAt === undefined) return "";
+    let lines = 0;
+    const when = (line: string) => progress.test(line) && ++lines === killAt;
+    const { at } = await interruptCommand(
+      this.testEnv.stack,
+      { when, delayMs: 700, how: "kill" },
+      ...command,
+    );
+    return at === undefined ? "" : ` (killed at ${at})`;
+  }
+
+  async #backUp(killAt: number | undefined): Promise<string> {
+    const command = ["backup", "create", "--yes"];
+    const killed = await this.#kill(command, /uploaded|restarting|saved in/, killAt);
+    const { code, stdout, stderr } = await this.testEnv.stack.tryConsortium(...command);
+    if (code !== 0 && this.healthy)
+      throw new Error(`the backup of a healthy network failed:\n${stdout}${stderr}`);
+    return `${code === 0 ? "done" : "refused"}${killed}`;
+  }
+
+  async #restore(member: string, killAt: number | undefined): Promise<string> {
+    const { stack } = this.testEnv;
+    const command = ["restore", "latest", member, "--yes"];
+    const killed = await this.#kill(
+      command,
+      /creating the volumes|: restoring |starting the restored/,
+      killAt,
+    );
+    // Pulumi outlives the killed command for a while.
+    if (killed) await retryUntil(Date.now() + 180_000, () => stack.consortium("repair", "--yes"));
+    const { code, stderr } = await stack.tryConsortium(...command);
+    const isDone = code === 0 || (killed !== "" && stderr.includes("still has data"));
+    if (!isDone) throw new Error(`the restore failed:\n${stderr.slice(-3000)}`);
+    await this.testEnv.waitUntilHealthy();
+    return `block ${await this.compareLedgers()} equal${killed}`;
+  }
+
+  async #rotate(command: string, name: string, interruption: Interruption | undefined): Promise<string> {
+    const args = ["certs", command, ...(name ? [name] : []), "--yes"];
+    const { code, stdout, stderr } = await this.testEnv.stack.tryConsortium(...args);
+    if (code !== 0 && this.healthy)
+      throw new Error(`${command} failed on a healthy network:\n${stdout}${stderr}`);
+    if (code !== 0) return "refused";
+    await this.testEnv.keepRotations();
+    await this.onRecorded();
+    this.#hasNewKeys = true;
+    const { phase = "" } = JSON.parse(stdout) as { readonly phase?: string };
+    return `${phase} ${await this.up(interruption)}`.trim();
+  }
+
   async #inject(fault: Fault, member: string): Promise<string> {
     const testEnv = this.testEnv;
     const containers = await testEnv.containers();
@@ -172,6 +239,8 @@ export abstract class Run<OwnStep extends Step> {
     this.#converged = true;
     this.onApplied();
     await testEnv.waitUntilHealthy();
+    // A rebuild postpones the orderers' new TLS keys.
+    if (this.#hasNewKeys) await testEnv.up().then(() => this.load.interrupt());
     await testEnv.up("--expect-no-changes");
     await this.load.waitForCommits(5, 180);
     return `converged, 0 changes, block ${await this.compareLedgers()} equal`;

@@ -1,18 +1,24 @@
 import { randomBytes } from "node:crypto";
 import { copyFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, join, resolve } from "node:path";
+import { basename, join, relative, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import type { V1PodList } from "@kubernetes/client-node";
 import { parse } from "yaml";
+import { labEnvironment } from "../../../dev/lab/environment.js";
 import { ensureImages } from "../../../dev/lab/images/build.js";
+import { status as clusterStatus } from "../../../dev/lab/kubernetes/status.js";
 import { status } from "../../../dev/lab/status.js";
 import type { ListedBackup, Manifest } from "../../../src/cli/backup/catalog.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
 import { run } from "../../../src/runtime/process.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
-import { changedContainers, onHosts } from "../../e2e/support/hosts.js";
+import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
+import { documented } from "../../support/guides.js";
 import { type S3Server, startS3 } from "../../support/s3.js";
-import { mychannelOf, organizationOf } from "../edits.js";
+import { importOnAllNodes, kubectlInNamespace } from "../cluster.js";
+import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { disks, initialNodes, useNodes } from "../fisco/environment.js";
 import { interruptCommand } from "../interrupt.js";
@@ -30,8 +36,40 @@ async function addArchive({ stack }: TestEnvironment, name: string): Promise<voi
   if (from !== to) await copyFile(join(from, `${name}.tar`), join(to, `${name}.tar`));
 }
 
+async function importRestic({ onCluster }: TestEnvironment): Promise<void> {
+  if (onCluster) await importOnAllNodes(relative(root, cachePath("images")), "restic");
+}
+
+/** Returns what identifies the stack's containers or pods, by name. */
+async function running(testEnv: TestEnvironment): Promise<Record<string, unknown>> {
+  if (!testEnv.onCluster) return testEnv.containers();
+  const pods = await kubectlInNamespace("get pods --selector=consortium.stack --output=json");
+  const { items } = JSON.parse(pods) as V1PodList;
+  return Object.fromEntries(items.map(({ metadata }) => [metadata?.name, metadata?.uid]));
+}
+
+/** Runs `work` with a backup repository on the lab's gateway, which the stack is set up to use. */
+export async function withBackups(
+  stage: Pick<ScenarioContext, "testEnv" | "findings">,
+  work: (s3: S3Server) => Promise<void>,
+): Promise<void> {
+  const { testEnv } = stage;
+  const [machine] = await (testEnv.onCluster ? clusterStatus() : status(testEnv.lab));
+  const s3 = await startS3(machine?.address?.replace(/\d+$/, "1") ?? "");
+  testEnv.stack.addToPath(s3.tools);
+  try {
+    await setUp(stage, s3);
+    await work(s3);
+  } finally {
+    await s3.close();
+  }
+}
+
 /** Follows "Set up" in docs/guides/backup.md. */
-async function setUp({ testEnv, findings }: ScenarioContext, s3: S3Server): Promise<void> {
+async function setUp(
+  { testEnv, findings }: Pick<ScenarioContext, "testEnv" | "findings">,
+  s3: S3Server,
+): Promise<void> {
   const { stack } = testEnv;
   await ensureImages("backup", findings.logProgress);
   const secrets = {
@@ -51,12 +89,12 @@ async function setUp({ testEnv, findings }: ScenarioContext, s3: S3Server): Prom
     );
   const { config } = parse(await readFile(stack.file, "utf8")) as { config: Configuration };
   await addArchive(testEnv, "restic");
+  await importRestic(testEnv);
   const backup = { ...config["consortium:backup"], repository: s3.repository, retention: { last: 1 } };
   await testEnv.configurePermanently((edited) => Object.assign(edited, { "consortium:backup": backup }));
-  const before = await testEnv.containers();
+  const before = await running(testEnv);
   await testEnv.up();
-  const restarted = changedContainers(before, await testEnv.containers());
-  findings.expect(restarted.length === 0, `enabling backups replaced ${restarted.join(", ")}`);
+  findings.expect(isDeepStrictEqual(before, await running(testEnv)), "enabling backups replaced containers");
 }
 
 async function isOverdue({ testEnv }: ScenarioContext): Promise<boolean> {
@@ -65,7 +103,7 @@ async function isOverdue({ testEnv }: ScenarioContext): Promise<boolean> {
 }
 
 /** Kills a backup while a service is stopped, and creates one. @returns it, and the time at which it began */
-async function backUp(stage: ScenarioContext, s3: S3Server, killAt: RegExp) {
+export async function backUp(stage: ScenarioContext, s3: S3Server, killAt: RegExp) {
   const { stack } = stage.testEnv;
   const { findings } = stage;
   findings.expect(await isOverdue(stage), "status does not report that there is no backup");
@@ -83,12 +121,14 @@ async function backUp(stage: ScenarioContext, s3: S3Server, killAt: RegExp) {
   const incomplete = await stack.consortium<ListedBackup[]>("backup", "list");
   findings.expect(incomplete.length === 0, "a killed backup is listed");
   const begun = Date.now();
-  const { code, stdout, stderr } = await stack.tryConsortium("backup", "create", "--yes");
+  const { code, stdout, stderr } = await stack.tryConsortium(...documented("backup.md", /^backup create/));
   if (code !== 0) throw new Error(`backup create: exit status ${code}\n${stderr}`);
   findings.expectOutput(stderr, "after an interrupted backup");
   const saved = [...stderr.matchAll(/saved in ([\d.]+) s/g)].map(([, seconds]) => seconds);
   findings.note(`backup: ${Math.round((Date.now() - begun) / 1000)} s; second passes: ${saved.join(", ")} s`);
   findings.expect(!(await isOverdue(stage)), "status reports an overdue backup");
+  await stack.consortium(...documented("backup.md", /^backup prune/));
+  await stack.consortium("backup", "verify");
   return { begun, manifest: (JSON.parse(stdout) as { backup: Manifest }).backup };
 }
 
@@ -117,27 +157,33 @@ async function checkProjectFiles(
 }
 
 /** Deletes all hosts and the state, and restores the backup on hosts with other addresses. */
-async function loseAndRestore(stage: ScenarioContext): Promise<void> {
+export async function loseAndRestore(stage: ScenarioContext): Promise<void> {
   const { testEnv, findings } = stage;
   const { stack } = testEnv;
   const refusal = async (...options: string[]) => {
     const { code, stderr } = await stack.tryConsortium("restore", "latest", "--yes", ...options);
     return code === 1 ? stderr : "";
   };
-  findings.expectOutput(await refusal("--fenced"), "still has containers or volumes");
+  const survivors = await refusal("--fenced");
+  findings.expectOutput(survivors, "still has containers or volumes");
+  for (const [line] of survivors.matchAll(/\S+: the backup has at least.*/g)) {
+    findings.note(line);
+    findings.expect(!line.includes("unknown"), "the lost blocks are not named, although nodes survive");
+  }
   const loseState = async () => {
     await stack.pulumi("stack", "rm", "--force", "--yes", "--preserve-config", stack.name);
     await stack.pulumi("stack", "init", stack.name);
   };
   await loseState();
-  await stack.consortium("restore", "latest", "--state");
+  await stack.consortium(...documented("disaster-recovery.md", /--state/));
   await stack.consortium("status");
   await loseState();
   await testEnv.replaceHosts(findings.logProgress);
+  await importRestic(testEnv);
   findings.expectOutput(await refusal(), "then pass --fenced");
 
   const begun = Date.now();
-  const restore = ["restore", "latest", "--fenced", "--yes"];
+  const restore = documented("disaster-recovery.md", /--fenced/);
   const when = (line: string) => /: restoring /.test(line);
   const killed = await interruptCommand(stack, { when, delayMs: 500, how: "kill" }, ...restore);
   if (killed.at === undefined) throw new Error(`the restore was not killed\n${killed.text}`);
@@ -145,10 +191,36 @@ async function loseAndRestore(stage: ScenarioContext): Promise<void> {
     await testEnv.pulumiError("up", "--yes", "--skip-preview"),
     "Next: npx consortium restore",
   );
-  const started = Object.keys(await testEnv.containers()).filter((name) => name !== "registry");
+  const started = Object.keys(await running(testEnv)).filter((name) => name !== "registry");
   findings.expect(started.length === 0, `${started.join(", ")} started before the volumes were restored`);
   await stack.consortium(...restore);
   findings.note(`restore, with one kill: ${Math.round((Date.now() - begun) / 1000)} s`);
+}
+
+/** Follows "Restore one service" in docs/guides/disaster-recovery.md, with one kill. */
+export async function loseAndRestoreService(
+  { testEnv, findings }: ScenarioContext,
+  name: string,
+): Promise<void> {
+  const { stack } = testEnv;
+  const restore = documented("disaster-recovery.md", /^restore latest peer/, {
+    "peer0.org1.example.com": name,
+  });
+  const { stderr } = await stack.tryConsortium(...restore);
+  const removals = [...stderr.matchAll(/To give it up: run(?: on (\S+))?: (.*)/g)];
+  if (removals.length === 0) throw new Error(`the restore over existing data was not refused\n${stderr}`);
+  for (const [, host, command = ""] of removals)
+    await (host ? onHost(host, command) : run(["sh", "-c", command], { env: await labEnvironment() }));
+  const begun = Date.now();
+  const when = (line: string) => /: restoring /.test(line);
+  const killed = await interruptCommand(stack, { when, delayMs: 200, how: "kill" }, ...restore);
+  if (killed.at === undefined) throw new Error(`the restore of ${name} was not killed\n${killed.text}`);
+  findings.expectOutput(
+    await testEnv.pulumiError("up", "--yes", "--skip-preview"),
+    "Next: npx consortium restore",
+  );
+  await stack.consortium(...restore);
+  findings.note(`restore of ${name}, with one kill: ${Math.round((Date.now() - begun) / 1000)} s`);
 }
 
 /** What a network type adds to the scenario. */
@@ -157,26 +229,24 @@ interface Variant {
   readonly testEnv: EnvironmentName;
   /** The line of `backup create` at which it is killed. */
   readonly killAt: RegExp;
+  /** The node that loses its disk and is restored alone. */
+  readonly node: string;
   /** Runs before the backup. Returns what runs between the backup and the loss, which returns the check after the restore. */
   prepare?(stage: ScenarioContext): Promise<() => Promise<() => Promise<void>>>;
 }
 
-function backupScenario({ name, testEnv: environment, killAt, prepare }: Variant): Scenario {
+function backupScenario({ name, testEnv: environment, killAt, node, prepare }: Variant): Scenario {
   return {
     name,
     title:
-      "a backup is created under load; all hosts and the state are lost; the backup is restored at other addresses",
+      "a backup is created under load; one node is restored; all hosts and the state are lost; the backup is restored at other addresses",
     holds:
       "killed commands converge; no node starts on an empty volume; the hashes match; every transaction from before the backup is present",
     starts: "network",
     testEnv: environment,
-    async run(stage) {
-      const { testEnv, findings } = stage;
-      const [host] = await status(testEnv.lab);
-      const s3 = await startS3(host?.address?.replace(/\d+$/, "1") ?? "");
-      testEnv.stack.addToPath(s3.tools);
-      try {
-        await setUp(stage, s3);
+    run: (stage) =>
+      withBackups(stage, async (s3) => {
+        const { testEnv, findings } = stage;
         const afterBackup = await prepare?.(stage);
         let created: Awaited<ReturnType<typeof backUp>> | undefined;
         const record = await underLoad(name, stage, async () => {
@@ -187,8 +257,11 @@ function backupScenario({ name, testEnv: environment, killAt, prepare }: Variant
         findings.expect(manifest.blocks.length > 0, "the manifest has no block hash");
         await checkProjectFiles(stage, s3, manifest);
         const left = await onHosts("docker ps --all --quiet --filter name=-restic", testEnv.hosts);
+        if (testEnv.onCluster)
+          left.pods = await kubectlInNamespace("get pods -l consortium.role=restic -o name");
         findings.expect(Object.values(left).join("").trim() === "", "restic containers remain");
         const afterRestore = await afterBackup?.();
+        await underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node));
 
         await loseAndRestore(stage);
         await afterRestore?.();
@@ -206,10 +279,7 @@ function backupScenario({ name, testEnv: environment, killAt, prepare }: Variant
         });
         findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
         await testEnv.stack.consortium("drift");
-      } finally {
-        await s3.close();
-      }
-    },
+      }),
   };
 }
 
@@ -233,7 +303,10 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
   const user = "User1@org5.example.com";
   const stolen = await steal(testEnv, [user]);
   return async () => {
-    await stack.consortium("certs", "revoke", user, "--yes");
+    await stack.consortium(
+      ...documented("revocation.md", /^certs revoke/, { "Eve@org1.example.com": user }),
+      "--yes",
+    );
     return async () => {
       const read = await stack.consortium<{ result: string }>(
         "chaincode",
@@ -245,6 +318,30 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
       );
       findings.expect(read.result === "confidential", `the private value is ${read.result}`);
       await expectAccess(stage, stolen, ["mychannel"], "denied");
+    };
+  };
+}
+
+/** Writes a private value before the backup, and changes the channel's configuration after it. */
+async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContext) {
+  const { stack } = testEnv;
+  const collections = [{ name: "notes", policy: "OR('Org5MSP.member')" }];
+  await testEnv.configurePermanently((config) => redefineChaincode(config, { collections }));
+  await testEnv.up();
+  const transient = join(stack.temporary, "transient.json");
+  await writeFile(transient, JSON.stringify({ value: "confidential" }));
+  const call = ["mycc", "private", "notes", "n1", "--org", "Org5"];
+  await stack.consortium("chaincode", "invoke", ...call, "--transient", transient);
+  return async () => {
+    await testEnv.configurePermanently((config) =>
+      Object.assign(config["consortium:fabric"].ordering, { batch: { timeout: "1s" } }),
+    );
+    await testEnv.up();
+    const { stderr } = await stack.tryConsortium("restore", "latest", "--dry-run");
+    findings.expectOutput(stderr, "with the configuration changes in blocks");
+    return async () => {
+      const { result } = await stack.consortium<{ result: string }>("chaincode", "query", ...call);
+      findings.expect(result === "confidential", `the private value is ${result}`);
     };
   };
 }
@@ -263,13 +360,28 @@ export const backupScenarios: readonly Scenario[] = [
     name: "raft-backup",
     testEnv: "couchdb",
     killAt: /^orderer.*: restarting/,
+    node: "foo27.org5.example.com",
     prepare: privateDataAndRevocation,
   }),
-  backupScenario({ name: "kafka-backup", testEnv: "kafka", killAt: /^zookeeper.* stopped after/ }),
+  backupScenario({
+    name: "kafka-backup",
+    testEnv: "kafka",
+    killAt: /^zookeeper.* stopped after/,
+    node: "foo27.org5.example.com",
+    prepare: privateDataAndChannelUpdate,
+  }),
+  backupScenario({
+    name: "kubernetes-backup",
+    testEnv: "kubernetes",
+    killAt: /^orderer.*: restarting/,
+    node: "foo27.org5.example.com",
+    prepare: privateDataAndChannelUpdate,
+  }),
   backupScenario({
     name: "fisco-backup",
     testEnv: "fisco",
     killAt: /^node.*: restarting/,
+    node: "node4",
     prepare: ledgerOnOtherDisk,
   }),
 ];

@@ -5,7 +5,7 @@ import { endpointOf } from "../../../components/fabric/locations.js";
 import { Participation } from "../../../src/steps/fabric/participation.js";
 import { serverOf } from "../../../src/steps/gates/member.js";
 import type { TlsClient } from "../../../src/steps/tls-over.js";
-import { fingerprintOf } from "../../../src/topology/fabric/pki/issued.js";
+import { fingerprintOf } from "../../../src/topology/certificate-summary.js";
 import { peerAdded } from "../changes.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";

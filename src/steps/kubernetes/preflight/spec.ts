@@ -1,4 +1,6 @@
 import { objectName } from "../../../runtime/kubernetes/names.js";
+import { resticImage } from "../../../topology/backup.js";
+import type { PodImage } from "../../../topology/kubernetes/containers.js";
 import { type Manifest, objectsOf } from "../../../topology/kubernetes/objects.js";
 import { volumeMiB } from "../../../topology/kubernetes/pods.js";
 import type { PodImages } from "../../../topology/kubernetes/workloads.js";
@@ -16,6 +18,8 @@ export interface ClusterCheckSpec
   readonly mostMembers: number;
   /** Sizes in MiB, by claim. */
   readonly claims: Readonly<Record<string, number>>;
+  /** The image of the pods that `backup` and `restore` create. They read it from the state. */
+  readonly restic?: { readonly image: PodImage; readonly login: boolean };
   /** All objects and pods of the stack. */
   readonly objects: readonly Manifest[];
 }
@@ -34,6 +38,7 @@ export function clusterCheckSpec(
     claims: Object.fromEntries(
       volumes.map(({ name, service }) => [objectName(name), volumeMiB(plan, service)]),
     ),
+    ...(plan.backup && { restic: { image: images.of({ image: resticImage.name }), login: images.login } }),
     objects: objectsOf(plan, images, network),
   };
 }

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { common, ledger, msp, peer } from "@hyperledger/fabric-protos";
 import type { DescribedBlock, DescribedTransaction } from "../../model/ledger.js";
-import { readBlock } from "./block.js";
+import { lastConfigIn, readBlock } from "./block.js";
 import { commonName } from "./identity.js";
 
 const nameIn = (names: object, code: number) =>
@@ -28,7 +28,7 @@ export function describeBlock(bytes: Uint8Array): DescribedBlock {
     }
   });
   const previousHash = hex(block.getHeader()?.getPreviousHash_asU8() ?? new Uint8Array());
-  return { ledger: channel, number, hash, previousHash, transactions };
+  return { ledger: channel, number, hash, previousHash, lastConfig: lastConfigIn(bytes), transactions };
 }
 
 function identityOf(serialized: Uint8Array): string {

@@ -1,8 +1,9 @@
 import { X509Certificate } from "node:crypto";
+import { summarize } from "../../certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { type ClientCas, serialsInCrl } from "../blocks/index.js";
 import type { FabricPlan, PlannedOrganization } from "../types.js";
-import { type CaDatabase, summarize } from "./issued.js";
+import type { CaDatabase } from "./issued.js";
 
 /** Returns the certificates of an organisation's client CAs, PEM. */
 export function clientCasOf({ clientCas }: { readonly clientCas?: ClientCas | undefined }): string[] {

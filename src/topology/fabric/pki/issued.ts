@@ -1,9 +1,8 @@
-import { createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
 import type { CaRotation } from "../../../config/ca-rotation.js";
 import type { Revocation } from "../../../config/fabric/certificates.js";
+import { type CertificateSummary, fingerprintOf } from "../../certificate-summary.js";
 import { storedSteps } from "../../model/state.js";
 import type { StoredResource } from "../../model/stored-resource.js";
-import { sha256 } from "../../sha256.js";
 
 /** Name of the resource that holds the {@link CaDatabase}. */
 export const caDatabaseName = "fabric-ca-database";
@@ -56,21 +55,6 @@ export interface Issued extends CaDatabase {
   readonly enforced: readonly string[];
   /** Names of the orderers in the last successful update of any channel. */
   readonly orderers: readonly string[];
-}
-
-/** The fields of a certificate that identify it. */
-export interface CertificateSummary {
-  /** Common name of the subject. */
-  readonly name: string;
-  /** Common name of the CA. */
-  readonly issuer: string;
-  /** Hexadecimal, without leading zeros. */
-  readonly serial: string;
-  /** `sha256:` and the hash of the public key. */
-  readonly key: string;
-  /** ISO 8601. */
-  readonly notBefore: string;
-  readonly notAfter: string;
 }
 
 /** Matches the keys and certificates of users, of nodes' identities, of TLS, and of CAs. */
@@ -127,27 +111,7 @@ export function latestKey({ keys }: Pick<Issued, "keys">, identity: string): Ide
   return keys.filter((key) => key.identity === identity).sort((a, b) => b.generation - a.generation)[0];
 }
 
-/** @throws Error if `pem` is not a certificate */
-export function summarize(pem: string): CertificateSummary {
-  const certificate = new X509Certificate(pem);
-  const commonName = (name: string) => /^CN=(.*)$/m.exec(name)?.[1] ?? name;
-  return {
-    name: commonName(certificate.subject),
-    issuer: commonName(certificate.issuer),
-    serial: BigInt(`0x${certificate.serialNumber}`).toString(16),
-    key: fingerprintOf(certificate.publicKey),
-    notBefore: new Date(certificate.validFrom).toISOString(),
-    notAfter: new Date(certificate.validTo).toISOString(),
-  };
-}
-
 /** Returns the organisation's domain in `User1@org1.example.com` or `peer0.org1.example.com`. */
 export function domainOf(identity: string): string {
   return identity.replace(/^[^@.]*[@.]/, "");
-}
-
-/** Returns `sha256:` and the hash of a public key. @param key the key, or its PEM */
-export function fingerprintOf(key: KeyObject | string): string {
-  const parsed = typeof key === "string" ? createPublicKey(key) : key;
-  return `sha256:${sha256(parsed.export({ type: "spki", format: "der" }))}`;
 }

@@ -1,5 +1,6 @@
 import type { Revocation } from "../../../config/fabric/certificates.js";
 import type { Finding, RuleDescription } from "../../../config/findings.js";
+import { type CertificateSummary, fingerprintOf, summarize } from "../../certificate-summary.js";
 import type { Plan } from "../../model/plan.js";
 import type { PlannedService } from "../../model/service.js";
 import { type Rule, runRules } from "../../rules/rule.js";
@@ -8,14 +9,7 @@ import { isByzantine } from "../ordering/traits.js";
 import type { Enrollment, FabricPlan, PlannedOrganization, PlanWithFabric } from "../types.js";
 import { attributesIn } from "./certificate.js";
 import { clientCaRules, withRecordedCrls } from "./client-cas.js";
-import {
-  type CertificateSummary,
-  domainOf,
-  fingerprintOf,
-  type Issued,
-  latestKey,
-  summarize,
-} from "./issued.js";
+import { domainOf, type Issued, latestKey } from "./issued.js";
 import { casOf, retiredCertificates, rotationRules } from "./rotation.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */

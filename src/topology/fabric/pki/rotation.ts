@@ -8,10 +8,11 @@ import {
   phaseValues,
   resetTo,
 } from "../../ca-rotation.js";
+import { summarize } from "../../certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
 import type { FabricPlan } from "../types.js";
-import { domainOf, type Issued, latestKey, type RetiredCertificate, summarize } from "./issued.js";
+import { domainOf, type Issued, latestKey, type RetiredCertificate } from "./issued.js";
 
 /** Returns an organisation's entry. Its name may be a property of Object, such as `constructor`. */
 export function rotationOf(rotations: Issued["caRotations"], organization: string): CaRotation | undefined {

@@ -21,6 +21,12 @@ export const certificateId = {
   sdk: (agency: string) => `sdk/${agency}`,
 } as const;
 
+/** Returns the name by which `certs` knows the holder of a 3.x node's or SDK's key. Undefined for any other key. */
+export function holderOf(id: string): string | undefined {
+  const [, kind, name] = /^(node|tls|sdk)\/(.+)$/.exec(id) ?? [];
+  return kind === "sdk" ? `sdk@${name}` : name;
+}
+
 /**
  * Lists all certificates of a chain, each CA before the certificates that it signs. In 2.9, each agency trusts only its own
  * RSA channel CA, so an SDK can connect only to its own agency's nodes.

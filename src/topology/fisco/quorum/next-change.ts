@@ -139,6 +139,7 @@ export interface Simulation {
  * container or are in a crash loop.
  * @param deployed the nodes that exist before the update
  * @param moving a node that leaves consensus first and rejoins after its move
+ * @param rekeyed the nodes whose old IDs are removed first, and that then restart with new ones
  * @returns undefined if no node reports its ledger
  */
 export function simulateChanges(
@@ -146,6 +147,7 @@ export function simulateChanges(
   health: SealerHealth,
   desired: readonly DesiredMember[],
   moving: string | undefined,
+  rekeyed: readonly string[] = [],
 ): Simulation | undefined {
   const consensus = consensusOf(deployed, health);
   const { newest, active, responding, tolerance } = consensus;
@@ -154,6 +156,7 @@ export function simulateChanges(
   const starts = ({ name, role }: DesiredMember) =>
     role !== "free" &&
     (name === moving ||
+      rekeyed.includes(name) ||
       ["absent", "restarting"].includes(health.members[name]?.container.status ?? "absent"));
   // On a halted chain, the responding sealers are idle only until enough others have started.
   const waits = ({ name }: DesiredMember) =>
@@ -161,14 +164,18 @@ export function simulateChanges(
   const running = new Set([...active, ...desired.filter(waits).map(({ id }) => id)]);
   const live = new Set([...running, ...desired.filter(starts).map(({ id }) => id)]);
   const mover = desired.find(({ name, id }) => name === moving && id in newest.sealers);
-  const leaving =
+  const first =
     mover && !halted && tolerance.sealers > 1
-      ? planChanges(newest, [{ ...mover, ...observer, settled: false }], live)
-      : [];
+      ? [{ ...mover, ...observer, settled: false }]
+      : desired.filter(({ name, role }) => rekeyed.includes(name) && role === "free");
+  const leaving = planChanges(newest, first, live);
   const others = Object.entries(newest.sealers).filter(([id]) => leaving.every((change) => change.id !== id));
   const afterLeaving = {
     sealers: Object.fromEntries(others),
-    observers: [...newest.observers, ...leaving.map(({ id }) => id)],
+    observers: [
+      ...newest.observers.filter((id) => leaving.every((change) => change.id !== id)),
+      ...leaving.filter(({ to }) => to.role === "observer").map(({ id }) => id),
+    ],
   };
   const changes = [...leaving, ...planChanges(afterLeaving, desired, live)];
   // A node moves before any other is started.

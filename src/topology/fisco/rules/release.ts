@@ -73,6 +73,7 @@ export const releaseSettings: Rule<FiscoStack> = {
     } else {
       absent(["fisco", "genesis", "permissionControl"], fisco.genesis.permissionControl);
       absent(["fisco", "caRotation"], fisco.caRotation?.phase);
+      absent(["fisco", "rotatedKeys"], fisco.rotatedKeys && Object.keys(fisco.rotatedKeys));
     }
     for (const { path, role, settings } of placementsOf(fisco)) {
       if (air) absent([...path, "channelPort"], settings.channelPort, "; SDKs connect to rpcPort");

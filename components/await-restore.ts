@@ -1,0 +1,20 @@
+import type * as pulumi from "@pulumi/pulumi";
+import { restoreMarkerIn } from "../src/topology/backup.js";
+import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { step } from "./step.js";
+
+/**
+ * During a restore, returns a step that fails until the volumes are filled. Every service must depend on it.
+ * @param prepared what the restore needs first. Volumes may be added to it until the program yields
+ */
+export function awaitRestore(
+  stack: string,
+  previous: readonly StoredResource[],
+  prepared: readonly pulumi.Resource[],
+): pulumi.Resource[] {
+  const marker = restoreMarkerIn(previous);
+  if (!marker || marker.filled) return [];
+  const dependsOn = Promise.resolve().then<pulumi.Input<pulumi.Resource>[], never>(() => [...prepared]);
+  const spec = { stack, backup: marker.backup, services: marker.services };
+  return [step("restore", { step: "await-restore", spec }, { dependsOn })];
+}

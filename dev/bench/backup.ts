@@ -1,0 +1,119 @@
+/** Measures `backup create` and `restore` of a 2 GiB volume against plain restic. */
+import { once } from "node:events";
+import { readFile, rm } from "node:fs/promises";
+import { createInterface } from "node:readline";
+import { resourcesOf } from "../../src/cli/operations/state.js";
+import { commandLine } from "../../src/runtime/ssh/index.js";
+import { volumeDirectory } from "../../src/runtime/volume-directory.js";
+import type { ResticImageSpec } from "../../src/steps/backup.js";
+import { storedSteps } from "../../src/topology/model/state.js";
+import { onHost } from "../../test/e2e/support/hosts.js";
+import { Findings } from "../../test/faults/result.js";
+import { withBackups } from "../../test/faults/scenarios/backup.js";
+import { TestEnvironment } from "../../test/faults/test-environment.js";
+import type { S3Server } from "../../test/support/s3.js";
+import { ProcessTreeMonitor } from "../tools/processes.js";
+import { timed } from "./measure.js";
+import { tableOf } from "./report.js";
+import { median } from "./statistics.js";
+
+const peer = "bar.org5.example.com";
+
+/** Returns the report. */
+export async function benchBackup(runs: number): Promise<string> {
+  const testEnv = await TestEnvironment.create("small", console.log);
+  const all: Record<string, number>[] = [];
+  try {
+    await testEnv.ensureNetwork();
+    await withBackups({ testEnv, findings: new Findings(console.log) }, async (s3) => {
+      for (let nth = 0; nth < runs; nth++) {
+        all.push(await measureRound(testEnv, s3));
+        console.log(all.at(-1));
+      }
+    });
+  } finally {
+    await testEnv.remove();
+  }
+  const rows = Object.keys(all[0] ?? {}).map((title) => [
+    title,
+    median(all.map((one) => one[title] ?? 0)).toFixed(2),
+  ]);
+  return tableOf([`median of ${runs}`, "value"], rows);
+}
+
+async function measureRound(testEnv: TestEnvironment, s3: S3Server): Promise<Record<string, number>> {
+  const { server, volumes } = await testEnv.service(peer);
+  const volume = volumes[0]?.name ?? "";
+  const ballast = `"$(${volumeDirectory(volume)})/ballast"`;
+  const stored = storedSteps<ResticImageSpec>(resourcesOf(await testEnv.state()), "restic-image");
+  const image = stored.find(({ spec }) => spec.server.name === server)?.spec.image ?? "";
+  const env = { ...s3.env, RESTIC_REPOSITORY: `${s3.repository}/plain`, RESTIC_PASSWORD: "benchmark" };
+  const variables = Object.entries(env).map(([key, value]) => `--env=${key}=${value}`);
+  const restic = async (mounted: string, ...args: string[]) => {
+    const run = ["docker", "run", "--rm", "--network=host", ...variables, `--volume=${mounted}:/data`, image];
+    return (await timed(() => onHost(server, commandLine([...run, ...args])))).seconds;
+  };
+  const emptyRepository = async () => {
+    await rm(s3.directory, { recursive: true, force: true });
+    s3.signal("SIGHUP");
+  };
+
+  await onHost(server, `rm -f ${ballast}`);
+  await emptyRepository();
+  const small = await runCommand(testEnv, "backup", "create", "--yes");
+  await onHost(server, `head -c 2G /dev/urandom >${ballast}; sync`);
+  await emptyRepository();
+  const plainBackup = (await restic(volume, "init")) + (await restic(volume, "backup", "/data"));
+  const plainRestore = await restic("plain", "restore", "latest:/data", "--target", "/data");
+  await onHost(server, "docker volume rm plain; sync");
+  await emptyRepository();
+  const backup = await runCommand(testEnv, "backup", "create", "--yes");
+  await testEnv.loseDisk(peer);
+  const restore = await runCommand(testEnv, "restore", "latest", peer, "--yes");
+
+  const stopped = (run: typeof backup) => run.sum(new RegExp(`^${peer}: saved in ([\\d.]+) s`));
+  const backupWork =
+    backup.seconds - backup.sum(/ready after ([\d.]+) s/) + backup.sum(/saved in ([\d.]+) s/);
+  const restoreWork =
+    restore.at(/creating the volumes/) +
+    restore.at(/starting the restored/) -
+    restore.at(/opening the repository/);
+  return {
+    "plain `restic init` and `backup`, s": plainBackup,
+    "`backup create`, s": backup.seconds,
+    "`backup create` without restarts : plain restic": backupWork / plainBackup,
+    "its peak memory on the operator's machine, MiB": backup.peakMiB,
+    "second pass of the stopped peer, with 2 GiB : without": stopped(backup) / stopped(small),
+    "plain `restic restore`, s": plainRestore,
+    "`restore` of the peer, s": restore.seconds,
+    "`restore` without restarts : plain restic": restoreWork / plainRestore,
+    "its peak memory with `pulumi up`, MiB": restore.peakMiB,
+  };
+}
+
+/** Runs a command, and records when it printed each line. */
+async function runCommand({ stack }: TestEnvironment, ...args: string[]) {
+  const begun = performance.now();
+  const elapsed = () => (performance.now() - begun) / 1000;
+  const child = stack.spawnConsortium(...args);
+  const monitor = new ProcessTreeMonitor(child.pid ?? 0);
+  // The monitor counts only the children. The sum of both peaks is an upper bound.
+  let ownMiB = 0;
+  const sampler = setInterval(async () => {
+    const status = await readFile(`/proc/${child.pid}/status`, "utf8").catch(() => "");
+    ownMiB = Math.max(ownMiB, Number(/VmHWM:\s*(\d+)/.exec(status)?.[1] ?? 0) / 1024);
+  }, 500);
+  const lines: [string, number][] = [];
+  for (const input of [child.stdout, child.stderr])
+    createInterface({ input }).on("line", (line) => lines.push([line, elapsed()]));
+  const [code] = await once(child, "close");
+  clearInterval(sampler);
+  await monitor.stop();
+  if (code !== 0) throw new Error(`${args.join(" ")} failed:\n${lines.map(([line]) => line).join("\n")}`);
+  return {
+    seconds: elapsed(),
+    peakMiB: ownMiB + monitor.usage.peakMiB,
+    at: (pattern: RegExp) => lines.find(([line]) => pattern.test(line))?.[1] ?? Number.NaN,
+    sum: (pattern: RegExp) => lines.reduce((sum, [line]) => sum + Number(pattern.exec(line)?.[1] ?? 0), 0),
+  };
+}

@@ -1,0 +1,122 @@
+/** Restores services that lost their data into a network that still runs. */
+import { ConnectionPool } from "../../runtime/connection-pool.js";
+import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
+import { withVolumes } from "../../runtime/volume.js";
+import { serverOf } from "../../steps/gates/member.js";
+import { backupMethodOf, quorumOfService, restoreMarkerIn, savedServices } from "../../topology/backup.js";
+import type { Plan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { readCurrentState } from "../operations/current-state.js";
+import { streamPulumi } from "../operations/pulumi.js";
+import { exportState, importState } from "../operations/stack-ref.js";
+import { networkOf, resourcesOf, versionOf } from "../operations/state.js";
+import { logProgress } from "../output/output.js";
+import { operationsOf } from "../target.js";
+import {
+  compareBlocks,
+  createVolumes,
+  fillVolumes,
+  type Restore,
+  unfinished,
+  up,
+  withMarker,
+} from "./restore.js";
+
+/** Returns the services that must be restored together with this one, or the reason why it cannot be restored alone. */
+export function restoredWith(plan: Plan, service: PlannedService): PlannedService[] | string {
+  const method = backupMethodOf(plan, service);
+  if (method === "with owner")
+    return savedServices(plan).filter(
+      (one) => one.owner === service.owner && backupMethodOf(plan, one) === method,
+    );
+  if (!savedServices(plan).includes(service))
+    return `a backup has no data of ${service.name}. Run pulumi up --refresh, which recreates it`;
+  if (method === "each member") return [service];
+  return `${service.name} must not return with an older log, because its quorum could then lose committed blocks. Run npx consortium replace ${service.name}`;
+}
+
+/** Checks whether these services can be restored now, and changes nothing. */
+export async function assessServices(
+  { place, plan, manifest, current }: Restore,
+  services: readonly PlannedService[],
+): Promise<{ readonly refused: string[]; readonly warnings: string[] }> {
+  const refuse = (...refused: string[]) => ({ refused, warnings: [] });
+  if (networkOf(current) === undefined)
+    return refuse("the stack has no state. Restore it first with --state, or restore the whole network");
+  await readCurrentState(place, plan);
+  const marker = restoreMarkerIn(resourcesOf(current));
+  if (marker) {
+    const isSame =
+      marker.backup === manifest.id && String(marker.services) === String(services.map(({ name }) => name));
+    return isSame ? refuse() : refuse(unfinished(marker));
+  }
+  const saved = manifest.snapshots.flatMap((one) => one.services.map(({ name }) => name));
+  const missing = services.filter(({ name }) => !saved.includes(name));
+  if (missing.length > 0) return refuse(...missing.map(({ name }) => `the backup lacks ${name}`));
+  const { differing, unreadable } = await compareBlocks(place, manifest);
+  return {
+    refused: [
+      ...(await volumesWithData(plan, services)),
+      ...differing.map((one) => `the backup is of another history than the running network. ${one}`),
+    ],
+    warnings: unreadable,
+  };
+}
+
+function volumesWithData(plan: Plan, services: readonly PlannedService[]): Promise<string[]> {
+  return ConnectionPool.during((connections) =>
+    withVolumes(connections, "read", async (open) => {
+      const found: string[] = [];
+      for (const service of services) {
+        const server = serverOf(plan, service);
+        const platform = platformOf(server);
+        for (const { name, path } of service.volumes) {
+          const shell = await open({ ...service, server, path, volume: platform.volumeName(name) });
+          if ((await shell?.("ls -A | head -n 1"))?.length)
+            found.push(
+              `${service.name} still has data in ${name}, which a restore never overwrites. To give it up: ${platform.removalCommand(service.container, name)}`,
+            );
+        }
+      }
+      return found;
+    }),
+  );
+}
+
+/** Fills the services' volumes and starts them. Until then, the marker in the state blocks every update. @throws Error */
+export async function restoreServices(run: Restore, services: readonly PlannedService[]): Promise<void> {
+  const { place, plan, manifest, current } = run;
+  if (versionOf(await exportState(place)) !== versionOf(current))
+    throw new Error("the state has changed since this command started");
+  const refreshing = [...up, "--refresh"];
+  const marker = {
+    backup: manifest.id,
+    services: services.map(({ name }) => name),
+    machines: [],
+    filled: false,
+  };
+  if (!restoreMarkerIn(resourcesOf(current))?.filled) {
+    await importState(place, withMarker(current, marker));
+    await ConnectionPool.during(async (connections) => {
+      for (const service of services) {
+        const quorum = quorumOfService(plan, service)?.name;
+        const volumes = service.volumes.map(({ name }) => name);
+        // As after a rebuild, the update then joins the ledgers that are newer than the backup.
+        if (quorum)
+          await operationsOf(plan).resetMember(
+            { service, quorum, volumes, way: "delete and begin" },
+            connections,
+          );
+      }
+      await createVolumes(place, manifest, refreshing);
+      for (const service of services) {
+        const handle = await createRuntime(connections).to({ ...service, server: serverOf(plan, service) });
+        await handle.remove(service.name);
+      }
+    });
+    await fillVolumes(run, services);
+    await importState(place, withMarker(await exportState(place), { ...marker, filled: true }));
+  }
+  logProgress("starting the restored services");
+  await streamPulumi(place, refreshing);
+}

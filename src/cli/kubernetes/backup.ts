@@ -1,0 +1,184 @@
+import { PassThrough } from "node:stream";
+import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { ClusterError } from "../../runtime/kubernetes/errors.js";
+import { objectName } from "../../runtime/kubernetes/names.js";
+import { pathOf } from "../../runtime/kubernetes/paths.js";
+import { containerIn } from "../../runtime/kubernetes/pod-state.js";
+import { deleteAndWait, findPod, helperMetadata } from "../../runtime/kubernetes/pods.js";
+import { runInPod } from "../../runtime/kubernetes/streams.js";
+import { startHelper } from "../../runtime/kubernetes/volume.js";
+import { scaled } from "../../runtime/limits.js";
+import type { ClusterTarget } from "../../runtime/pod.js";
+import { labelKey } from "../../runtime/stored-names.js";
+import type { NamespaceSpec } from "../../steps/kubernetes/namespace.js";
+import type { ClusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
+import { jobDirectory, resticImage } from "../../topology/backup.js";
+import { podOf } from "../../topology/kubernetes/pods.js";
+import { deploymentSpec } from "../../topology/kubernetes/workloads.js";
+import type { ClusterPlan } from "../../topology/model/plan.js";
+import type { PlannedService } from "../../topology/model/service.js";
+import { storedSteps } from "../../topology/model/state.js";
+import { UsageError } from "../cli-command.js";
+import { forgetResources } from "../operations/forget-state.js";
+import { resourcesOf, type StateExport } from "../operations/state.js";
+import { firstLine } from "../output/output.js";
+import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
+import { listStackObjects } from "./labelled.js";
+
+/** A pod that a killed command left keeps its volumes attached to its node for this long. */
+const lifetimeSeconds: Readonly<Record<JobPass, number>> = {
+  running: 86_400,
+  stopped: scaled(1800),
+  restore: 86_400,
+};
+
+/** restic keeps the repository's index in memory. The request is small, because the pod must fit beside its service. */
+const resources = { requests: { cpu: "10m", memory: "64Mi" }, limits: { cpu: "2", memory: "2Gi" } };
+
+const jobName = ({ name }: PlannedService) => objectName(`${name}-restic`);
+
+/** Returns the backup operations for a stack on a cluster. */
+export function clusterBackup(plan: ClusterPlan): BackupOperations {
+  const { target } = plan.cluster;
+  const removeJob = async (service: PlannedService) =>
+    deleteAndWait(await connectApi(target), pathOf(target.namespace, "Pod", jobName(service)));
+  return {
+    async openJob(service, pass, state) {
+      const helper = await startJob(plan, service, pass, state).catch(async (error: unknown) => {
+        await removeJob(service).catch(() => {});
+        throw error;
+      });
+      return {
+        isRoot: false,
+        run(script, options) {
+          // Standard input stays open, because closing it ends the session on API servers before 1.30.
+          const stdin = new PassThrough();
+          stdin.write(`${script}\nexit\n`);
+          return runInPod(helper, resticImage.name, ["sh", "-s"], { ...options, stdin });
+        },
+        close: () => removeJob(service),
+      };
+    },
+    removeJob,
+    probe: (states) => probeNamespaces(plan, states),
+    // The preflight refuses another context than that of its last run.
+    forgetAll: (state) =>
+      forgetResources(
+        state,
+        (one) =>
+          /^(consortium:)?kubernetes:/.test(one.type) || storedSteps([one], "cluster-preflight").length > 0,
+      ).state,
+  };
+}
+
+/** Starts a pod with the service's volumes, user and scheduling constraints. */
+async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPass, state: StateExport) {
+  const images = storedSteps<ClusterCheckSpec>(resourcesOf(state), "cluster-preflight")[0]?.spec.restic;
+  if (!images) throw new UsageError("the stack has no restic image yet; run pulumi up");
+  const own = podOf(plan, service.server);
+  const api = await connectApi(own.cluster);
+  const { workload, pod } = await findPod(own);
+  if (pass === "restore" && (workload || pod))
+    throw new ClusterError(`${own.workload} ${own.name} exists, so its volumes cannot be restored`);
+  const claims = service.volumes.map(({ name }) => objectName(name));
+  const owners = claims.map(async (name) => {
+    const claim = await api.get<V1PersistentVolumeClaim>(
+      pathOf(own.cluster.namespace, "PersistentVolumeClaim", name),
+    );
+    if (!claim) throw new ClusterError(`PersistentVolumeClaim ${name} is missing`);
+    return { apiVersion: "v1", kind: "PersistentVolumeClaim", name, uid: claim.metadata?.uid };
+  });
+  const ownerReferences = await Promise.all(owners);
+  const { metadata, spec } = deploymentSpec(
+    plan,
+    own,
+    { login: images.login, of: () => images.image },
+    "",
+  ).template;
+  const main = containerIn(spec, service.container);
+  const helper = { ...own, name: jobName(service) };
+  const { labels, ...head } = helperMetadata(helper.name, metadata);
+  const directory = jobDirectory(service);
+  // A new volume is provisioned where its first pod runs, so a restore needs the member's anti-affinity.
+  const spreads = pass === "restore";
+  const manifest = (size: unknown) => ({
+    metadata: {
+      ...head,
+      ownerReferences,
+      labels: {
+        ...labels,
+        [labelKey.role]: resticImage.name,
+        [labelKey.quorum]: spreads ? own.labels[labelKey.quorum] : undefined,
+      },
+    },
+    spec: {
+      ...spec,
+      nodeName: pod?.spec?.nodeName,
+      affinity: spreads ? spec.affinity : undefined,
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: 1,
+      initContainers: [],
+      containers: [
+        {
+          ...{
+            name: resticImage.name,
+            ...images.image,
+            securityContext: main?.securityContext,
+            resources: size,
+          },
+          command: ["sleep", String(lifetimeSeconds[pass])],
+          env: [{ name: "HOME", value: "/tmp" }],
+          workingDir: directory,
+          volumeMounts: [
+            { name: "scratch", mountPath: "/tmp" },
+            ...claims.map((_, index) => ({
+              ...{ name: `data-${index}`, mountPath: `${directory}/${index}`, subPath: "data" },
+              readOnly: !spreads,
+            })),
+          ],
+        },
+      ],
+      volumes: [
+        { name: "scratch", emptyDir: {} },
+        ...claims.map((claimName, index) => ({
+          name: `data-${index}`,
+          persistentVolumeClaim: { claimName },
+        })),
+      ],
+    },
+  });
+  await startHelper(helper, resticImage.name, manifest, [resources, main?.resources]);
+  return helper;
+}
+
+async function probeNamespaces(plan: ClusterPlan, states: readonly StateExport[]): Promise<ProbedLocation[]> {
+  const { target } = plan.cluster;
+  const probe = async (cluster: ClusterTarget, planned: boolean): Promise<ProbedLocation> => {
+    const location = { name: `namespace ${cluster.namespace}`, host: cluster.context, planned };
+    try {
+      const machine = (await connectApi(cluster)).config.getCurrentCluster()?.server ?? "";
+      const elsewhere = { ...plan, cluster: { ...plan.cluster, target: cluster } };
+      const objects = await listStackObjects(elsewhere, "PersistentVolumeClaim", "StatefulSet");
+      return { ...location, machine, found: objects.length > 0 ? "data" : "nothing" };
+    } catch (error) {
+      if (!(error instanceof ClusterError)) throw error;
+      const found: LocationFinding["found"] = planned || error.status === 403 ? "unknown" : "unreachable";
+      return { ...location, machine: "", found, reason: firstLine(error) };
+    }
+  };
+  const former = states.flatMap((state) => storedSteps<NamespaceSpec>(resourcesOf(state), "claim-namespace"));
+  const contexts = new Map(former.map(({ spec }) => [spec.cluster.context, spec.cluster]));
+  return Promise.all([
+    probe(target, true),
+    ...[...contexts.values()].map((cluster): Promise<ProbedLocation> | ProbedLocation =>
+      cluster.context === target.context
+        ? // The context may have named another cluster then.
+          {
+            ...{ name: "the cluster of the backup", host: cluster.context, machine: "", planned: false },
+            ...{ found: "unreachable", reason: "its context is reused" },
+          }
+        : probe(cluster, false),
+    ),
+  ]);
+}

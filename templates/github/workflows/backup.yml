@@ -1,0 +1,55 @@
+# Backs up each stack in the variable BACKUPS once a day, and deletes the backups that its retention does not keep.
+name: backup
+on:
+  schedule:
+    - cron: "23 1 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  backup:
+    if: vars.BACKUPS != '' && github.ref == 'refs/heads/main'
+    strategy:
+      fail-fast: false
+      matrix:
+        stack: ${{ fromJSON(vars.BACKUPS || '["none"]') }}
+    runs-on: ${{ fromJSON(vars.RUNNER || '"ubuntu-24.04"') }}
+    timeout-minutes: 170
+    environment: ${{ matrix.stack }}-backup
+    # Separate from the group in up.yml, so that it cancels no pending update. The lease keeps the two apart.
+    concurrency:
+      group: backup-${{ matrix.stack }}
+      cancel-in-progress: false
+    env:
+      STACK: ${{ matrix.stack }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+      - name: install restic, unless the runner has it
+        run: |
+          command -v restic && exit 0
+          GOBIN="$RUNNER_TEMP/bin" go install github.com/restic/restic/cmd/restic@v0.18.1
+          echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
+      - uses: ./.github/actions/ssh-agent
+        with:
+          key: ${{ secrets.SSH_PRIVATE_KEY }}
+      - name: create and prune
+        env:
+          PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
+          PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
+          PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
+          AWS_REGION: ${{ vars.AWS_REGION }}
+          AWS_ACCESS_KEY_ID: ${{ secrets.AWS_ACCESS_KEY_ID }}
+          AWS_SECRET_ACCESS_KEY: ${{ secrets.AWS_SECRET_ACCESS_KEY }}
+        run: |
+          # Errors quote the servers' output, which must not be read as workflow commands.
+          token=$(openssl rand -hex 16)
+          echo "::stop-commands::$token"
+          trap 'echo "::$token::"' EXIT
+          npx consortium backup create --stack "$STACK" --yes
+          npx consortium backup prune --stack "$STACK" --yes
+      - name: stop the SSH agent
+        if: always()
+        run: test -z "$SSH_AGENT_PID" || ssh-agent -k
