@@ -5,7 +5,7 @@ import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
 import type { DeploymentTarget } from "./deployment-target.js";
-import type { Material } from "./service/material.js";
+import type { Material, SecretEnv } from "./service/material.js";
 
 /**
  * Stack outputs that are specific to a network type, such as connection profiles. Each type augments this interface.
@@ -63,6 +63,7 @@ export interface NetworkComponents {
     plan: Plan,
     parent: pulumi.Resource | undefined,
     previous: readonly StoredResource[],
+    secrets: SecretEnv,
   ): NetworkComponent | undefined;
   /**
    * If set, the stack's shared resources are children of this type's component and use its key as their name prefix.

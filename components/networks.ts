@@ -44,7 +44,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
     return reconciled?.plan ?? known;
   }, stack.plan);
   const networks = kinds.flatMap((kind) => {
-    const network = kind.create(plan, parent, previous);
+    const network = kind.create(plan, parent, previous, stack.secretEnv ?? new Map());
     return network ? [{ ...kind, network }] : [];
   });
   const holder = networks.find(({ ownsSharedResources }) => ownsSharedResources);

@@ -4,7 +4,7 @@ import { valueAt } from "../src/config/issues.js";
 import { environment } from "../src/config/overrides.js";
 import { secretPlaceholder } from "../src/config/redact.js";
 import { type StackInput, stackSchema } from "../src/config/schema.js";
-import { schemaAt, unwrap } from "../src/config/schema-walk.js";
+import { metaOf, schemaAt, unwrap } from "../src/config/schema-walk.js";
 import { secretEnvName } from "../src/topology/overrides.js";
 import type { SecretEnv } from "./service/material.js";
 
@@ -15,14 +15,16 @@ type WithEnvInputs<T> = T extends object
   ? {
       [Key in keyof T]: Key extends "env"
         ? Readonly<Record<string, pulumi.Input<string>>> | undefined
-        : WithEnvInputs<T[Key]>;
+        : Key extends "key"
+          ? pulumi.Input<string>
+          : WithEnvInputs<T[Key]>;
     }
   : T;
 
 /**
  * The settings under `consortium:` in a stack file, as an object. Everything is planned before any resource is
- * registered, so every value must be a plain value. Only the registry password and the values in `env` may be Outputs,
- * such as secrets or other resources' outputs. They are treated as secrets.
+ * registered, so every value must be a plain value. Only the registry password, a CA's `key` and the values in `env` may be
+ * Outputs, such as secrets or other resources' outputs. They are treated as secrets.
  */
 export type ConsortiumSettings = WithEnvInputs<Omit<StackInput, "images">> & {
   readonly images?:
@@ -57,7 +59,7 @@ export function plainSettings(settings: ConsortiumSettings): PlainSettings {
         password = value as pulumi.Input<string>;
         return secretPlaceholder;
       }
-      if (isEnvValue(path)) {
+      if (isMaterial(path)) {
         secretEnv.set(secretEnvName(path), value as pulumi.Input<string>);
         return secretPlaceholder;
       }
@@ -86,7 +88,7 @@ export function hideSecretEnv(
   path: Path,
   found: Map<string, pulumi.Input<string>>,
 ): unknown {
-  if (typeof value === "string" && value !== written && isEnvValue(path)) {
+  if (typeof value === "string" && value !== written && isMaterial(path)) {
     found.set(secretEnvName(path), value);
     return secretPlaceholder;
   }
@@ -110,9 +112,13 @@ export function maskUnwritten(value: unknown, written: unknown): unknown {
   return Array.isArray(value) ? masked.map(([, one]) => one) : Object.fromEntries(masked);
 }
 
-function isEnvValue(path: Path): boolean {
+function isMaterial(path: Path): boolean {
   const map = schemaAt(stackSchema, path.slice(0, -1));
-  return map !== undefined && unwrap(map) === environment;
+  const field = schemaAt(stackSchema, path);
+  return (
+    (map !== undefined && unwrap(map) === environment) ||
+    (field !== undefined && metaOf(field).material === true)
+  );
 }
 
 function isUnresolved(value: unknown): boolean {

@@ -17,7 +17,7 @@ import {
   issuedIn,
   type RetiredCertificate,
 } from "../../src/topology/fabric/pki/issued.js";
-import { retiredCertificates } from "../../src/topology/fabric/pki/rotation.js";
+import { retiredCertificates, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
@@ -25,6 +25,7 @@ import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
 import { onlyAfter } from "../revision.js";
+import type { SecretEnv } from "../service/material.js";
 import { runsOnce, step } from "../step.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
@@ -59,7 +60,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   constructor(
     name: string,
     plan: PlanWithFabric,
-    previous: readonly StoredResource[],
+    { previous, secrets }: { readonly previous: readonly StoredResource[]; readonly secrets: SecretEnv },
     opts?: pulumi.ComponentResourceOptions,
   ) {
     super("consortium:fabric:FabricNetwork", name, {}, opts);
@@ -82,7 +83,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         .filter(({ owner }) => owner === "ours")
         .map((organization) => [
           organization.name,
-          new Organization(organization.name, { plan, organization, keep, ...keys }, { parent: this }),
+          new Organization(
+            organization.name,
+            { plan, organization, keep, secrets, ...keys },
+            { parent: this },
+          ),
         ]),
     );
     const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
@@ -321,8 +326,10 @@ function caDatabase(
   const certificates = pulumi
     .all([...issued.certificates, ...identities])
     .apply((known) => [...new Set(known)].sort());
+  const intermediateCas = { ...issued.intermediateCas, ...trustedChains(fabric) };
   const input = {
     certificates,
+    ...(Object.keys(intermediateCas).length > 0 ? { intermediateCas } : {}),
     revoked: fabric.revoked,
     ...recordClientCas(fabric, issued),
     ...(fabric.caRotations ? { caRotations: fabric.caRotations } : {}),

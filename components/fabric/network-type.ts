@@ -1,6 +1,6 @@
 import { checkFormerChannels } from "../../src/topology/fabric/known-channels.js";
 import { issuedIn } from "../../src/topology/fabric/pki/issued.js";
-import { reconcileRevocations } from "../../src/topology/fabric/pki/revocation.js";
+import { checkIntermediateCas, reconcileRevocations } from "../../src/topology/fabric/pki/revocation.js";
 import { hasFabric } from "../../src/topology/fabric/types.js";
 import type { NetworkComponents } from "../network-type.js";
 import { FabricNetwork } from "./fabric-network.js";
@@ -10,10 +10,14 @@ export const fabricComponents: NetworkComponents = {
   key: "fabric",
   reconcile(plan, previous) {
     if (!hasFabric(plan)) return { plan, findings: [] };
-    const reconciled = reconcileRevocations(plan, issuedIn(previous));
-    return { ...reconciled, findings: [...reconciled.findings, ...checkFormerChannels(plan, previous)] };
+    const issued = issuedIn(previous);
+    const reconciled = reconcileRevocations(plan, issued);
+    const more = [...checkIntermediateCas(plan, issued, new Date()), ...checkFormerChannels(plan, previous)];
+    return { ...reconciled, findings: [...reconciled.findings, ...more] };
   },
-  create: (plan, parent, previous) =>
-    hasFabric(plan) ? new FabricNetwork("fabric", plan, previous, parent && { parent }) : undefined,
+  create: (plan, parent, previous, secrets) =>
+    hasFabric(plan)
+      ? new FabricNetwork("fabric", plan, { previous, secrets }, parent && { parent })
+      : undefined,
   ownsSharedResources: true,
 };

@@ -7,12 +7,13 @@ import { domainOf, type IdentityKey } from "../../src/topology/fabric/pki/issued
 import { casOf } from "../../src/topology/fabric/pki/rotation.js";
 import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { secretEnvName } from "../../src/topology/overrides.js";
 import { addressesOf } from "../../src/topology/placement/addresses.js";
 import { sidecarsOf } from "../../src/topology/sidecars.js";
 import type { DeploymentTarget, PreparedServer } from "../deployment-target.js";
 import type { Gates } from "../gates.js";
 import type { Workload } from "../quorum/member.js";
-import type { Material } from "../service/material.js";
+import type { Material, SecretEnv } from "../service/material.js";
 import { step } from "../step.js";
 import { peerServices } from "./locations.js";
 import { type OrganizationPki, type OrganizationPkiArgs, organizationPki } from "./pki/organization-pki.js";
@@ -24,6 +25,8 @@ export interface OrganizationArgs extends Pick<OrganizationPkiArgs, "tlsKeys" | 
   readonly keep: boolean;
   /** The keys of all identities in the state before this run. */
   readonly keys: readonly IdentityKey[];
+  /** The secret settings, which include the keys of intermediate CAs. */
+  readonly secrets: SecretEnv;
 }
 
 /**
@@ -62,6 +65,15 @@ export class Organization extends pulumi.ComponentResource {
         revoked: plan.networks.fabric.revoked.filter(isOwn),
         retired: args.retired,
         cas: casOf(plan.networks.fabric, organization.name),
+        given: new Map(
+          Object.entries(organization.intermediateCas ?? {}).map(([ca, { entry, chain }]) => [
+            ca,
+            {
+              chain,
+              key: args.secrets.get(secretEnvName(["fabric", "intermediateCas", entry, "key"])) ?? "",
+            },
+          ]),
+        ),
         pinned: args.pinned,
       },
       this,

@@ -45,7 +45,9 @@ export function publishCrls(
     ...(caRotations
       ? {
           caRotations,
-          retiredCas: retired.filter(({ name, issuer }) => name === issuer).map(({ key }) => key),
+          retiredCas: retired
+            .filter(({ name, issuer, isCa }) => isCa || name === issuer)
+            .map(({ key }) => key),
         }
       : {}),
   };

@@ -1,5 +1,7 @@
+import { createPrivateKey, X509Certificate } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
+import { summarize } from "../../src/topology/certificate-summary.js";
 import type { Lifetime } from "../../src/topology/model/lifetime.js";
 import { runError } from "../run-error.js";
 import { trackedKey } from "../summary.js";
@@ -16,6 +18,8 @@ export interface CertificateAuthorityArgs {
   readonly protect: boolean;
   /** Validity of the leaf certificates. */
   readonly lifetime: Lifetime;
+  /** The certificate, its issuers and the secret key of an intermediate CA. Default: a self-signed CA is created. */
+  readonly given?: { readonly chain: readonly string[]; readonly key: pulumi.Input<string> } | undefined;
 }
 
 /** A certificate and its key. */
@@ -46,6 +50,9 @@ export interface LeafArgs {
 export class CertificateAuthority extends pulumi.ComponentResource {
   /** The CA certificate (PEM). */
   readonly certificatePem: pulumi.Output<string>;
+  /** That certificate followed by any issuers, and the last of them. */
+  readonly chainPem: pulumi.Output<string>;
+  readonly rootPem: pulumi.Output<string>;
   readonly notAfter: pulumi.Output<string>;
   readonly #keyPem: pulumi.Output<string>;
   readonly #protect: boolean;
@@ -55,27 +62,15 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     super("consortium:pki:Authority", name, {}, opts);
     this.#protect = args.protect;
     this.#lifetime = args.lifetime;
-    const key = new tls.PrivateKey(
-      `${name}-key`,
-      p256,
-      trackedKey(`${name}-key`, { parent: this, protect: args.protect }),
-    );
-    const certificate = new tls.SelfSignedCert(
-      `${name}-cert`,
-      {
-        privateKeyPem: key.privateKeyPem,
-        subject: { commonName: args.commonName, organization: args.organization },
-        isCaCertificate: true,
-        setSubjectKeyId: true,
-        allowedUses: ["digital_signature", "key_encipherment", "cert_signing", "crl_signing"],
-        validityPeriodHours: caHours,
-        earlyRenewalHours: 0,
-      },
-      { parent: this, protect: args.protect },
-    );
-    this.#keyPem = key.privateKeyPem;
-    this.certificatePem = certificate.certPem;
-    this.notAfter = certificate.validityEndTime;
+    const { keyPem, chain, notAfter } = args.given
+      ? givenCa(args.commonName, args.given)
+      : selfSignedCa(name, args, this);
+    const [certificate = "", ...issuers] = chain;
+    this.#keyPem = keyPem;
+    this.certificatePem = pulumi.output(certificate);
+    this.chainPem = issuers.length > 0 ? pulumi.concat(...chain) : this.certificatePem;
+    this.rootPem = pulumi.output(issuers.at(-1) ?? certificate);
+    this.notAfter = notAfter;
     this.registerOutputs({ certificatePem: this.certificatePem, notAfter: this.notAfter });
   }
 
@@ -140,6 +135,50 @@ export class CertificateAuthority extends pulumi.ComponentResource {
       notAfter: certificate.validityEndTime,
     };
   }
+}
+
+/** The key of a CA, and its certificate followed by any issuers. */
+interface CaMaterial {
+  readonly keyPem: pulumi.Output<string>;
+  readonly chain: readonly pulumi.Input<string>[];
+  readonly notAfter: pulumi.Output<string>;
+}
+
+function selfSignedCa(name: string, args: CertificateAuthorityArgs, parent: pulumi.Resource): CaMaterial {
+  const options = { parent, protect: args.protect };
+  const key = new tls.PrivateKey(`${name}-key`, p256, trackedKey(`${name}-key`, options));
+  const certificate = new tls.SelfSignedCert(
+    `${name}-cert`,
+    {
+      privateKeyPem: key.privateKeyPem,
+      subject: { commonName: args.commonName, organization: args.organization },
+      isCaCertificate: true,
+      setSubjectKeyId: true,
+      allowedUses: ["digital_signature", "key_encipherment", "cert_signing", "crl_signing"],
+      validityPeriodHours: caHours,
+      earlyRenewalHours: 0,
+    },
+    options,
+  );
+  return { keyPem: key.privateKeyPem, chain: [certificate.certPem], notAfter: certificate.validityEndTime };
+}
+
+function givenCa(
+  commonName: string,
+  { chain, key }: NonNullable<CertificateAuthorityArgs["given"]>,
+): CaMaterial {
+  const keyPem = pulumi.secret(key).apply((pem) => {
+    try {
+      const parsed = createPrivateKey(pem);
+      if (new X509Certificate(chain[0] ?? "").checkPrivateKey(parsed))
+        return String(parsed.export({ type: "sec1", format: "pem" }));
+    } catch {}
+    throw runError(
+      `the key of ${commonName} is not the unencrypted PEM key of its certificate; set the entry's key again`,
+    );
+  });
+  const [notAfter = ""] = chain.map((pem) => summarize(pem).notAfter).sort();
+  return { keyPem, chain, notAfter: pulumi.output(notAfter) };
 }
 
 /** Fails if the official TLS provider rounded a certificate's validity down to zero hours. */

@@ -48,6 +48,7 @@ function adapt({ zodSchema, jsonSchema }: { zodSchema: z.core.$ZodTypes; jsonSch
   delete jsonSchema.remedy;
   delete jsonSchema.secret;
   delete jsonSchema.projectFile;
+  delete jsonSchema.material;
   delete jsonSchema.aliases;
   // zod omits the examples of a transformed field, because it treats them as output values. Restore them.
   if (examples !== undefined) jsonSchema.examples = [...examples];

@@ -18,6 +18,8 @@ export interface FieldMeta {
   readonly secret?: boolean;
   /** The value is the path of a file that a backup saves. */
   readonly projectFile?: true;
+  /** The value is a secret that bypasses the plan, like the secret values in `env`. */
+  readonly material?: true;
 }
 
 /** Returns the input schema inside optional, default, preprocess and transform wrappers. */

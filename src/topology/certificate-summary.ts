@@ -35,3 +35,8 @@ export function fingerprintOf(key: KeyObject | string): string {
   const parsed = typeof key === "string" ? createPublicKey(key) : key;
   return `sha256:${sha256(parsed.export({ type: "spki", format: "der" }))}`;
 }
+
+/** Splits PEM text into its certificates. */
+export function certificatesIn(pem: string): string[] {
+  return pem.split(/(?=-----BEGIN CERTIFICATE-----)/);
+}

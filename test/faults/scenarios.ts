@@ -43,6 +43,7 @@ import { nodeLost, podsDeleted, volumesLost } from "./scenarios/kubernetes/lost.
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
 import { ownKeys } from "./scenarios/own-keys.js";
+import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
 import { peerRemoved, quorumCheck } from "./scenarios/quorum-check.js";
 import { raftQuorumLost, raftRestored } from "./scenarios/quorum-lost.js";
@@ -97,6 +98,7 @@ export const scenarios: readonly Scenario[] = [
   raftExpired,
   revoked,
   rotated,
+  ownRoot,
   bftExpired,
   bftChanged,
   kafkaExpired,

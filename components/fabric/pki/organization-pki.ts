@@ -10,7 +10,12 @@ import { type IdentityKey, latestKey } from "../../../src/topology/fabric/pki/is
 import { hasRevokedKey } from "../../../src/topology/fabric/pki/revocation.js";
 import type { Enrollment } from "../../../src/topology/fabric/types.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
-import { CertificateAuthority, type KeyPair, profiles } from "../../pki/certificate-authority.js";
+import {
+  CertificateAuthority,
+  type CertificateAuthorityArgs,
+  type KeyPair,
+  profiles,
+} from "../../pki/certificate-authority.js";
 import type { PublicBundle } from "./public-bundle.js";
 
 /** A node that needs an identity and a TLS key pair. */
@@ -47,6 +52,8 @@ export interface OrganizationPkiArgs {
   /** Fingerprints of the keys that a rotation replaces. */
   readonly retired: readonly string[];
   readonly cas: CaGenerations;
+  /** The identity CAs that the user provides, by common name. */
+  readonly given: ReadonlyMap<string, CertificateAuthorityArgs["given"]>;
   /** The TLS key generations of the nodes that must not get a new TLS key in this run, by name. */
   readonly pinned: ReadonlyMap<string, number>;
 }
@@ -84,6 +91,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
         organization: domain,
         protect: protect && generation >= cas.issuing,
         lifetime,
+        given: args.given.get(commonName),
       };
       const created = new CertificateAuthority(`${organization}-${label}`, settings, { parent });
       expiry.set(commonName, created.notAfter);
@@ -97,9 +105,9 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
   };
   const { issuing: ca, other: otherCa } = createCas("ca");
   const { issuing: tlsCa, other: otherTlsCa, bundle: tlsCaBundle } = createCas("tlsca");
-  found.set(material.ca(organization), ca.certificatePem);
+  found.set(material.ca(organization), ca.rootPem);
   found.set(material.tlsCa(organization), tlsCaBundle);
-  if (otherCa) found.set(material.otherCa(organization), otherCa.certificatePem);
+  if (otherCa) found.set(material.otherCa(organization), otherCa.rootPem);
   const users = new Map<string, KeyPair>();
   const requested: Record<string, pulumi.Output<string>> = {};
   const identities: pulumi.Output<string>[] = [];
@@ -199,11 +207,11 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
     crls: crl && pulumi.all(otherCrl ? [crl, otherCrl] : [crl]),
     expiry,
     mspId,
-    caPem: ca.certificatePem,
+    caPem: ca.chainPem,
     tlsCaPem: tlsCa.certificatePem,
     tlsCaBundle,
     tlsGenerations,
     otherCas: otherCa &&
-      otherTlsCa && { caCertificate: otherCa.certificatePem, tlsCaCertificate: otherTlsCa.certificatePem },
+      otherTlsCa && { caCertificate: otherCa.chainPem, tlsCaCertificate: otherTlsCa.certificatePem },
   };
 }

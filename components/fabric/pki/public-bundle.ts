@@ -4,7 +4,7 @@ import type { ClientCas } from "../../../src/topology/fabric/blocks/index.js";
 /** The public certificates of an organisation, whether or not this stack holds its keys. */
 export interface PublicBundle {
   readonly mspId: string;
-  /** Identity CA certificate. */
+  /** Identity CA certificate, followed by any issuers. */
   readonly caPem: pulumi.Input<string>;
   /** TLS CA certificate. */
   readonly tlsCaPem: pulumi.Input<string>;

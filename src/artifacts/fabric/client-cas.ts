@@ -6,6 +6,9 @@ import * as x509 from "@peculiar/asn1-x509";
 import { type Finding, formatPath } from "../../config/findings.js";
 import { fingerprintOf, summarize } from "../../topology/certificate-summary.js";
 import { type ClientCas, crlLimits, serialsInCrl } from "../../topology/fabric/blocks/index.js";
+import { everyOrganization } from "../../topology/fabric/organizations.js";
+import { domainOf } from "../../topology/fabric/pki/issued.js";
+import type { IntermediateCa } from "../../topology/fabric/types.js";
 import type { PackageReader } from "../reader.js";
 
 /** An invalid file of a client CA. The message is that of the finding. */
@@ -16,7 +19,7 @@ const expected = {
   crlFile: "PEM CRLs of the CAs in certificateFile, each with an Authority Key Identifier",
 };
 
-/** Reads the organisations' client CAs. An MSP that Fabric cannot set up would lock the organisation out. */
+/** Reads the organisations' client CAs and intermediate CAs. An MSP that Fabric cannot set up would lock the organisation out. */
 export const clientCaFiles: PackageReader = {
   path: () => undefined,
   async read({ fabric }, directory) {
@@ -58,9 +61,61 @@ export const clientCaFiles: PackageReader = {
       const intermediates = own.filter((ca) => !roots.includes(ca)).map(String);
       if (own.length > 0) clientCas[organization] = { roots: roots.map(String), intermediates, crls };
     }
-    return { packages: { clientCas }, findings };
+    const intermediateCas: Record<string, IntermediateCa> = {};
+    const domains = fabric ? everyOrganization(fabric).map(({ domain }) => domain) : [];
+    for (const [entry, { certificateFile }] of Object.entries(fabric?.intermediateCas ?? {})) {
+      const text = await readFile(resolve(directory, certificateFile), "utf8").catch(() => undefined);
+      try {
+        if (text === undefined) throw new InvalidFile("the file cannot be read");
+        const chain = parseChain(text, domains, known);
+        const { name } = summarize(chain[0] ?? "");
+        if (name in intermediateCas) throw new InvalidFile(`another entry has the name ${name}`);
+        intermediateCas[name] = { entry, chain };
+      } catch (error) {
+        findings.push({
+          path: formatPath(["fabric", "intermediateCas", entry, "certificateFile"]),
+          rule: text === undefined ? "file" : "malformed",
+          severity: "error",
+          message: error instanceof InvalidFile ? error.message : "the file cannot be decoded",
+          found: certificateFile,
+          allowed: "the PEM certificate of a P-256 CA, followed by its issuers up to the root",
+          remedy: "correct the path or the file (docs/guides/certificates.md#use-your-own-root)",
+        });
+      }
+    }
+    return { packages: { clientCas, intermediateCas }, findings };
   },
 };
+
+/** Returns the certificates of an identity CA and its issuers. @param known the keys of the client CAs */
+function parseChain(text: string, domains: readonly string[], known: ReadonlySet<string>): string[] {
+  const chain = parseCas(text, new Set());
+  const [ca] = chain;
+  if (!ca || chain.length < 2 || !chain.every((one, index) => isIssuer(chain[index + 1] ?? one, one)))
+    throw new InvalidFile("each certificate must be followed by its issuer, and the last must be the root");
+  const { name, key } = summarize(String(ca));
+  if (!/^ca(-([2-9]|[1-9]\d+))?\./.test(name) || !domains.includes(domainOf(name)))
+    throw new InvalidFile(
+      `the common name is ${name}, but must be ca.DOMAIN or ca-GENERATION.DOMAIN of an organisation`,
+    );
+  if (keyTypeOf(ca) !== "prime256v1") throw new InvalidFile(`${name} has a key of type ${keyTypeOf(ca)}`);
+  if (known.has(key)) throw new InvalidFile(`${name} is also a client CA`);
+  for (const [below, one] of chain.entries()) {
+    const { extensions } = AsnConvert.parse(one.raw, x509.Certificate).tbsCertificate;
+    const [limits, usage] = [x509.id_ce_basicConstraints, x509.id_ce_keyUsage].map((id) =>
+      extensionOf(extensions, id),
+    );
+    const subject = summarize(String(one)).name;
+    if (
+      ((limits && AsnConvert.parse(limits.extnValue, x509.BasicConstraints).pathLenConstraint) ?? below) <
+      below
+    )
+      throw new InvalidFile(`the path length of ${subject} allows no CA at this depth`);
+    if (one === ca && usage && !AsnConvert.parse(usage.extnValue, x509.KeyUsage).toJSON().includes("crlSign"))
+      throw new InvalidFile(`${subject} may not sign CRLs`);
+  }
+  return chain.map(String);
+}
 
 /** Returns the content of each PEM block with this label. @throws InvalidFile if there is none */
 function blocksOf(text: string, label: string): Buffer[] {

@@ -14,7 +14,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import type { Operations } from "../../steps/fabric/specs.js";
 import { serverOf } from "../../steps/gates/member.js";
 import { type TlsClient, tlsOver } from "../../steps/tls-over.js";
-import { nodeOUs } from "../../topology/fabric/material.js";
+import { mspCaFiles, nodeOUs } from "../../topology/fabric/material.js";
 import { loopbackCertificate } from "../../topology/fabric/pki/certificate.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -171,7 +171,7 @@ async function withEnvironment<T>(
   const files = {
     "core.yaml": coreYaml,
     "msp/config.yaml": nodeOUs,
-    "msp/cacerts/ca.pem": identity.caCertificate,
+    ...mspCaFiles(identity.caCertificate),
     "msp/signcerts/cert.pem": identity.certificate,
     "msp/keystore/key.pem": identity.key,
     "tls.crt": cert,

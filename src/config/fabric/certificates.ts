@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { timestamp } from "../ca-rotation.js";
+import { secretPlaceholder } from "../redact.js";
 import { milliseconds } from "../server-schema.js";
 
 /** Validity of leaf certificates. */
@@ -14,6 +15,28 @@ export const certificates = z.strictObject({
       "`pulumi up` renews a certificate that expires within this time. Default: a third of `duration`, at most 1440h.",
     examples: ["720h"],
   }),
+});
+
+/** An organisation's identity CA that the user's own root has certified. */
+export const intermediateCa = z.strictObject({
+  certificateFile: z
+    .string()
+    .min(1)
+    .meta({
+      projectFile: true,
+      description:
+        "PEM file with the CA's certificate, followed by its issuers up to the root, relative to the project directory. The common name selects the organisation: `ca.DOMAIN`, or `ca-2.DOMAIN` for generation 2.",
+      examples: ["ca/org1.pem"],
+    }),
+  key: z
+    .string()
+    .refine((text) => text === secretPlaceholder, "a Pulumi secret")
+    .meta({
+      secret: true,
+      material: true,
+      description: "The CA's P-256 private key, as unencrypted PEM in a Pulumi secret.",
+      remedy: "run pulumi config set --secret --path consortium:fabric.intermediateCas.NAME.key <FILE",
+    }),
 });
 
 const fingerprint = z.string().regex(/^sha256:[0-9a-f]{64}$/, "sha256: and 64 hexadecimal digits");

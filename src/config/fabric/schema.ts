@@ -3,7 +3,7 @@ import { caRotation } from "../ca-rotation.js";
 import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
 import { domain, name, port } from "../server-schema.js";
-import { certificates, revocation } from "./certificates.js";
+import { certificates, intermediateCa, revocation } from "./certificates.js";
 import { mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
 
@@ -340,6 +340,10 @@ export const fabric = z.strictObject({
   revoked: z.array(revocation).default([]).meta({
     description:
       "Revoked keys, written by `npx consortium certs revoke`. Deleting an entry after `pulumi up` has applied it does not undo the revocation.",
+  }),
+  intermediateCas: z.record(name, intermediateCa).optional().meta({
+    description:
+      "Identity CAs under your own root, by any name. Add an entry before its organisation is deployed, or before the CA rotation that introduces it. Default: each organisation has a self-signed CA.",
   }),
   caRotations: z.record(name, caRotation).default({}).meta({
     description:

@@ -41,10 +41,10 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key; all organisations of a network must be in one stack",
   },
   {
-    feature: "node and admin certificates from Fabric CA or an existing CA",
+    feature: "node and admin certificates from Fabric CA",
     paths: ["fabric.ca|cas", `${organization}.ca|fabricCa`, "fabric.ordering.organization.ca|fabricCa"],
     remedy:
-      "remove the key; the stack creates each organisation's CAs. To trust your CA for clients, set `clientCas`",
+      "remove the key; the stack issues these certificates. To place its CA under your root, set `intermediateCas`. To trust your CA for clients, set `clientCas`",
   },
   {
     feature: "keys in a hardware security module",

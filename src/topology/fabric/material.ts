@@ -1,3 +1,4 @@
+import { certificatesIn } from "../certificate-summary.js";
 import type { PlannedFile } from "../model/service.js";
 import type { MessagingCluster } from "./types.js";
 
@@ -6,7 +7,7 @@ import type { MessagingCluster } from "./types.js";
  * holds their content.
  */
 export const material = {
-  /** Certificate of an organisation's identity CA. */
+  /** Certificate of an organisation's identity CA, or of its root if it is an intermediate. */
   ca: (organization: string) => `${organization}/ca`,
   /** CRL of an organisation's identity CA. It exists once a key is revoked. */
   crl: (organization: string) => `${organization}/crl`,
@@ -80,13 +81,25 @@ export function nodeFiles(directory: string, organization: string, node: string)
   ];
 }
 
-/** Adds material to a node's local MSP, if its files include one. @param added material names by path in the MSP */
+/** Adds material to a node's local MSP, if its files include one. @param added material names or texts, by path in the MSP */
 export function withMspFiles(
   files: readonly PlannedFile[],
-  added: Readonly<Record<string, string>>,
+  added: Readonly<Record<string, string | { readonly text: string }>>,
 ): readonly PlannedFile[] {
   const msp = files.find(({ path }) => path.endsWith("/msp/config.yaml"))?.path.replace(/[^/]+$/, "");
   if (msp === undefined) return files;
   const missing = Object.entries(added).filter(([path]) => files.every((file) => file.path !== msp + path));
-  return [...files, ...missing.map(([path, name]) => publicFile(msp + path, name))];
+  return [
+    ...files,
+    ...missing.map(([path, one]) =>
+      typeof one === "string" ? publicFile(msp + path, one) : textFile(msp + path, one.text),
+    ),
+  ];
+}
+
+/** Returns the CA files of a client's MSP. @param chain an identity CA, followed by any issuers */
+export function mspCaFiles(chain: string): Record<string, string> {
+  const all = certificatesIn(chain);
+  const intermediates = all.slice(0, -1).map((pem, index) => [`msp/intermediatecerts/${index}.pem`, pem]);
+  return { "msp/cacerts/ca.pem": all.at(-1) ?? "", ...Object.fromEntries(intermediates) };
 }

@@ -17,6 +17,7 @@ import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } fro
 import { usesBrokers } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
+import { domainOf } from "./pki/issued.js";
 import { withLocalMsps } from "./pki/revocation.js";
 import { placementsOf } from "./placements.js";
 import type { PeerOnServer, PlannedChannel, PlannedOrganization } from "./types.js";
@@ -31,6 +32,9 @@ function planOrganizations(
   return everyOrganization(context.fabric).map(({ name, mspId, domain, users }) => {
     const own = peers.filter((peer) => peer.organization === name);
     const clientCas = new Map(Object.entries(context.packages.clientCas ?? {})).get(name);
+    const given = Object.entries(context.packages.intermediateCas ?? {}).filter(
+      ([ca]) => domainOf(ca) === domain,
+    );
     return {
       name,
       mspId,
@@ -42,6 +46,7 @@ function planOrganizations(
       users,
       ...enrollmentsOf(context, name),
       ...(clientCas ? { clientCas } : {}),
+      ...(given.length > 0 ? { intermediateCas: Object.fromEntries(given) } : {}),
     };
   });
 }

@@ -1,4 +1,4 @@
-import { nodeOUs } from "./material.js";
+import { mspCaFiles, nodeOUs } from "./material.js";
 import type { ConnectionProfile, ProfileIdentity, ProfileNode } from "./profile.js";
 
 /** One identity of an organisation, with its connection details. `key` is empty if the user holds its own. */
@@ -30,7 +30,7 @@ export function sdkBundle(application: Application): Record<string, string> {
     "connection.json": json(profile),
     ...(hasInside(profile) ? { "connection-inside.json": json(inside) } : {}),
     "msp/config.yaml": nodeOUs,
-    "msp/cacerts/ca.pem": caCertificate,
+    ...mspCaFiles(caCertificate),
     "msp/signcerts/cert.pem": certificate,
     ...(key === "" ? {} : { [keyFile]: key }),
     "peers/tlsca.pem": authorityOf(profile.peers),

@@ -31,6 +31,16 @@ export interface PlannedOrganization {
   /** The users that have attributes or their own key, by name. Absent if there are none. */
   readonly enrollments?: Readonly<Record<string, Enrollment>>;
   readonly clientCas?: ClientCas;
+  /** Its identity CAs under the user's root, by common name. Absent if there are none. */
+  readonly intermediateCas?: Readonly<Record<string, IntermediateCa>>;
+}
+
+/** An identity CA whose certificate and key the user provides. */
+export interface IntermediateCa {
+  /** Its key in `fabric.intermediateCas`. */
+  readonly entry: string;
+  /** Its certificate, and those of its issuers up to the root. PEM. */
+  readonly chain: readonly string[];
 }
 
 /** What a user's certificate holds in addition to its name. */
@@ -196,5 +206,7 @@ declare module "../context.js" {
     readonly requestedKeys?: Readonly<Record<string, string>>;
     /** By organisation. */
     readonly clientCas?: Readonly<Record<string, ClientCas>>;
+    /** By common name. */
+    readonly intermediateCas?: Readonly<Record<string, IntermediateCa>>;
   }
 }

@@ -7,6 +7,7 @@ import type { V1PodList } from "@kubernetes/client-node";
 import { parse } from "yaml";
 import { labEnvironment } from "../../../dev/lab/environment.js";
 import { ensureImages } from "../../../dev/lab/images/build.js";
+import { runOnMachine } from "../../../dev/lab/kubernetes/on-machine.js";
 import { status as clusterStatus } from "../../../dev/lab/kubernetes/status.js";
 import { status } from "../../../dev/lab/status.js";
 import type { ListedBackup, Manifest } from "../../../src/cli/backup/catalog.js";
@@ -36,8 +37,18 @@ async function addArchive({ stack }: TestEnvironment, name: string): Promise<voi
   if (from !== to) await copyFile(join(from, `${name}.tar`), join(to, `${name}.tar`));
 }
 
-async function importRestic({ onCluster }: TestEnvironment): Promise<void> {
-  if (onCluster) await importOnAllNodes(relative(root, cachePath("images")), "restic");
+/** Returns this machine's address on the network of the hosts or of the cluster. */
+async function ownAddress({ onCluster, lab }: TestEnvironment): Promise<string> {
+  const [machine] = await (onCluster ? clusterStatus() : status(lab));
+  return machine?.address?.replace(/\d+$/, onCluster ? "2" : "1") ?? "";
+}
+
+/** Gives the nodes of a cluster the restic image, and their pods a route to this machine. */
+async function prepareNodes(testEnv: TestEnvironment): Promise<void> {
+  if (!testEnv.onCluster) return;
+  await importOnAllNodes(relative(root, cachePath("images")), "restic");
+  const masquerade = `iptables -t nat -A POSTROUTING -d ${await ownAddress(testEnv)} -j MASQUERADE`;
+  for (const { name, zone } of await clusterStatus()) if (zone) await runOnMachine(name, masquerade);
 }
 
 /** Returns what identifies the stack's containers or pods, by name. */
@@ -48,14 +59,13 @@ async function running(testEnv: TestEnvironment): Promise<Record<string, unknown
   return Object.fromEntries(items.map(({ metadata }) => [metadata?.name, metadata?.uid]));
 }
 
-/** Runs `work` with a backup repository on the lab's gateway, which the stack is set up to use. */
+/** Runs `work` with a backup repository on this machine, which the stack is set up to use. */
 export async function withBackups(
   stage: Pick<ScenarioContext, "testEnv" | "findings">,
   work: (s3: S3Server) => Promise<void>,
 ): Promise<void> {
   const { testEnv } = stage;
-  const [machine] = await (testEnv.onCluster ? clusterStatus() : status(testEnv.lab));
-  const s3 = await startS3(machine?.address?.replace(/\d+$/, "1") ?? "");
+  const s3 = await startS3(await ownAddress(testEnv));
   testEnv.stack.addToPath(s3.tools);
   try {
     await setUp(stage, s3);
@@ -89,7 +99,7 @@ async function setUp(
     );
   const { config } = parse(await readFile(stack.file, "utf8")) as { config: Configuration };
   await addArchive(testEnv, "restic");
-  await importRestic(testEnv);
+  await prepareNodes(testEnv);
   const backup = { ...config["consortium:backup"], repository: s3.repository, retention: { last: 1 } };
   await testEnv.configurePermanently((edited) => Object.assign(edited, { "consortium:backup": backup }));
   const before = await running(testEnv);
@@ -179,7 +189,7 @@ export async function loseAndRestore(stage: ScenarioContext): Promise<void> {
   await stack.consortium("status");
   await loseState();
   await testEnv.replaceHosts(findings.logProgress);
-  await importRestic(testEnv);
+  await prepareNodes(testEnv);
   findings.expectOutput(await refusal(), "then pass --fenced");
 
   const begun = Date.now();

@@ -1,4 +1,5 @@
 import { type common, msp } from "@hyperledger/fabric-protos";
+import { certificatesIn } from "../../certificate-summary.js";
 import { commonName, keyFingerprint, nodeUnits, revokedSerials } from "./identity.js";
 import { mergeList, type Scope } from "./merge.js";
 import { create } from "./message.js";
@@ -7,7 +8,7 @@ import { create } from "./message.js";
 export interface PublicOrganization {
   /** Membership service id; also the name of its group in the configuration. */
   readonly mspId: string;
-  /** Certificate of its identity CA, PEM. */
+  /** Certificate of its identity CA, PEM. An intermediate CA is followed by its issuers up to the root. */
   readonly caCertificate: string;
   /** Certificate of its TLS CA, PEM. With `otherCas`, only the first certificate counts. */
   readonly tlsCaCertificate: string;
@@ -41,7 +42,10 @@ export function mspConfig({
   crls = [],
   clientCas: { roots, intermediates, crls: clientCrls } = { roots: [], intermediates: [], crls: [] },
 }: PublicOrganization): msp.MSPConfig {
-  const ca = pemBytes(caCertificate, `CA certificate of ${mspId}`);
+  const chains = [caCertificate, otherCas?.caCertificate ?? []].flat().map(certificatesIn);
+  const [[issuing = ""] = []] = chains;
+  const ca = pemBytes(issuing, `CA certificate of ${mspId}`);
+  const [root = "", ...otherRoots] = chains.flatMap((chain) => chain.slice(-1));
   const bytesOf = (pem: string) => pemBytes(pem, `client CA of ${mspId}`);
   const tlsCas = otherCas
     ? [tlsCaCertificate.replace(/(?<=-----END CERTIFICATE-----).*/s, ""), otherCas.tlsCaCertificate]
@@ -53,8 +57,10 @@ export function mspConfig({
     });
   const config = create(msp.FabricMSPConfig, {
     name: mspId,
-    rootCertsList: [ca, ...[...roots, ...(otherCas ? [otherCas.caCertificate] : [])].map(bytesOf)],
-    intermediateCertsList: intermediates.map(bytesOf),
+    rootCertsList: [...new Set([root, ...roots, ...otherRoots])].map(bytesOf),
+    intermediateCertsList: [
+      ...new Set([...chains.flatMap((chain) => chain.slice(0, -1)), ...intermediates]),
+    ].map(bytesOf),
     tlsRootCertsList: tlsCas.map((pem) => pemBytes(pem, `TLS CA certificate of ${mspId}`)),
     revocationListList: [...crls, ...clientCrls].map((crl) => Buffer.from(crl)),
     cryptoConfig: create(msp.FabricCryptoConfig, {
@@ -155,12 +161,15 @@ export function withCrls(
     const value = group.getValuesMap().get("MSP");
     if (!value) return;
     const present = value.getValue_asU8();
-    const roots = readMsp(present)
-      .getRootCertsList_asU8()
-      .map((one) => Buffer.from(one).toString().trim());
-    const own = organizations.find(({ caCertificate }) => roots.includes(caCertificate.trim()));
+    const { RootCAs, IntermediateCAs } = certificateLists(readMsp(present));
+    const cas = [...RootCAs, ...IntermediateCAs].map((one) => Buffer.from(one).toString().trim());
+    const own = organizations.find(({ caCertificate }) =>
+      cas.includes(certificatesIn(caCertificate)[0]?.trim() ?? ""),
+    );
     const rotated = [
-      ...Object.values(own?.otherCas ?? {}).map(keyFingerprint),
+      ...Object.values(own?.otherCas ?? {})
+        .flatMap(certificatesIn)
+        .map(keyFingerprint),
       ...retiredCas.map((key) => key.slice("sha256:".length).slice(0, 32)),
     ];
     const inScope: Scope = (setting) => rotated.some((key) => setting.endsWith(`/${key}`));

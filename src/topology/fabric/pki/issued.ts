@@ -19,6 +19,8 @@ export interface CaDatabase {
   readonly clientCas?: Readonly<Record<string, readonly string[]>> | undefined;
   /** CRLs that list every certificate that a client CA has ever revoked, PEM. Absent if there is none. */
   readonly clientCrls?: readonly string[] | undefined;
+  /** The chain of every intermediate CA that was deployed, by common name. Absent if there is none. */
+  readonly intermediateCas?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The phases that an update has started to apply, by organisation. Absent if there is none. */
   readonly caRotations?: Readonly<Record<string, CaRotation>> | undefined;
   /** The certificates that a rotation has replaced. Absent if there is none. */
@@ -27,6 +29,8 @@ export interface CaDatabase {
 
 /** A certificate of a former CA, or for a former TLS key. */
 export interface RetiredCertificate extends CertificateSummary {
+  /** Set for an intermediate CA and its issuers. The stack's own CAs are self-signed. */
+  readonly isCa?: true;
   /** When the rotation was requested. ISO 8601. */
   readonly date: string;
 }

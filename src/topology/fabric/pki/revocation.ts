@@ -10,7 +10,7 @@ import type { Enrollment, FabricPlan, PlannedOrganization, PlanWithFabric } from
 import { attributesIn } from "./certificate.js";
 import { clientCaRules, withRecordedCrls } from "./client-cas.js";
 import { domainOf, type Issued, latestKey } from "./issued.js";
-import { casOf, retiredCertificates, rotationRules } from "./rotation.js";
+import { casOf, intermediateCaKept, retiredCertificates, rotationRules, trustedChains } from "./rotation.js";
 
 /** Returns the organisation whose CA issues an identity's certificates. */
 export function organizationOf(fabric: FabricPlan, identity: string): PlannedOrganization | undefined {
@@ -42,7 +42,7 @@ export function mergeRevocations(
   return [...merged.values()];
 }
 
-/** Adds CRLs, and the second CA of a rotation, to the local MSPs of the nodes whose organisation has them. */
+/** Adds CRLs, intermediate CAs and the second CA of a rotation, to the local MSPs of the nodes whose organisation has them. */
 export function withLocalMsps<Part extends Pick<Plan, "services" | "quorums">>(
   part: Part,
   fabric: FabricPlan,
@@ -53,10 +53,16 @@ export function withLocalMsps<Part extends Pick<Plan, "services" | "quorums">>(
     const { name, domain } = organization;
     const revoked = fabric.revoked.filter(({ identity }) => domainOf(identity) === domain);
     const isRotating = casOf(fabric, name).other !== undefined;
-    if (revoked.length === 0 && !isRotating) return service;
+    const intermediates = Object.values(trustedChains(fabric, [organization])).flatMap((chain) =>
+      chain.slice(0, -1),
+    );
+    if (revoked.length + intermediates.length === 0 && !isRotating) return service;
     return {
       ...service,
       files: withMspFiles(service.files, {
+        ...Object.fromEntries(
+          [...new Set(intermediates)].map((pem, index) => [`intermediatecerts/${index}.pem`, { text: pem }]),
+        ),
         ...(isRotating ? { "cacerts/other.pem": material.otherCa(name) } : {}),
         ...(revoked.length > 0 ? { "crls/crl.pem": material.crl(name) } : {}),
         ...(revoked.length > 0 && isRotating ? { "crls/other.pem": material.otherCrl(name) } : {}),
@@ -310,4 +316,13 @@ const rules: readonly Rule<Subject>[] = [
 ];
 
 /** Rules that compare the stack file with the certificates in the state. */
-export const revocationRules: readonly RuleDescription[] = rules;
+export const revocationRules: readonly RuleDescription[] = [...rules, intermediateCaKept];
+
+/** Checks the intermediate CAs of a plan against the state. */
+export function checkIntermediateCas(
+  { networks: { fabric } }: PlanWithFabric,
+  issued: Issued,
+  now: Date,
+): Finding[] {
+  return runRules([intermediateCaKept], { fabric, issued, now: now.toISOString() }, ["fabric"]);
+}

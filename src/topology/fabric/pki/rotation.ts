@@ -3,6 +3,7 @@ import type { CaRotation } from "../../../config/ca-rotation.js";
 import {
   type CaGenerations,
   caGenerations,
+  caLabel,
   phaseCount,
   phaseOutOfOrder,
   phaseValues,
@@ -11,7 +12,7 @@ import {
 import { summarize } from "../../certificate-summary.js";
 import type { Rule } from "../../rules/rule.js";
 import { hasRaftLog, isByzantine } from "../ordering/traits.js";
-import type { FabricPlan } from "../types.js";
+import type { FabricPlan, PlannedOrganization } from "../types.js";
 import { domainOf, type Issued, latestKey, type RetiredCertificate } from "./issued.js";
 
 /** Returns an organisation's entry. Its name may be a property of Object, such as `constructor`. */
@@ -28,6 +29,27 @@ const organizationsOf = ({ organizations, ordering }: FabricPlan) => [
   ...new Map([...ordering.organizations, ...organizations].map((one) => [one.name, one])).values(),
 ];
 
+/** Returns the common names of an organisation's trusted identity CAs, the issuing one first. */
+export function trustedCaNames(
+  fabric: Pick<Issued, "caRotations">,
+  { name, domain }: PlannedOrganization,
+): string[] {
+  const { issuing, other } = casOf(fabric, name);
+  return [issuing, other ?? []].flat().map((generation) => `${caLabel("ca", generation)}.${domain}`);
+}
+
+/** Returns the chains of the intermediate CAs that a plan trusts, by common name. */
+export function trustedChains(fabric: FabricPlan, organizations = organizationsOf(fabric)) {
+  return Object.fromEntries(
+    organizations.flatMap((organization) =>
+      trustedCaNames(fabric, organization).flatMap((name) => {
+        const chain = organization.intermediateCas?.[name]?.chain;
+        return chain ? [[name, chain] as const] : [];
+      }),
+    ),
+  );
+}
+
 /** Returns the recorded retired certificates, and those that this plan retires. Their keys are never certified again. */
 export function retiredCertificates(fabric: FabricPlan, issued: Issued): RetiredCertificate[] {
   const retired = new Map(issued.retired?.map((one) => [one.serial, one]));
@@ -42,6 +64,15 @@ export function retiredCertificates(fabric: FabricPlan, issued: Issued): Retired
         : fabric.revoked.find(({ tlsKey }) => tlsKey === certificate.key);
     if (cause && !retired.has(certificate.serial))
       retired.set(certificate.serial, { ...certificate, date: cause.date });
+  }
+  for (const [ca, chain] of Object.entries(issued.intermediateCas ?? {})) {
+    const organization = organizationsOf(fabric).find(({ domain }) => domain === domainOf(ca));
+    const rotation = organization && rotationOf(fabric.caRotations, organization.name);
+    if (!rotation || Number(/^ca-(\d+)\./.exec(ca)?.[1] ?? 1) >= caGenerations(rotation).issuing) continue;
+    const inUse = organization.intermediateCas?.[trustedCaNames(fabric, organization)[0] ?? ""]?.chain ?? [];
+    for (const certificate of chain.filter((pem) => !inUse.includes(pem)).map(summarize))
+      if (!retired.has(certificate.serial))
+        retired.set(certificate.serial, { ...certificate, date: rotation.date, isCa: true });
   }
   return [...retired.values()];
 }
@@ -138,6 +169,46 @@ const ordererTlsKey: Rule<Subject> = {
       const remedy = `delete tlsKey; ${refusal.remedy}`;
       return at(["revoked", index, "tlsKey"], { ...refusal, found: orderer, allowed, remedy });
     }),
+};
+
+export const intermediateCaKept: Rule<Omit<Subject, "written"> & { readonly now: string }> = {
+  id: "intermediate-ca",
+  severity: "error",
+  holds:
+    "an intermediate CA must be valid when it is deployed, and only a CA rotation may replace a deployed CA",
+  source:
+    "Fabric source, msp/mspimplvalidate.go: an identity is invalid unless its whole chain was valid at its `notBefore`",
+  check: ({ fabric, issued, now }, at) =>
+    organizationsOf(fabric).flatMap((organization) =>
+      trustedCaNames(fabric, organization).flatMap((name, index) => {
+        const [planned, recorded] = [organization.intermediateCas?.[name], issued.intermediateCas?.[name]];
+        if (!planned && !recorded) return [];
+        const path = ["intermediateCas", ...(planned ? [planned.entry] : [])];
+        const rotate = `npx consortium certs rotate-ca ${organization.name}`;
+        const isSelfSigned = issued.otherCertificates.some((pem) => summarize(pem).name === name);
+        if (isSelfSigned || (recorded && String(recorded) !== String(planned?.chain)))
+          return at(path, {
+            message: `${name} is deployed, and changing its chain would lock ${organization.name} out of its channels`,
+            found: planned ? "another certificate" : "no entry",
+            allowed: recorded ? "the deployed certificates" : "no entry for this name",
+            remedy: `revert the change. Then add an entry for the next generation, and run ${rotate}`,
+          });
+        // The nodes' current certificates stay valid after the CA has expired, but new ones would not be.
+        const chain = planned?.chain.map(summarize) ?? [];
+        const invalid = chain.find(({ notBefore, notAfter }) => now < notBefore || now > notAfter);
+        if (
+          !invalid ||
+          (recorded && (index > 0 || rotationOf(fabric.caRotations, organization.name)?.phase === "trust"))
+        )
+          return [];
+        return at(path, {
+          message: `${invalid.name} is not valid now`,
+          found: `${invalid.notBefore} to ${invalid.notAfter}`,
+          allowed: "a chain that is valid now",
+          remedy: recorded ? `add an entry for the next generation, and run ${rotate}` : "replace the file",
+        });
+      }),
+    ),
 };
 
 export const rotationRules: readonly Rule<Subject>[] = [caRotationOrder, ordererTlsKey];
