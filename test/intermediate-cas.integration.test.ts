@@ -64,6 +64,25 @@ test("a key in plain text is refused, and is not printed", async () => {
   expect(JSON.stringify(findings)).not.toContain("plain-key");
 });
 
+test("a client CA under the same root is refused, because it could issue admins", async () => {
+  const { organizations } = referenceStack().fabric;
+  Object.assign(organizations.Org1 ?? {}, { clientCas: [{ certificateFile: file("users") }] });
+  expect((await check([first], { organizations })).findings).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining("is also in the clientCas of Org1") }),
+  );
+});
+
+test("the next generation must not reuse a deployed key", async () => {
+  const earlier = pki.certify(name, "root");
+  const options = `-key ${name}.key`;
+  const reusing = file("ca-2.org1.example.com", { options });
+  const caRotations = { Org1: { generation: 2, phase: "complete", date: "2026-01-01T00:00:00Z" } };
+  const issued = { ...issuedIn([]), intermediateCas: { [name]: chainIn(earlier.certificateFile) } };
+  expect(checkIntermediateCas(await planOf([reusing], { caRotations }), issued, new Date())).toMatchObject([
+    { message: expect.stringContaining("has the key of an earlier CA") },
+  ]);
+});
+
 const deployed = { ...issuedIn([]), intermediateCas: { [name]: chainIn(first) } };
 const selfSigned = { ...issuedIn([]), otherCertificates: chainIn(renewed).slice(0, 1) };
 const later = new Date(Date.now() + 90 * 86_400_000);

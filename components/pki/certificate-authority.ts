@@ -57,11 +57,15 @@ export class CertificateAuthority extends pulumi.ComponentResource {
   readonly #keyPem: pulumi.Output<string>;
   readonly #protect: boolean;
   readonly #lifetime: Lifetime;
+  /** When the chain of an intermediate CA expires. Otherwise, Infinity. */
+  readonly #expiryMs: number;
 
   constructor(name: string, args: CertificateAuthorityArgs, opts?: pulumi.ComponentResourceOptions) {
     super("consortium:pki:Authority", name, {}, opts);
     this.#protect = args.protect;
-    this.#lifetime = args.lifetime;
+    this.#expiryMs = Math.min(...(args.given?.chain ?? []).map((pem) => Date.parse(summarize(pem).notAfter)));
+    // An expired CA must not replace the certificates that it issued in time.
+    this.#lifetime = this.#expiryMs < Date.now() ? { ...args.lifetime, renewBeforeHours: 0 } : args.lifetime;
     const { keyPem, chain, notAfter } = args.given
       ? givenCa(args.commonName, args.given)
       : selfSignedCa(name, args, this);
@@ -126,10 +130,17 @@ export class CertificateAuthority extends pulumi.ComponentResource {
       },
       { parent: this },
     );
+    const pem = Number.isInteger(this.#lifetime.durationHours)
+      ? certificate.certPem
+      : rejectZeroValidity(certificate);
+    const rejectLate = (known: string) => {
+      if (Date.parse(summarize(known).notBefore) < this.#expiryMs) return known;
+      throw runError(
+        `${args.commonName} cannot get a valid certificate, because its CA has expired. No node was changed`,
+      );
+    };
     return {
-      certificatePem: Number.isInteger(this.#lifetime.durationHours)
-        ? certificate.certPem
-        : rejectZeroValidity(certificate),
+      certificatePem: this.#expiryMs < Date.now() ? pem.apply(rejectLate) : pem,
       keyPem: key.privateKeyPem,
       keyPkcs8Pem: key.privateKeyPemPkcs8,
       notAfter: certificate.validityEndTime,

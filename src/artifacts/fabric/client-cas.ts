@@ -7,6 +7,7 @@ import { type Finding, formatPath } from "../../config/findings.js";
 import { fingerprintOf, summarize } from "../../topology/certificate-summary.js";
 import { type ClientCas, crlLimits, serialsInCrl } from "../../topology/fabric/blocks/index.js";
 import { everyOrganization } from "../../topology/fabric/organizations.js";
+import { clientCasOf } from "../../topology/fabric/pki/client-cas.js";
 import { domainOf } from "../../topology/fabric/pki/issued.js";
 import type { IntermediateCa } from "../../topology/fabric/types.js";
 import type { PackageReader } from "../reader.js";
@@ -62,14 +63,25 @@ export const clientCaFiles: PackageReader = {
       if (own.length > 0) clientCas[organization] = { roots: roots.map(String), intermediates, crls };
     }
     const intermediateCas: Record<string, IntermediateCa> = {};
-    const domains = fabric ? everyOrganization(fabric).map(({ domain }) => domain) : [];
+    const organizations = fabric ? everyOrganization(fabric) : [];
+    const domains = organizations.map(({ domain }) => domain);
     for (const [entry, { certificateFile }] of Object.entries(fabric?.intermediateCas ?? {})) {
       const text = await readFile(resolve(directory, certificateFile), "utf8").catch(() => undefined);
       try {
         if (text === undefined) throw new InvalidFile("the file cannot be read");
         const chain = parseChain(text, domains, known);
-        const { name } = summarize(chain[0] ?? "");
+        const { name, key } = summarize(chain[0] ?? "");
         if (name in intermediateCas) throw new InvalidFile(`another entry has the name ${name}`);
+        if (Object.values(intermediateCas).some((other) => summarize(other.chain[0] ?? "").key === key))
+          throw new InvalidFile("another entry has the same key");
+        const owner = organizations.find(({ domain }) => domain === domainOf(name))?.name ?? "";
+        const clientKeys = clientCasOf({ clientCas: clientCas[owner] }).map((pem) => summarize(pem).key);
+        // Admins and nodes are restricted to the organisation's own CA only while its MSP has a second root.
+        const shared = chain.map(summarize).find((one) => clientKeys.includes(one.key));
+        if (shared)
+          throw new InvalidFile(
+            `${shared.name} is also in the clientCas of ${owner}, which must have another root`,
+          );
         intermediateCas[name] = { entry, chain };
       } catch (error) {
         findings.push({

@@ -1,15 +1,23 @@
 /** Restores services that lost their data into a network that still runs. */
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
+import { asHost } from "../../runtime/pod.js";
+import { quote } from "../../runtime/ssh/quote.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { serverOf } from "../../steps/gates/member.js";
-import { backupMethodOf, quorumOfService, restoreMarkerIn, savedServices } from "../../topology/backup.js";
+import {
+  backupMethodOf,
+  quorumOfService,
+  type RestoreMarker,
+  restoreMarkerIn,
+  savedServices,
+} from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { streamPulumi } from "../operations/pulumi.js";
 import { exportState, importState } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, versionOf } from "../operations/state.js";
+import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import {
@@ -45,22 +53,32 @@ export async function assessServices(
     return refuse("the stack has no state. Restore it first with --state, or restore the whole network");
   await readCurrentState(place, plan);
   const marker = restoreMarkerIn(resourcesOf(current));
-  if (marker) {
-    const isSame =
-      marker.backup === manifest.id && String(marker.services) === String(services.map(({ name }) => name));
-    return isSame ? refuse() : refuse(unfinished(marker));
-  }
+  const isSame = marker !== undefined && isOf(marker, services);
+  // Once its volumes are filled, an earlier restore may be waiting for this one.
+  if (marker && !isSame && !(marker.services && marker.filled)) return refuse(unfinished(marker));
+  if (isSame && marker.filled) return marker.backup === manifest.id ? refuse() : refuse(unfinished(marker));
   const saved = manifest.snapshots.flatMap((one) => one.services.map(({ name }) => name));
   const missing = services.filter(({ name }) => !saved.includes(name));
   if (missing.length > 0) return refuse(...missing.map(({ name }) => `the backup lacks ${name}`));
   const { differing, unreadable } = await compareBlocks(place, manifest);
   return {
     refused: [
-      ...(await volumesWithData(plan, services)),
+      ...(isSame ? [] : await volumesWithData(plan, services)),
       ...differing.map((one) => `the backup is of another history than the running network. ${one}`),
     ],
     warnings: unreadable,
   };
+}
+
+const isOf = (marker: RestoreMarker, services: readonly PlannedService[]) =>
+  String(marker.services) === String(services.map(({ name }) => name));
+
+/** Returns why the unfinished restore of these services cannot be given up. */
+export async function abandonRefusals(plan: Plan, state: StateExport, services: readonly PlannedService[]) {
+  const marker = restoreMarkerIn(resourcesOf(state));
+  if (!marker || !isOf(marker, services)) return ["no restore of this service is unfinished"];
+  // A service must not start on partly restored data.
+  return marker.filled ? [] : volumesWithData(plan, services);
 }
 
 function volumesWithData(plan: Plan, services: readonly PlannedService[]): Promise<string[]> {
@@ -70,8 +88,18 @@ function volumesWithData(plan: Plan, services: readonly PlannedService[]): Promi
       for (const service of services) {
         const server = serverOf(plan, service);
         const platform = platformOf(server);
-        for (const { name, path } of service.volumes) {
+        for (const { name, path, directory } of service.volumes) {
           const shell = await open({ ...service, server, path, volume: platform.volumeName(name) });
+          // A data disk can outlive its server, and be attached to the replacement.
+          const listing = `[ ! -d ${quote(directory ?? "")} ] || ls -A ${quote(directory ?? "")} | head -n 1`;
+          if (
+            !shell &&
+            directory &&
+            (await connections.runAsRoot(asHost(server), "listing a data disk", listing))
+          )
+            found.push(
+              `${service.name} still has data in ${directory} on ${server.name}. To use it, run pulumi up`,
+            );
           if ((await shell?.("ls -A | head -n 1"))?.length)
             found.push(
               `${service.name} still has data in ${name}, which a restore never overwrites. To give it up: ${platform.removalCommand(service.container, name)}`,
@@ -95,7 +123,8 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
     machines: [],
     filled: false,
   };
-  if (!restoreMarkerIn(resourcesOf(current))?.filled) {
+  const earlier = restoreMarkerIn(resourcesOf(current));
+  if (!(earlier?.filled && isOf(earlier, services))) {
     await importState(place, withMarker(current, marker));
     await ConnectionPool.during(async (connections) => {
       for (const service of services) {

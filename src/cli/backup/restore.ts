@@ -53,7 +53,7 @@ const startOver = "remove what the restore created (docs/guides/teardown.md) and
 /** Returns the refusal for a restore while another one is unfinished. */
 export function unfinished({ backup, services }: RestoreMarker): string {
   return services
-    ? `the restore of ${services.join(", ")} is not finished. Run npx consortium restore ${backup} ${services[0]}`
+    ? `the restore of ${services.join(", ")} is not finished. Run npx consortium restore ${backup} ${services[0]}, or add --abandon to give it up`
     : `the restore of backup ${backup} is not finished. Finish it, or ${startOver}`;
 }
 
@@ -88,13 +88,13 @@ export function restoreRefusals({ manifest, services, servers, marker, fenced }:
   ];
 }
 
-/** Returns a state with this marker, instead of any earlier one. */
-export function withMarker(state: StateExport, marker: RestoreMarker): StateExport {
+/** Returns a state with this marker, or with none, instead of any earlier one. */
+export function withMarker(state: StateExport, marker: RestoreMarker | undefined): StateExport {
   const resources = resourcesOf(state).filter(({ type }) => type !== restoreMarkerType);
   const parent = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.urn ?? "";
   const urn = [...parent.split("::").slice(0, 2), restoreMarkerType, "restore"].join("::");
-  const added = { urn, type: restoreMarkerType, parent, outputs: { ...marker } };
-  return { ...state, deployment: { ...state.deployment, resources: [...resources, added] } };
+  const added = marker ? [{ urn, type: restoreMarkerType, parent, outputs: { ...marker } }] : [];
+  return { ...state, deployment: { ...state.deployment, resources: [...resources, ...added] } };
 }
 
 /** Volumes that are restored at the same time. */
@@ -136,8 +136,24 @@ export async function restoreNetwork(
   }
   logProgress("starting the network");
   await streamPulumi(place, up);
-  logProgress("applying the key rotations that need a running network");
-  await streamPulumi(place, up);
+}
+
+/** Runs the updates for the key rotations that need a running network. @returns the problems */
+export async function applyPostponed(place: StackRef): Promise<string[]> {
+  try {
+    // If all nodes of a quorum get new keys, one of them waits for a second update.
+    for (const _round of [1, 2]) {
+      if ((await attemptPulumi(["preview", "--expect-no-changes", "--non-interactive"], place)).code === 0)
+        break;
+      logProgress("applying the key rotations that need a running network");
+      await streamPulumi(place, up);
+    }
+    return [];
+  } catch (error) {
+    return [
+      `keys that were rotated after the backup may be in use again; run pulumi up. ${messageOf(error)}`,
+    ];
+  }
 }
 
 /** Runs an update that the marker stops as soon as the volumes exist. @throws Error if it stops earlier */

@@ -1,18 +1,26 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quorumOfService, restoreMarkerIn, savedServices } from "../../topology/backup.js";
+import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { type Manifest, readBackup, readSavedFile, verifyBackup } from "../backup/catalog.js";
 import { describeLoss, survivingLedgers } from "../backup/ledgers.js";
 import { openStore } from "../backup/restic.js";
-import { type Restore, restoreNetwork, restoreRefusals, verifyRestore } from "../backup/restore.js";
-import { assessServices, restoredWith, restoreServices } from "../backup/restore-service.js";
+import {
+  applyPostponed,
+  type Restore,
+  restoreNetwork,
+  restoreRefusals,
+  verifyRestore,
+  withMarker,
+} from "../backup/restore.js";
+import { abandonRefusals, assessServices, restoredWith, restoreServices } from "../backup/restore-service.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
 import { selectService } from "../operations/selection.js";
-import { exportState, importState, loadPlan } from "../operations/stack-ref.js";
+import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
-import { joinLines, listText } from "../output/output.js";
+import { joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -53,90 +61,118 @@ export interface RestoreReport {
   readonly problems?: readonly string[];
 }
 
-export const restore: CliCommand<{ readonly state?: true; readonly fenced?: true }> = {
-  name: "restore",
-  summary: "Restore a network, a service or the state from a backup",
-  details,
-  needs: "stack",
-  configure: (command) =>
-    command
-      .argument("<backup>", "backup ID, or latest")
-      .argument("[service]", "restore only this service, whose data is lost, into the running network")
-      .option("--state", "restore only the Pulumi state, into an empty stack")
-      .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
-  dryRun: "check the backup and the servers without changing anything",
-  json: "print the result as JSON {stack, backup, blocks, refused, done, problems}; progress goes to stderr",
-  async run({ place, options, show }, id: string, pattern: string | undefined) {
-    const plan = await loadPlan(place);
-    if (pattern !== undefined && (options.state || options.fenced))
-      throw new UsageError("--state and --fenced do not apply to the restore of one service");
-    const service = pattern === undefined ? undefined : selectService(plan, pattern);
-    const store = await openStore(place);
-    const current = await exportState(place);
-    const marker = restoreMarkerIn(resourcesOf(current));
-    const { snapshot, manifest } = await readBackup(
-      store,
-      plan.stack,
-      id === "latest" ? (marker?.backup ?? id) : id,
-    );
-    const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
-    const run: Restore = { place, store, manifest, saved, current, plan };
-    const report: RestoreReport = {
-      stack: place.stack,
-      backup: manifest.id,
-      blocks: manifest.blocks,
-      refused: [],
-      done: false,
-    };
-    const refuse = (refused: readonly string[]): Outcome => ({
-      report: { ...report, refused },
-      notice: joinLines(
-        listText(`stack ${place.stack}: cannot restore ${manifest.id}; nothing was changed`, refused),
-      ),
-      status: 1,
-    });
-    const network = networkOf(current);
-    if (network !== undefined && network !== manifest.network)
-      return refuse([
-        `the backup is of network ${manifest.network}, but the state has network ${network}. Select another backup, or use an empty backend`,
-      ]);
-    if (options.state) {
-      if (network !== undefined)
-        return refuse(["the stack has a state. To restore the state, use an empty backend"]);
-      show(`stack ${place.stack}: import the state of backup ${manifest.id}\n`);
-      return { report, change: stateChange(run, report) };
-    }
+export const restore: CliCommand<{ readonly state?: true; readonly fenced?: true; readonly abandon?: true }> =
+  {
+    name: "restore",
+    summary: "Restore a network, a service or the state from a backup",
+    details,
+    needs: "stack",
+    configure: (command) =>
+      command
+        .argument("<backup>", "backup ID, or latest")
+        .argument("[service]", "restore only this service, whose data is lost, into the running network")
+        .option("--abandon", "give up the unfinished restore of the service, so that updates can run again")
+        .option("--state", "restore only the Pulumi state, into an empty stack")
+        .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
+    dryRun: "check the backup and the servers without changing anything",
+    json: "print the result as JSON {stack, backup, blocks, refused, done, problems}; progress goes to stderr",
+    async run({ place, options, show }, id: string, pattern: string | undefined) {
+      const plan = await loadPlan(place);
+      if (pattern !== undefined && (options.state || options.fenced))
+        throw new UsageError("--state and --fenced do not apply to the restore of one service");
+      const service = pattern === undefined ? undefined : selectService(plan, pattern);
+      const current = await exportState(place);
+      if (options.abandon) return abandon(place, plan, current, service);
+      const store = await openStore(place);
+      const marker = restoreMarkerIn(resourcesOf(current));
+      const { snapshot, manifest } = await readBackup(
+        store,
+        plan.stack,
+        id === "latest" ? (marker?.backup ?? id) : id,
+      );
+      const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
+      const run: Restore = { place, store, manifest, saved, current, plan };
+      const report: RestoreReport = {
+        stack: place.stack,
+        backup: manifest.id,
+        blocks: manifest.blocks,
+        refused: [],
+        done: false,
+      };
+      const refuse = (refused: readonly string[]): Outcome => ({
+        report: { ...report, refused },
+        notice: joinLines(
+          listText(`stack ${place.stack}: cannot restore ${manifest.id}; nothing was changed`, refused),
+        ),
+        status: 1,
+      });
+      const network = networkOf(current);
+      if (network !== undefined && network !== manifest.network)
+        return refuse([
+          `the backup is of network ${manifest.network}, but the state has network ${network}. Select another backup, or use an empty backend`,
+        ]);
+      if (options.state) {
+        if (network !== undefined)
+          return refuse(["the stack has a state. To restore the state, use an empty backend"]);
+        show(`stack ${place.stack}: import the state of backup ${manifest.id}\n`);
+        return { report, change: stateChange(run, report) };
+      }
 
-    const { refused, intent, perform } = await (service
-      ? planService(run, service)
-      : planNetwork(run, options));
-    show(joinLines(listText(`stack ${place.stack}: restore backup ${manifest.id}`, intent)));
-    if (refused.length === 0) refused.push(...(await verifyBackup(store, manifest, "structure")));
-    if (refused.length > 0) return refuse(refused);
-    const change: Change = {
-      confirm: { question: "Type the stack's name to restore it:", answer: place.label },
-      audit: { backup: manifest.id },
-      async apply() {
-        await perform().catch((error: unknown) => {
-          throw new UsageError(
-            `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again.`,
-          );
-        });
-        const problems = await verifyRestore(place, manifest);
-        const text =
-          problems.length > 0
-            ? listText(`backup ${manifest.id} was restored, but the network is not healthy:`, problems)
-            : `backup ${manifest.id} is restored; compared block hashes: ${manifest.blocks.length}, all equal`;
-        return {
-          report: { ...report, done: true, problems },
-          text: `${text}\n`,
-          status: problems.length > 0 ? 1 : 0,
-        };
-      },
-    };
-    return { report, change };
-  },
-};
+      const { refused, intent, perform } = await (service
+        ? planService(run, service)
+        : planNetwork(run, options));
+      show(joinLines(listText(`stack ${place.stack}: restore backup ${manifest.id}`, intent)));
+      if (refused.length === 0) refused.push(...(await verifyBackup(store, manifest, "structure")));
+      if (refused.length > 0) return refuse(refused);
+      const change: Change = {
+        confirm: { question: "Type the stack's name to restore it:", answer: place.label },
+        audit: { backup: manifest.id },
+        async apply() {
+          await perform().catch((error: unknown) => {
+            throw new UsageError(
+              `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again.`,
+            );
+          });
+          const problems = [
+            ...(service ? [] : await applyPostponed(place)),
+            ...(await verifyRestore(place, manifest)),
+          ];
+          const text =
+            problems.length > 0
+              ? listText(`backup ${manifest.id} was restored, but the network is not healthy:`, problems)
+              : `backup ${manifest.id} is restored; compared block hashes: ${manifest.blocks.length}, all equal`;
+          return {
+            report: { ...report, done: true, problems },
+            text: `${text}\n`,
+            status: problems.length > 0 ? 1 : 0,
+          };
+        },
+      };
+      return { report, change };
+    },
+  };
+
+async function abandon(
+  place: StackRef,
+  plan: Plan,
+  current: StateExport,
+  service: PlannedService | undefined,
+): Promise<Outcome> {
+  if (!service) throw new UsageError("--abandon needs the name of a service");
+  const services = restoredWith(plan, service);
+  const refused = typeof services === "string" ? [services] : await abandonRefusals(plan, current, services);
+  const report = { stack: place.stack, refused, done: false };
+  if (refused.length > 0)
+    return { report, notice: joinLines(listText("the restore cannot be given up", refused)), status: 1 };
+  logProgress(
+    `stack ${place.stack}: give up the restore of ${service.name}; a node with empty volumes then starts without its data`,
+  );
+  const apply = async () => {
+    await importState(place, withMarker(await exportState(place), undefined));
+    return { report: { ...report, done: true }, text: `Next: pulumi up --refresh --stack ${place.stack}\n` };
+  };
+  return { report, change: { audit: { service: service.name, abandon: true }, apply } };
+}
 
 function stateChange({ place, saved, plan, manifest }: Restore, report: RestoreReport): Change {
   return {

@@ -7,7 +7,6 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import { formatDuration } from "../output/duration.js";
 import type { CommandContext } from "./command-context.js";
-import { readRecord } from "./server-records.js";
 
 /** The record `{ timeMs }`, with the start of the latest complete backup. */
 export const latestBackup: RecordType = { name: "backup", ignoreCorrupt: true };
@@ -17,25 +16,36 @@ const stoppedByBackup: RecordType = { name: "backup-stopped", ignoreCorrupt: tru
 
 /** Returns the services that an interrupted backup may have left stopped. A server can name only its own services. */
 export async function readStopped(context: CommandContext): Promise<PlannedService[]> {
-  const found = await readRecord<{ readonly services?: unknown }>(context, stoppedByBackup);
-  const { servers, services } = context.plan;
-  return services.filter(({ name, server }) =>
-    [found[servers.findIndex((one) => one.name === server)]?.record?.services].flat().includes(name),
+  const found = await Promise.all(
+    replicasOf(context, context.plan.services).map(async ({ replica, own }) => {
+      const named = [(await replica.read()).record?.services].flat();
+      return own.filter(({ name }) => named.includes(name));
+    }),
   );
+  return found.flat();
+}
+
+/** Returns each server's record with its own services. A namespace has one record for all. */
+function replicasOf({ plan, connections }: CommandContext, services: readonly PlannedService[]) {
+  return openRecordStore(recordLocationOf(plan), connections)
+    .replicas<{ readonly services?: unknown }>(stoppedByBackup)
+    .map((replica) => ({
+      replica,
+      own: services.filter(({ server }) => plan.servers.length === 0 || server === replica.name),
+    }))
+    .filter(({ own }) => own.length > 0);
 }
 
 /** Records on their servers that these services are about to stop, or that they are running again. */
 export async function writeStopped(
-  { plan, connections }: CommandContext,
+  context: CommandContext,
   services: readonly PlannedService[],
   state: "stopping" | "running",
 ): Promise<void> {
-  const replicas = openRecordStore(recordLocationOf(plan), connections).replicas(stoppedByBackup);
   await Promise.all(
-    replicas.map((replica) => {
-      const own = services.filter(({ server }) => server === replica.name).map(({ name }) => name);
-      return own.length > 0 && replica.write(state === "stopping" ? { services: own } : undefined);
-    }),
+    replicasOf(context, services).map(({ replica, own }) =>
+      replica.write(state === "stopping" ? { services: own.map(({ name }) => name) } : undefined),
+    ),
   );
 }
 

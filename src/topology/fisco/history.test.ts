@@ -31,7 +31,7 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
   const { fisco } = planned.networks;
   if (!fisco) throw new Error("no chain");
   const plan = withHistory(planned, fisco, state);
-  const record = nextRecord(fisco, state);
+  const record = nextRecord(plan.networks.fisco ?? fisco, state);
   const recorded = stored("fisco-record", "fisco-record", record);
   const checks = plan.services.map(({ name, server, volumes }) =>
     stored(`${name}-quorum-check`, "quorum-check", {
@@ -47,7 +47,10 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
     done: [
       recorded,
       ...checks,
-      stored("fisco-membership", "fisco-membership", { chain: input, rotatedKeys: fisco.rotatedKeys }),
+      stored("fisco-membership", "fisco-membership", {
+        chain: input,
+        rotatedKeys: plan.networks.fisco?.rotatedKeys,
+      }),
     ],
   };
 }
@@ -222,6 +225,11 @@ describe("key rotation", () => {
   const rotated = update(created.done, initial, { rotatedKeys: { n1: 2 } });
   const restoring = [...created.done, { urn: "", name: "", type: restoreMarkerType, outputs: {} }];
   const all = { n1: 2, n2: 2, n3: 2, n4: 2 };
+  const allRotated = update(created.done, initial, { rotatedKeys: all });
+  const restoringOne = [
+    ...rotated.failed,
+    { urn: "", name: "", type: restoreMarkerType, outputs: { services: ["n2"] } },
+  ];
 
   test.each([
     { given: "one node", state: created.done, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },
@@ -230,15 +238,23 @@ describe("key rotation", () => {
     { given: "a failed rotation", state: rotated.failed, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },
     { given: "a failed rotation, reverted", state: rotated.failed, keys: {}, rekeyed: [], errors: [] },
     { given: "a completed rotation", state: rotated.done, keys: { n1: 2 }, rekeyed: [], errors: [] },
-    { given: "a restore", state: restoring, keys: { n1: 2 }, rekeyed: [], errors: [] },
+    { given: "a restore", state: restoring, keys: { n1: 2 }, rekeyed: [], errors: ["fisco.rotatedKeys.n1"] },
+    { given: "the restore of one node", state: restoringOne, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },
     {
       given: "a completed rotation, reverted",
       state: rotated.done,
       keys: {},
       errors: ["fisco.rotatedKeys.n1"],
     },
-    { given: "all sealers", state: created.done, keys: all, errors: ["fisco.rotatedKeys"] },
-  ])("with $given, the errors are $errors", ({ state, keys, rekeyed, errors }) => {
+    {
+      given: "all sealers",
+      state: created.done,
+      keys: all,
+      rekeyed: ["n1", "n2", "n3"],
+      errors: ["fisco.rotatedKeys.n4"],
+    },
+    { given: "all sealers, again", state: allRotated.done, keys: all, rekeyed: ["n4"], errors: [] },
+  ])("with $given, the findings are $errors", ({ state, keys, rekeyed, errors }) => {
     const next = update(state, initial, { rotatedKeys: keys });
     expect(next.errors.map(({ path }) => path)).toEqual(errors);
     if (rekeyed) expect(rekeyedNodes(next.plan.networks.fisco ?? next.fisco, state)).toEqual(rekeyed);

@@ -51,7 +51,7 @@ export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
   holds:
-    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the keys of all sealers at once, change a node's agency, or move more than one node or a node that is not deployed",
+    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, or move more than one node or a node that is not deployed",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
@@ -174,7 +174,7 @@ export function movingNodes({ services }: Plan, state: State): PlannedService[] 
  * dropped by one node before the other dials it.
  */
 export function withHistory(plan: Plan, planned: FiscoPlan, state: State): Plan {
-  const fisco = heldInRestore(planned, state);
+  const fisco = withPossibleKeys(planned, state);
   const record = nextRecord(fisco, state);
   const joined = ({ name }: { readonly name: string }) => record.nodes[name]?.joined ?? 0;
   const order = fisco.nodes.toSorted((a, b) => joined(a) - joined(b) || byName(a.name, b.name));
@@ -200,14 +200,37 @@ export function withHistory(plan: Plan, planned: FiscoPlan, state: State): Plan 
   };
 }
 
-/** Only a running chain can remove a node's old ID, so keys are rotated in the update after a restore. */
-function heldInRestore(fisco: FiscoPlan, state: State): FiscoPlan {
-  return fisco.rotatedKeys && restoreMarkerIn(state) ? { ...fisco, rotatedKeys: appliedKeys(state) } : fisco;
+/** Returns the sealers that stay sealers with their current IDs. */
+function stayingSealers(fisco: FiscoPlan, state: State): FiscoNode[] {
+  const [last, rekeyed] = [storedRecord(state), rekeyedNodes(fisco, state)];
+  return fisco.nodes.filter(
+    ({ name, role }) => role === "sealer" && last?.nodes[name]?.role === "sealer" && !rekeyed.includes(name),
+  );
+}
+
+/**
+ * Postpones the key rotations that this update cannot apply. Only a running chain can remove an old ID, so the restore of
+ * a whole network postpones all of them. Otherwise, one sealer must keep its key.
+ */
+function withPossibleKeys(fisco: FiscoPlan, state: State): FiscoPlan {
+  if (!fisco.rotatedKeys) return fisco;
+  const [marker, applied] = [restoreMarkerIn(state), appliedKeys(state)];
+  if (marker && !marker.services) return { ...fisco, rotatedKeys: applied };
+  const [last, rekeyed] = [storedRecord(state), rekeyedNodes(fisco, state)];
+  const sealers = fisco.nodes.filter(({ name, role }) => role === "sealer" && rekeyed.includes(name));
+  // A sealer whose rotation has started cannot be the one.
+  const held = sealers.findLast(
+    ({ name }) => last?.nodes[name]?.role === "sealer" && last.nodes[name].keys === applied[name],
+  );
+  if (!held || sealers.length < 2 || stayingSealers(fisco, state).length > 0) return fisco;
+  const { [held.name]: _postponed, ...others } = fisco.rotatedKeys;
+  const kept = applied[held.name];
+  return { ...fisco, rotatedKeys: kept === undefined ? others : { ...others, [held.name]: kept } };
 }
 
 /** Returns the changes of a plan that violate {@link fiscoChangeRule}. */
 export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State): Finding[] {
-  const fisco = heldInRestore(planned, state);
+  const fisco = withPossibleKeys(planned, state);
   const last = storedRecord(state);
   if (!last) return [];
   const { id: rule, severity } = fiscoChangeRule;
@@ -269,10 +292,7 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
       });
   }
   const rekeyed = rekeyedNodes(fisco, state).filter((name) => fisco.rotatedKeys?.[name]);
-  const staying = fisco.nodes.filter(
-    ({ name, role }) => role === "sealer" && last.nodes[name]?.role === "sealer" && !rekeyed.includes(name),
-  );
-  if (rekeyed.length > 0 && (staying.length === 0 || moving.length > 0))
+  if (rekeyed.length > 0 && (stayingSealers(fisco, state).length === 0 || moving.length > 0))
     findings.push({
       path: "fisco.rotatedKeys",
       message: "a node leaves consensus while its key is rotated",
@@ -288,5 +308,14 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
       allowed: "a new server or dataDirectory for one node",
       remedy: `move ${moving[0]} first and the others in later updates`,
     });
-  return findings.map((finding) => ({ ...finding, rule, severity }));
+  const postponed = rekeyedNodes(planned, state)
+    .filter((name) => planned.rotatedKeys?.[name] !== fisco.rotatedKeys?.[name])
+    .map(
+      (name): Finding => ({
+        ...{ path: `fisco.rotatedKeys.${name}`, rule, severity: "warning" },
+        message: `${name} keeps its old key in this update, because the chain needs it`,
+        remedy: "run pulumi up again afterwards",
+      }),
+    );
+  return [...findings.map((finding) => ({ ...finding, rule, severity })), ...postponed];
 }

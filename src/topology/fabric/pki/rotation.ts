@@ -30,7 +30,7 @@ const organizationsOf = ({ organizations, ordering }: FabricPlan) => [
 ];
 
 /** Returns the common names of an organisation's trusted identity CAs, the issuing one first. */
-export function trustedCaNames(
+function trustedCaNames(
   fabric: Pick<Issued, "caRotations">,
   { name, domain }: PlannedOrganization,
 ): string[] {
@@ -193,8 +193,22 @@ export const intermediateCaKept: Rule<Omit<Subject, "written"> & { readonly now:
             allowed: recorded ? "the deployed certificates" : "no entry for this name",
             remedy: `revert the change. Then add an entry for the next generation, and run ${rotate}`,
           });
-        // The nodes' current certificates stay valid after the CA has expired, but new ones would not be.
         const chain = planned?.chain.map(summarize) ?? [];
+        // A channel's CAs are identified by their keys, so it would not get the second certificate.
+        const others = Object.entries({ ...issued.intermediateCas, ...trustedChains(fabric) })
+          .filter(([other]) => other !== name && domainOf(other) === organization.domain)
+          .flatMap(([, pems]) => pems.map(summarize));
+        const reused = chain.find(({ key, serial }) =>
+          others.some((one) => one.key === key && one.serial !== serial),
+        );
+        if (reused && !recorded)
+          return at(path, {
+            message: `${reused.name} has the key of an earlier CA of ${organization.name}, with another certificate`,
+            found: reused.key,
+            allowed: "new keys, and the same certificates for the issuers that stay",
+            remedy: "replace the file",
+          });
+        // Identities stay valid after their CA has expired, so a rotation can still start.
         const invalid = chain.find(({ notBefore, notAfter }) => now < notBefore || now > notAfter);
         if (
           !invalid ||
