@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { restoreMarkerIn } from "../src/topology/backup.js";
+import { restoreMarkerIn } from "../src/topology/model/restore-marker.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { step } from "./step.js";
 

@@ -11,7 +11,7 @@ import { KubernetesTarget } from "./kubernetes/target.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
-import type { CheckedStack } from "./stack.js";
+import { type CheckedStack, warn } from "./stack.js";
 import { summarize } from "./summary.js";
 import { wefeComponents } from "./wefe/network-type.js";
 
@@ -41,6 +41,7 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   const plan = kinds.reduce((known, kind) => {
     const reconciled = kind.reconcile?.(known, previous);
     rejectGenesisConflicts(known.stack, reconciled?.findings ?? []);
+    warn(reconciled?.findings ?? []);
     return reconciled?.plan ?? known;
   }, stack.plan);
   const networks = kinds.flatMap((kind) => {

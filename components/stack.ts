@@ -17,7 +17,6 @@ import {
 } from "../src/config/load.js";
 import { locate } from "../src/config/servers.js";
 import { readYaml } from "../src/config/yaml-file.js";
-import { restoreMarkerIn } from "../src/topology/backup.js";
 import type { MirrorCa, Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
@@ -39,6 +38,7 @@ import { registryAddress } from "../src/topology/images/registry.js";
 import { pulledSources, withoutLockedTags } from "../src/topology/images/sources.js";
 import { type VendorImage, vendorImages } from "../src/topology/images/vendor-images.js";
 import type { Plan } from "../src/topology/model/plan.js";
+import { restoreMarkerIn } from "../src/topology/model/restore-marker.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
@@ -242,7 +242,8 @@ async function lookUpVendorImage(vendor: VendorImage): Promise<ArchitectureLooku
   return { name, architecture, lookup: image ? { kind: "image", path, image } : { kind: "missing", path } };
 }
 
-function warn(findings: readonly Finding[]): void {
+/** Logs findings as warnings. */
+export function warn(findings: readonly Finding[]): void {
   for (const { path, rule, message, remedy } of findings)
     void pulumi.log.warn(`${path}: ${message} [${rule}]. ${remedy}`);
 }

@@ -98,7 +98,7 @@ const channels = [
 const identities = { Admin: {}, Shop: { certificate: "CERTIFICATE", key: "KEY" } };
 const operations = {
   ...{ stack: "dev", channels, administrators: {} },
-  organizations: ["Org1", "Org5"].map((name) => ({ name, identities, peers: [] })),
+  organizations: ["Org1", "Org5"].map((name) => ({ name, identities, peers: [], caCertificate: "CA" })),
   ordering: [{ name: "OrdererOrg", identities }],
   orderers: { nodes: [{ name: "orderer0.example.com" }] },
 };

@@ -1,7 +1,7 @@
 import { ConnectionPool } from "../runtime/connection-pool.js";
 import type { Host } from "../runtime/host.js";
 import { commandLine } from "../runtime/ssh/index.js";
-import type { RestoreMarker } from "../topology/backup.js";
+import type { RestoreMarker } from "../topology/model/restore-marker.js";
 import type { Step } from "./step.js";
 
 /** A server's restic image. `backup` and `restore` read it from the state. */

@@ -16,18 +16,27 @@ export interface SecretInput {
 
 const password = "random:index/randomPassword:RandomPassword";
 
+/** The secret settings that the 13-host stack does not have, with the fault scenarios that search for them. */
+const searchedElsewhere: Readonly<Record<string, string>> = {
+  "backup.password": "the backup scenarios",
+  "backup.env.*": "the backup scenarios",
+  "fabric.intermediateCas.*.key": "the scenario own-root",
+};
+
 /** All secret configuration fields of all network types, by path. */
 const configured: readonly SecretInput[] = secretPaths(stackSchema).map((path) => ({
   id: path,
   what: `the stack file's value at ${path}`,
   from: { configuration: path },
-  lab: "planted by the test",
+  lab:
+    path in searchedElsewhere
+      ? { not: `the stack has no such setting; see ${searchedElsewhere[path]}` }
+      : "planted by the test",
 }));
 
 /**
  * All secrets of a stack, for the leak search. A test fails if a resource generates a secret that is not listed here.
- * External CA keys, the SSH key and its passphrase are not configuration: the stack always creates its own CAs, and
- * logins use the ssh agent.
+ * The SSH key and its passphrase are not configuration, because logins use the ssh agent.
  */
 export const secretInputs: readonly SecretInput[] = [
   ...configured,

@@ -33,12 +33,17 @@ const backup = {
   retention: { daily: 14 },
 };
 
-/** The committed examples, and the demo with backup settings. */
+const intermediateCas = { org1: { certificateFile: "ca/org1.pem", key: { secure: "v1:AAAA" } } };
+
+/** The committed examples, and the demo with the settings that need secrets. */
 export const examples: typeof committed = [
   ...committed,
   ...committed
     .filter(({ stack }) => stack === "dev")
-    .map(({ raw }) => ({ stack: "backup", raw: { ...raw, backup } })),
+    .map(({ raw }) => ({
+      stack: "backup",
+      raw: { ...raw, backup, fabric: { ...Object(raw.fabric), intermediateCas } },
+    })),
 ];
 
 /** Returns an example by its stack name. */

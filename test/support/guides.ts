@@ -5,7 +5,7 @@ import { checkoutPath } from "../../src/cli/checkout.js";
  * Returns the arguments of a command in a guide's code blocks, without `--stack NAME`.
  * @param pattern matches the command after `npx consortium `
  * @param replaced the test's own values for the words of the example
- * @throws Error if the guide has no such command
+ * @throws Error if the page has no such command
  */
 export function documented(
   guide: string,

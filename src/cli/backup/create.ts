@@ -16,11 +16,11 @@ import {
   isOutage,
   quorumOfService,
   repositoryOf,
-  restoreMarkerIn,
   savedServices,
   stackRepository,
 } from "../../topology/backup.js";
 import type { HeightsByService } from "../../topology/heights.js";
+import { restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { networkTypes } from "../../topology/networks.js";
 import { highest } from "../../topology/quorum/heights.js";

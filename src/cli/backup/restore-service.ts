@@ -1,18 +1,12 @@
 /** Restores services that lost their data into a network that still runs. */
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
-import { asHost } from "../../runtime/pod.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { serverOf } from "../../steps/gates/member.js";
-import {
-  backupMethodOf,
-  quorumOfService,
-  type RestoreMarker,
-  restoreMarkerIn,
-  savedServices,
-} from "../../topology/backup.js";
+import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
+import { type RestoreMarker, restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { streamPulumi } from "../operations/pulumi.js";
@@ -87,6 +81,7 @@ function volumesWithData(plan: Plan, services: readonly PlannedService[]): Promi
       const found: string[] = [];
       for (const service of services) {
         const server = serverOf(plan, service);
+        const host = plan.servers.find(({ name }) => name === service.server);
         const platform = platformOf(server);
         for (const { name, path, directory } of service.volumes) {
           const shell = await open({ ...service, server, path, volume: platform.volumeName(name) });
@@ -95,7 +90,8 @@ function volumesWithData(plan: Plan, services: readonly PlannedService[]): Promi
           if (
             !shell &&
             directory &&
-            (await connections.runAsRoot(asHost(server), "listing a data disk", listing))
+            host &&
+            (await connections.runAsRoot(host, "listing a data disk", listing))
           )
             found.push(
               `${service.name} still has data in ${directory} on ${server.name}. To use it, run pulumi up`,

@@ -1,13 +1,13 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { savedServices } from "../../topology/backup.js";
+import type { Plan } from "../../topology/model/plan.js";
 import {
   type RestoreMarker,
   restoreMarkerIn,
   restoreMarkerType,
-  savedServices,
-} from "../../topology/backup.js";
-import type { Plan } from "../../topology/model/plan.js";
+} from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { groupedBy } from "../../topology/services-on.js";
 import { commandHooks } from "../networks.js";

@@ -1,6 +1,7 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { quorumOfService, restoreMarkerIn, savedServices } from "../../topology/backup.js";
+import { quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
+import { restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { type Manifest, readBackup, readSavedFile, verifyBackup } from "../backup/catalog.js";
 import { describeLoss, survivingLedgers } from "../backup/ledgers.js";

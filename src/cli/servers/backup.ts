@@ -1,11 +1,9 @@
 import { ConnectionPool, failFast, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
-import { asHost } from "../../runtime/pod.js";
 import { rootShell } from "../../runtime/shell.js";
 import { commandLine, quote, SshError } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { ResticImageSpec } from "../../steps/backup.js";
-import { serverOf } from "../../steps/gates/member.js";
 import { jobDirectory } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -46,11 +44,8 @@ export function serverBackup(plan: Plan): BackupOperations {
       };
     },
     async removeJob(service, connections) {
-      await connections.runAsRoot(
-        asHost(serverOf(plan, service)),
-        "removing restic's container",
-        removal(service),
-      );
+      for (const server of plan.servers.filter(({ name }) => name === service.server))
+        await connections.runAsRoot(server, "removing restic's container", removal(service));
     },
     probe: (states) => probeServers(plan, states),
     forgetAll: (saved) =>

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { restoreMarkerType } from "../backup.js";
+import { restoreMarkerType } from "../model/restore-marker.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { planNetwork } from "../plan.js";
 import {

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
 import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
-import { restoreMarkerIn } from "../backup.js";
 import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
 import type { CertificateSummary } from "../certificate-summary.js";
 import type { Plan } from "../model/plan.js";
+import { restoreMarkerIn } from "../model/restore-marker.js";
 import type { PlannedService } from "../model/service.js";
 import { storedSteps } from "../model/state.js";
 import { specIn } from "../model/step-input.js";

@@ -185,8 +185,10 @@ export async function loseAndRestore(stage: ScenarioContext): Promise<void> {
     await stack.pulumi("stack", "init", stack.name);
   };
   await loseState();
-  await stack.consortium(...documented("disaster-recovery.md", /--state/));
-  await stack.consortium("status");
+  const state = await stack.tryConsortium(...documented("disaster-recovery.md", /--state/));
+  // An update after the backup has made its state stale.
+  if (state.code === 0) await stack.consortium("status");
+  else findings.expectOutput(state.stderr, "is stale");
   await loseState();
   await testEnv.replaceHosts(findings.logProgress);
   await prepareNodes(testEnv);

@@ -41,7 +41,7 @@ export const ownRoot: Scenario = {
     const { config } = parse(await readFile(stack.file, "utf8")) as { config: Configuration };
     const { intermediateCas } = config["consortium:fabric"];
     await testEnv.configurePermanently((edited) =>
-      Object.assign(edited["consortium:fabric"], { intermediateCas }),
+      Object.assign(edited["consortium:fabric"], { intermediateCas: { ...intermediateCas } }),
     );
     await testEnv.up();
     const requireRoot = async (organization: string) => {
