@@ -4,6 +4,7 @@ import { parse } from "yaml";
 import type { Finding, Path } from "../../src/config/findings.js";
 import { valueAt } from "../../src/config/issues.js";
 import { loadStack, readStackFile } from "../../src/config/load.js";
+import { secretPlaceholder } from "../../src/config/redact.js";
 import { checkStack } from "../../src/topology/check.js";
 
 const project = join(import.meta.dirname, "../..");
@@ -33,7 +34,7 @@ const backup = {
   retention: { daily: 14 },
 };
 
-const intermediateCas = { org1: { certificateFile: "ca/org1.pem", key: { secure: "v1:AAAA" } } };
+const intermediateCas = { org1: { certificateFile: "ca/org1.pem", key: secretPlaceholder } };
 
 /** The committed examples, and the demo with the settings that need secrets. */
 export const examples: typeof committed = [
