@@ -9,8 +9,8 @@ import { Lines } from "../../runtime/lines.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
-import { repositoryOf, stackRepository } from "../../topology/backup.js";
-import type { PlannedService } from "../../topology/model/service.js";
+import { quorumOfService, repositoryOf, stackRepository } from "../../topology/backup.js";
+import type { PlannedService, PlannedVolume } from "../../topology/model/service.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
 import { UsageError } from "../cli-command.js";
 import type { CommandContext } from "../operations/command-context.js";
@@ -184,10 +184,13 @@ export class VolumeJob {
   readonly repository: Repository;
   readonly #pass: JobPass;
   readonly #job: Job;
+  /** The volumes that must not be empty. Outside a quorum, a service may not have written anything yet. */
+  readonly #required: readonly PlannedVolume[];
 
-  private constructor(service: PlannedService, repository: Repository, pass: JobPass, job: Job) {
+  private constructor(service: PlannedService, { plan, store }: JobSite, pass: JobPass, job: Job) {
     this.service = service;
-    this.repository = repository;
+    this.repository = store.repository(repositoryOf(plan, service));
+    this.#required = quorumOfService(plan, service) ? persistentVolumes(service) : [];
     this.#pass = pass;
     this.#job = job;
   }
@@ -200,16 +203,17 @@ export class VolumeJob {
   static async during<T>(
     services: readonly PlannedService[],
     pass: JobPass,
-    { plan, connections, state, store }: JobSite,
+    site: JobSite,
     work: (jobs: readonly VolumeJob[]) => Promise<T>,
   ): Promise<T> {
+    const { plan, connections, state } = site;
     const operations = await operationsOf(plan).backup();
     const jobs: VolumeJob[] = [];
     const close = () => Promise.all(jobs.map((job) => job.close()));
     try {
       for (const service of services) {
         const job = await operations.openJob(service, pass, state, connections);
-        jobs.push(new VolumeJob(service, store.repository(repositoryOf(plan, service)), pass, job));
+        jobs.push(new VolumeJob(service, site, pass, job));
       }
       const result = await work(jobs);
       await close();
@@ -236,7 +240,7 @@ export class VolumeJob {
   async save(args: readonly string[], options: JobOptions) {
     const { name, volumes } = this.service;
     const paths = volumes.map((_, index) => String(index));
-    const checks = persistentVolumes(this.service).map(
+    const checks = this.#required.map(
       (volume) =>
         `ls -A ${volumes.indexOf(volume)} | grep -q . || { echo ${quote(`volume ${volume.name} has no data`)} >&2; exit ${exitStatus.notStarted}; }`,
     );
