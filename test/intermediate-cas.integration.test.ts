@@ -85,7 +85,7 @@ test("the next generation must not reuse a deployed key", async () => {
 
 const deployed = { ...issuedIn([]), intermediateCas: { [name]: chainIn(first) } };
 const selfSigned = { ...issuedIn([]), otherCertificates: chainIn(renewed).slice(0, 1) };
-const later = new Date(Date.now() + 90 * 86_400_000);
+const later = new Date(Date.now() + 400 * 86_400_000);
 
 test.each([
   { given: "a new organisation", issued: issuedIn([]), files: [first], error: undefined },

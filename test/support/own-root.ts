@@ -9,9 +9,9 @@ export function openSslRoot(folder: string) {
   const read = (file: string) => readFileSync(join(folder, file), "utf8");
   const create = (name: string, curve: string, issuer: string, options = "") =>
     openssl(
-      `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:${curve} -nodes -subj /CN=${name} ${options} -CA ${issuer}.pem -CAkey ${issuer}.key -keyout ${name}.key -out ${name}.pem`,
+      `req -x509 -days 365 -newkey ec -pkeyopt ec_paramgen_curve:${curve} -nodes -subj /CN=${name} ${options} -CA ${issuer}.pem -CAkey ${issuer}.key -keyout ${name}.key -out ${name}.pem`,
     );
-  openssl("req -x509 -newkey rsa:2048 -nodes -subj /CN=root -keyout root.key -out root.pem");
+  openssl("req -x509 -days 365 -newkey rsa:2048 -nodes -subj /CN=root -keyout root.key -out root.pem");
   create("policy", "P-384", "root");
   return {
     rootFile: join(folder, "root.pem"),
