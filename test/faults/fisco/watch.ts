@@ -9,14 +9,13 @@ import type { TestEnvironment } from "../test-environment.js";
 const sampleMs = 1500;
 
 /** Reads the node IDs from the state, because an update that was interrupted has not updated the stack's outputs. */
-async function nodeIds({ stack }: TestEnvironment): Promise<Record<string, string>> {
+async function nodeIds({ stack }: TestEnvironment): Promise<(readonly [name: string, id: string])[]> {
   const { stdout } = await stack.pulumiUnlogged("stack", "export", "--show-secrets", "--stack", stack.name);
-  return Object.fromEntries(
-    resourcesOf(JSON.parse(stdout)).flatMap(({ urn, outputs }) => {
-      const [, name] = /^\w+-keys-node-(node\d+)$/.exec(nameIn(urn)) ?? [];
-      return name ? [[name, nodeId(chainKey(Buffer.from(String(revealSecrets(outputs?.hex)), "hex")))]] : [];
-    }),
-  );
+  return resourcesOf(JSON.parse(stdout)).flatMap(({ urn, outputs }) => {
+    const [, name] = /^\w+-keys-node-(node\d+)(@\d+)?$/.exec(nameIn(urn)) ?? [];
+    const id = () => nodeId(chainKey(Buffer.from(String(revealSecrets(outputs?.hex)), "hex")));
+    return name ? [[name, id()] as const] : [];
+  });
 }
 
 /** What commands did to a chain's containers. */
@@ -59,8 +58,10 @@ export async function watchChain(
       const { sealers } = observed.find((one) => one.timeMs >= timeMs) ?? {};
       if (!sealers) throw new Error("no node responded after a container was stopped");
       const total = Object.values(sealers).reduce((sum, weight) => sum + weight, 0);
-      const weights = Object.fromEntries(Object.entries(ids).map(([name, id]) => [name, sealers[id] ?? 0]));
-      const unknown = Object.keys(sealers).find((id) => !Object.values(ids).includes(id));
+      // A node whose key was rotated has several IDs.
+      const weights: Record<string, number> = {};
+      for (const [name, id] of ids) weights[name] = Math.max(weights[name] ?? 0, sealers[id] ?? 0);
+      const unknown = Object.keys(sealers).find((id) => ids.every(([, own]) => own !== id));
       if (unknown) throw new Error(`the state has no key for sealer ${unknown}`);
       return [
         {
