@@ -15,7 +15,7 @@ import { isAir } from "../../src/topology/fisco/release.js";
 import { accountAddress } from "../../src/topology/fisco/transactions.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
-import type { Material } from "../service/material.js";
+import { type Material, requireMaterial } from "../service/material.js";
 import { trackedKey } from "../summary.js";
 
 interface ChainKeysArgs {
@@ -102,7 +102,7 @@ export class ChainKeys extends pulumi.ComponentResource {
       }),
     );
     this.#sources = new Map(
-      planKeys(plan).map(({ id }) => [id, sources.get(current(id)) ?? pulumi.output("")]),
+      planKeys(plan).map(({ id }) => [id, requireMaterial(sources, current(id), name)]),
     );
     const chainKeyOf = (id: string) => this.#only([id]).apply((known) => keyFrom(known, id));
     this.nodeIds = pulumi.unsecret(

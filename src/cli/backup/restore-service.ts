@@ -120,7 +120,11 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
     filled: false,
   };
   const earlier = restoreMarkerIn(resourcesOf(current));
-  if (!(earlier?.filled && isOf(earlier, services))) {
+  const isResumed = earlier !== undefined && isOf(earlier, services);
+  // Check again: a disk may have been mounted during the confirmation prompt.
+  const inUse = isResumed ? [] : await volumesWithData(plan, services);
+  if (inUse.length > 0) throw new Error(inUse.join("\n"));
+  if (!(isResumed && earlier.filled)) {
     await importState(place, withMarker(current, marker));
     await ConnectionPool.during(async (connections) => {
       for (const service of services) {

@@ -5,7 +5,7 @@ import { endpointOf } from "../../../components/fabric/locations.js";
 import { Participation } from "../../../src/steps/fabric/participation.js";
 import { serverOf } from "../../../src/steps/gates/member.js";
 import type { TlsClient } from "../../../src/steps/tls-over.js";
-import { fingerprintOf } from "../../../src/topology/certificate-summary.js";
+import { certificatesIn, fingerprintOf } from "../../../src/topology/certificate-summary.js";
 import { peerAdded } from "../changes.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
@@ -114,7 +114,7 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
   const listed = await testEnv.stack.consortium<{ key: string; status: string }[]>("certs", "list");
   const { orderers: ordering, organizations } = await testEnv.operations();
   const roots = [ordering, ...organizations].flatMap(({ tlsCaCertificate }) =>
-    tlsCaCertificate.split(/(?=-----BEGIN)/),
+    certificatesIn(tlsCaCertificate),
   );
   for (const [name, old] of [...before].filter(([node]) => !node.includes(".org1."))) {
     const statuses = listed

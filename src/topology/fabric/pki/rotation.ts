@@ -50,6 +50,9 @@ export function trustedChains(fabric: FabricPlan, organizations = organizationsO
   );
 }
 
+/** Returns the generation in a CA's common name, such as 2 for `ca-2.example.com`. */
+const generationOf = (commonName: string) => Number(/^[a-z]+-(\d+)\./.exec(commonName)?.[1] ?? 1);
+
 /** Returns the recorded retired certificates, and those that this plan retires. Their keys are never certified again. */
 export function retiredCertificates(fabric: FabricPlan, issued: Issued): RetiredCertificate[] {
   const retired = new Map(issued.retired?.map((one) => [one.serial, one]));
@@ -57,7 +60,7 @@ export function retiredCertificates(fabric: FabricPlan, issued: Issued): Retired
   for (const certificate of [...issued.certificates, ...issued.otherCertificates].map(summarize)) {
     const { name = "" } =
       organizationsOf(fabric).find(({ domain }) => domain === domainOf(certificate.issuer)) ?? {};
-    const generation = Number(/^[a-z]+-(\d+)\./.exec(certificate.issuer)?.[1] ?? 1);
+    const generation = generationOf(certificate.issuer);
     const cause =
       generation < casOf(fabric, name).issuing
         ? rotationOf(fabric.caRotations, name)
@@ -68,7 +71,7 @@ export function retiredCertificates(fabric: FabricPlan, issued: Issued): Retired
   for (const [ca, chain] of Object.entries(issued.intermediateCas ?? {})) {
     const organization = organizationsOf(fabric).find(({ domain }) => domain === domainOf(ca));
     const rotation = organization && rotationOf(fabric.caRotations, organization.name);
-    if (!rotation || Number(/^ca-(\d+)\./.exec(ca)?.[1] ?? 1) >= caGenerations(rotation).issuing) continue;
+    if (!rotation || generationOf(ca) >= caGenerations(rotation).issuing) continue;
     const inUse = organization.intermediateCas?.[trustedCaNames(fabric, organization)[0] ?? ""]?.chain ?? [];
     for (const certificate of chain.filter((pem) => !inUse.includes(pem)).map(summarize))
       if (!retired.has(certificate.serial))
