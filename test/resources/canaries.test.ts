@@ -26,6 +26,7 @@ function withEverySecret(stack: ReferenceStack): Readonly<Record<string, unknown
     ...stack,
     accept: [],
     images,
+    backup: { repository: "s3:https://s3.bank.internal/ledger", env: { AWS_SECRET_ACCESS_KEY: "" } },
     fabric: {
       ...fabric,
       ordering: { ...fabric.ordering, tls: true },
@@ -55,9 +56,12 @@ describe("the list of secret inputs", () => {
     );
   });
 
-  test("contains only entries that the lab run, this test or secret-env.test.ts covers", () => {
+  test("contains only entries that the lab run, this test, secret-env.test.ts or the scenario own-root covers", () => {
     const offline = secretInputs.filter(({ lab }) => typeof lab !== "string").map(({ id }) => id);
-    expect(offline).toEqual(["environment", "couchdb-password"]);
+    const planted = ["backup.password", "backup.env.*"];
+    const others = ["fabric.intermediateCas.*.key", "environment", "couchdb-password"];
+    expect(offline.sort()).toEqual([...planted, ...others].sort());
+    expect(found(stack.backup)).toHaveLength(planted.length);
   });
 });
 
