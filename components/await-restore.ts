@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { restoreMarkerIn } from "../src/topology/model/restore-marker.js";
+import { blocksUpdates, restoreMarkerIn } from "../src/topology/model/restore-marker.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { step } from "./step.js";
 
@@ -13,7 +13,7 @@ export function awaitRestore(
   prepared: readonly pulumi.Resource[],
 ): pulumi.Resource[] {
   const marker = restoreMarkerIn(previous);
-  if (!marker || marker.filled) return [];
+  if (!marker || !blocksUpdates(marker)) return [];
   const dependsOn = Promise.resolve().then<pulumi.Input<pulumi.Resource>[], never>(() => [...prepared]);
   const spec = { stack, backup: marker.backup, services: marker.services };
   return [step("restore", { step: "await-restore", spec }, { dependsOn })];

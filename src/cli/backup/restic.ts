@@ -9,6 +9,7 @@ import { Lines } from "../../runtime/lines.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
+import { directoryContent, incompleteMarker } from "../../runtime/volume-directory.js";
 import { quorumOfService, repositoryOf, stackRepository } from "../../topology/backup.js";
 import type { PlannedService, PlannedVolume } from "../../topology/model/service.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
@@ -256,25 +257,51 @@ export class VolumeJob {
 
   /** Returns the free bytes on the file systems of the volumes, and the bytes that the volumes already hold. @throws Error */
   async measure() {
-    const script = "set -e; du -sk . | cut -f 1; df -Pk [0-9]* | tail -n +2";
-    const result = await this.#job.run(script, { timeoutSeconds: scaled(600) });
-    const [used, ...rows] = outputOf(this.service.server, "measuring the disk", result).trim().split("\n");
+    const script = "du -sk . | cut -f 1; df -Pk [0-9]* | tail -n +2";
+    const [used, ...rows] = (await this.#shell("measuring the disk", script)).split("\n");
     const columns = rows.map((row) => row.split(/\s+/));
     const free = new Map(columns.map(([device = "", , , available]) => [device, Number(available) * 1024]));
     return { usedBytes: Number(used) * 1024, free };
   }
 
-  /** Makes the service's volumes equal to a snapshot. A repeated call downloads only what is missing. @throws Error */
+  /**
+   * Makes the service's volumes equal to a snapshot, and leaves the incomplete marker in them. A repeated call downloads
+   * only what is missing.
+   * @throws Error if a volume has data without that marker
+   */
   async restore(snapshot: string): Promise<void> {
     const { name, volumes } = this.service;
+    const checks = volumes.map(
+      (volume, index) =>
+        `found=$(${directoryContent(`${index}`)}); [ "$found" != data ] || { echo ${quote(`${volume.name} has other data, which a restore never overwrites`)} >&2; exit 1; }`,
+    );
+    await this.#shell("marking the volumes", [...checks, `touch ${this.#markers()}`].join("\n"));
     const parts = this.#job.isRoot
       ? [[snapshot, "."]]
       : volumes.map((_, index) => [`${snapshot}:/${index}`, `${index}`]);
     for (const [source = "", target = ""] of parts) {
       const command = ["restic", "restore", source, "--target", target, "--delete", "--no-lock", "--json"];
-      const result = await this.#run([`exec ${commandLine(command)} </dev/null`], {});
+      // --delete keeps excluded files.
+      const result = await this.#run(
+        [`exec ${commandLine(command)} --exclude ${incompleteMarker} </dev/null`],
+        {},
+      );
       if (result.code !== 0) throw this.repository.failure(`restoring ${name}`, result);
     }
+  }
+
+  /** Removes the incomplete markers. @throws Error */
+  async complete(): Promise<void> {
+    await this.#shell("completing the volumes", `rm -f ${this.#markers()}`);
+  }
+
+  #markers(): string {
+    return this.service.volumes.map((_, index) => `${index}/${incompleteMarker}`).join(" ");
+  }
+
+  async #shell(what: string, script: string): Promise<string> {
+    const result = await this.#job.run(`set -e; ${script}`, { timeoutSeconds: scaled(600) });
+    return outputOf(this.service.server, what, result).trim();
   }
 
   async #run(commands: readonly string[], { signal, timeoutSeconds = noLimit }: JobOptions) {

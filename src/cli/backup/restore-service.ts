@@ -1,16 +1,16 @@
 /** Restores services that lost their data into a network that still runs. */
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
-import { quote } from "../../runtime/ssh/quote.js";
 import { withVolumes } from "../../runtime/volume.js";
+import { directoryContent } from "../../runtime/volume-directory.js";
 import { serverOf } from "../../steps/gates/member.js";
 import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { type RestoreMarker, restoreMarkerIn } from "../../topology/model/restore-marker.js";
+import { blocksUpdates, type RestoreMarker, restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { streamPulumi } from "../operations/pulumi.js";
-import { exportState, importState } from "../operations/stack-ref.js";
+import { exportState } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
@@ -19,9 +19,9 @@ import {
   createVolumes,
   fillVolumes,
   type Restore,
+  storeMarker,
   unfinished,
   up,
-  withMarker,
 } from "./restore.js";
 
 /** Returns the services that must be restored together with this one, or the reason why it cannot be restored alone. */
@@ -49,15 +49,18 @@ export async function assessServices(
   const marker = restoreMarkerIn(resourcesOf(current));
   const isSame = marker !== undefined && isOf(marker, services);
   // Once its volumes are filled, an earlier restore may be waiting for this one.
-  if (marker && !isSame && !(marker.services && marker.filled)) return refuse(unfinished(marker));
-  if (isSame && marker.filled) return marker.backup === manifest.id ? refuse() : refuse(unfinished(marker));
+  if (marker && !isSame && (!marker.services || blocksUpdates(marker))) return refuse(unfinished(marker));
+  if (isSame && marker.phase !== "writing")
+    return marker.backup === manifest.id ? refuse() : refuse(unfinished(marker));
   const saved = manifest.snapshots.flatMap((one) => one.services.map(({ name }) => name));
   const missing = services.filter(({ name }) => !saved.includes(name));
   if (missing.length > 0) return refuse(...missing.map(({ name }) => `the backup lacks ${name}`));
   const { differing, unreadable } = await compareBlocks(place, manifest);
+  const inUse = await volumesWith("data", plan, services);
   return {
     refused: [
-      ...(isSame ? [] : await volumesWithData(plan, services)),
+      ...inUse,
+      ...(isSame && inUse.length > 0 ? ["To keep that data, repeat this command with --abandon"] : []),
       ...differing.map((one) => `the backup is of another history than the running network. ${one}`),
     ],
     warnings: unreadable,
@@ -72,10 +75,15 @@ export async function abandonRefusals(plan: Plan, state: StateExport, services: 
   const marker = restoreMarkerIn(resourcesOf(state));
   if (!marker || !isOf(marker, services)) return ["no restore of this service is unfinished"];
   // A service must not start on partly restored data.
-  return marker.filled ? [] : volumesWithData(plan, services);
+  return volumesWith("incomplete", plan, services);
 }
 
-function volumesWithData(plan: Plan, services: readonly PlannedService[]): Promise<string[]> {
+/** Returns a refusal for each volume with this content. */
+function volumesWith(
+  content: "data" | "incomplete",
+  plan: Plan,
+  services: readonly PlannedService[],
+): Promise<string[]> {
   return ConnectionPool.during((connections) =>
     withVolumes(connections, "read", async (open) => {
       const found: string[] = [];
@@ -85,21 +93,20 @@ function volumesWithData(plan: Plan, services: readonly PlannedService[]): Promi
         const platform = platformOf(server);
         for (const { name, path, directory } of service.volumes) {
           const shell = await open({ ...service, server, path, volume: platform.volumeName(name) });
-          // A data disk can outlive its server, and be attached to the replacement.
-          const listing = `[ ! -d ${quote(directory ?? "")} ] || ls -A ${quote(directory ?? "")} | head -n 1`;
-          if (
-            !shell &&
-            directory &&
-            host &&
-            (await connections.runAsRoot(host, "listing a data disk", listing))
-          )
-            found.push(
-              `${service.name} still has data in ${directory} on ${server.name}. To use it, run pulumi up`,
+          const has = `${service.name} ${content === "data" ? "still has" : "has partly restored"} data`;
+          if (shell) {
+            const refusal = `${has} in ${name}. To give it up: ${platform.removalCommand(service.container, name)}`;
+            if (String(await shell(directoryContent("."))).trim() === content) found.push(refusal);
+          } else if (directory && host) {
+            // A data disk can outlive its server, and be attached to the replacement.
+            const printed = await connections.runAsRoot(
+              host,
+              "listing a data disk",
+              directoryContent(directory),
             );
-          if ((await shell?.("ls -A | head -n 1"))?.length)
-            found.push(
-              `${service.name} still has data in ${name}, which a restore never overwrites. To give it up: ${platform.removalCommand(service.container, name)}`,
-            );
+            const remedy = content === "data" ? "To use it, run pulumi up" : "Delete that directory";
+            if (printed.trim() === content) found.push(`${has} in ${directory} on ${server.name}. ${remedy}`);
+          }
         }
       }
       return found;
@@ -113,19 +120,19 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
   if (versionOf(await exportState(place)) !== versionOf(current))
     throw new Error("the state has changed since this command started");
   const refreshing = [...up, "--refresh"];
-  const marker = {
+  const earlier = restoreMarkerIn(resourcesOf(current));
+  const isResumed = earlier !== undefined && isOf(earlier, services);
+  const marker: RestoreMarker = {
     backup: manifest.id,
     services: services.map(({ name }) => name),
     machines: [],
-    filled: false,
+    phase: isResumed ? earlier.phase : "writing",
   };
-  const earlier = restoreMarkerIn(resourcesOf(current));
-  const isResumed = earlier !== undefined && isOf(earlier, services);
-  // Check again: a disk may have been mounted during the confirmation prompt.
-  const inUse = isResumed ? [] : await volumesWithData(plan, services);
-  if (inUse.length > 0) throw new Error(inUse.join("\n"));
-  if (!(isResumed && earlier.filled)) {
-    await importState(place, withMarker(current, marker));
+  if (marker.phase === "writing") {
+    // Check again: a disk may have been mounted during the confirmation prompt.
+    const inUse = await volumesWith("data", plan, services);
+    if (inUse.length > 0) throw new Error(inUse.join("\n"));
+    await storeMarker(place, marker);
     await ConnectionPool.during(async (connections) => {
       for (const service of services) {
         const quorum = quorumOfService(plan, service)?.name;
@@ -143,9 +150,8 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
         await handle.remove(service.name);
       }
     });
-    await fillVolumes(run, services);
-    await importState(place, withMarker(await exportState(place), { ...marker, filled: true }));
   }
+  if (blocksUpdates(marker)) await fillVolumes(run, services, marker);
   logProgress("starting the restored services");
   await streamPulumi(place, refreshing);
 }

@@ -12,7 +12,7 @@ const replacement: ProbedLocation = {
 };
 const former = { name: "s1", host: "10.0.1.1", machine: "old", planned: false };
 const lost: ProbedLocation = { ...former, found: "unreachable", reason: "timed out" };
-const marker = { backup: "B", machines: ["new"], filled: false };
+const marker = { backup: "B", machines: ["new"], phase: "writing" } as const;
 const safe: RestoreRequest = {
   manifest: { id: "B", snapshots: [{ repository: "shared", id: "1", bytes: 1, services }] },
   services,
@@ -62,7 +62,7 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
   {
     given: "restored volumes, and a stack file that names yet another server",
     request: {
-      marker: { ...marker, filled: true },
+      marker: { ...marker, phase: "written" },
       servers: [
         { ...replacement, planned: false, found: "data" },
         { ...replacement, host: "10.0.3.1", machine: "third" },

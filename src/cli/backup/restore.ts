@@ -4,6 +4,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import { savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import {
+  blocksUpdates,
   type RestoreMarker,
   restoreMarkerIn,
   restoreMarkerType,
@@ -71,7 +72,7 @@ export function restoreRefusals({ manifest, services, servers, marker, fenced }:
     ...servers.flatMap((server) => {
       const at = `${server.name} (${server.host})`;
       const isRestoring = server.planned && marker?.machines.includes(server.machine);
-      if (marker?.filled && server.planned && !isRestoring)
+      if (marker && marker.phase !== "writing" && server.planned && !isRestoring)
         return `${at} is not the server whose volumes were restored. Use that server, or ${startOver}`;
       if (server.found === "data" && !isRestoring)
         return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, delete it or shut its machines down`;
@@ -88,12 +89,20 @@ export function restoreRefusals({ manifest, services, servers, marker, fenced }:
   ];
 }
 
+function markerUrn(state: StateExport) {
+  const parent = resourcesOf(state).find(({ type }) => type === "pulumi:pulumi:Stack")?.urn ?? "";
+  return { parent, urn: [...parent.split("::").slice(0, 2), restoreMarkerType, "restore"].join("::") };
+}
+
+/** Replaces the marker in the stack's state, or removes it. @throws Error */
+export async function storeMarker(place: StackRef, marker: RestoreMarker | undefined): Promise<void> {
+  await importState(place, withMarker(await exportState(place), marker));
+}
+
 /** Returns a state with this marker, or with none, instead of any earlier one. */
-export function withMarker(state: StateExport, marker: RestoreMarker | undefined): StateExport {
+function withMarker(state: StateExport, marker: RestoreMarker | undefined): StateExport {
   const resources = resourcesOf(state).filter(({ type }) => type !== restoreMarkerType);
-  const parent = resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.urn ?? "";
-  const urn = [...parent.split("::").slice(0, 2), restoreMarkerType, "restore"].join("::");
-  const added = marker ? [{ urn, type: restoreMarkerType, parent, outputs: { ...marker } }] : [];
+  const added = marker ? [{ ...markerUrn(state), type: restoreMarkerType, outputs: { ...marker } }] : [];
   return { ...state, deployment: { ...state.deployment, resources: [...resources, ...added] } };
 }
 
@@ -115,45 +124,37 @@ export async function restoreNetwork(
   const earlier = restoreMarkerIn(resourcesOf(current));
   if (versionOf(await exportState(place)) !== versionOf(current))
     throw new Error("the state has changed since this command started");
-  const marker = {
-    backup: manifest.id,
-    machines,
-    filled: earlier?.filled === true,
-  };
+  const marker: RestoreMarker = { backup: manifest.id, machines, phase: earlier?.phase ?? "writing" };
   if (!earlier && networkOf(current) !== undefined)
     logProgress(`saved the previous state as ${saveStateBackup(place, "restore", current)}`);
   const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
   const start = earlier ? current : (await operationsOf(plan).backup()).forgetAll(merged);
   await importState(place, withMarker(start, marker));
 
-  if (!marker.filled) {
+  if (blocksUpdates(marker)) {
     const deployed = await loadPlan(place);
     // A reused server may have the revision of an update that followed the backup.
     await acceptStaleState(deployed, start);
     await createVolumes(place, manifest, up);
-    await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed));
-    await importState(place, withMarker(await exportState(place), { ...marker, filled: true }));
+    await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed), marker);
   }
-  logProgress("starting the network");
-  await streamPulumi(place, up);
-}
-
-/** Runs the updates for the key rotations that need a running network. @returns the problems */
-export async function applyPostponed(place: StackRef): Promise<string[]> {
-  try {
-    // If all nodes of a quorum get new keys, one of them waits for a second update.
-    for (const _round of [1, 2]) {
-      if ((await attemptPulumi(["preview", "--expect-no-changes", "--non-interactive"], place)).code === 0)
-        break;
-      logProgress("applying the key rotations that need a running network");
-      await streamPulumi(place, up);
-    }
-    return [];
-  } catch (error) {
-    return [
-      `keys that were rotated after the backup may be in use again; run pulumi up. ${messageOf(error)}`,
-    ];
+  // The marker stays until rotated keys are replaced, so that a repeated command does that too.
+  const keep = ["--exclude", markerUrn(start).urn];
+  if (marker.phase !== "running") {
+    logProgress("starting the network");
+    await streamPulumi(place, [...up, ...keep]);
+    await storeMarker(place, { ...marker, phase: "running" });
   }
+  // If all nodes of a quorum get new keys, one of them waits for a second update.
+  for (const _round of [1, 2]) {
+    const preview = ["preview", "--expect-no-changes", "--non-interactive", ...keep];
+    if ((await attemptPulumi(preview, place)).code === 0) break;
+    logProgress(
+      "applying the key rotations that need a running network; until then, the old keys are in use",
+    );
+    await streamPulumi(place, [...up, ...keep]);
+  }
+  await storeMarker(place, undefined);
 }
 
 /** Runs an update that the marker stops as soon as the volumes exist. @throws Error if it stops earlier */
@@ -171,10 +172,11 @@ export async function createVolumes(
     throw new Error(`pulumi up did not create the volumes\n${diagnosticsIn(stdout)}${stderr}`);
 }
 
-/** Restores the volumes of these services, after checking that they all fit. @throws Error */
+/** Restores the volumes of these services, after checking that they all fit, and allows them to start. @throws Error */
 export async function fillVolumes(
   { place, store, manifest, plan }: Pick<Restore, "place" | "store" | "manifest" | "plan">,
   services: readonly PlannedService[],
+  marker: RestoreMarker,
 ): Promise<void> {
   logProgress("opening the repository from the volumes' machines");
   const state = await exportState(place);
@@ -183,21 +185,27 @@ export async function fillVolumes(
     if (!found) throw new Error(`the backup lacks ${service.name}`);
     return found;
   };
+  const write = async (jobs: readonly VolumeJob[]) => {
+    const needs = await inParallel(concurrentJobs, jobs, async (job) => {
+      await job.probe();
+      return { ...job.service, ...(await job.measure()), bytes: snapshotOf(job).bytes };
+    });
+    const full = lackingSpace(needs);
+    if (full.length > 0) throw new Error(listText("too little disk space; no volume was written", full));
+    await inParallel(concurrentJobs, jobs, async (job) => {
+      const { id, bytes } = snapshotOf(job);
+      logProgress(`${job.service.name} on ${job.service.server}: restoring ${sizeText(bytes)}`);
+      await job.restore(id);
+    });
+    await storeMarker(place, { ...marker, phase: "written" });
+  };
   await ConnectionPool.during((connections) =>
     VolumeJob.during(services, "restore", { plan, connections, state, store }, async (jobs) => {
-      const needs = await inParallel(concurrentJobs, jobs, async (job) => {
-        await job.probe();
-        return { ...job.service, ...(await job.measure()), bytes: snapshotOf(job).bytes };
-      });
-      const full = lackingSpace(needs);
-      if (full.length > 0) throw new Error(listText("too little disk space; no volume was written", full));
-      await inParallel(concurrentJobs, jobs, async (job) => {
-        const { id, bytes } = snapshotOf(job);
-        logProgress(`${job.service.name} on ${job.service.server}: restoring ${sizeText(bytes)}`);
-        await job.restore(id);
-      });
+      if (marker.phase === "writing") await write(jobs);
+      await inParallel(concurrentJobs, jobs, (job) => job.complete());
     }),
   );
+  await storeMarker(place, { ...marker, phase: "starting" });
 }
 
 /** The size of a service's snapshot, and the space that it has. */

@@ -7,12 +7,11 @@ import { type Manifest, readBackup, readSavedFile, verifyBackup } from "../backu
 import { describeLoss, survivingLedgers } from "../backup/ledgers.js";
 import { openStore } from "../backup/restic.js";
 import {
-  applyPostponed,
   type Restore,
   restoreNetwork,
   restoreRefusals,
+  storeMarker,
   verifyRestore,
-  withMarker,
 } from "../backup/restore.js";
 import { abandonRefusals, assessServices, restoredWith, restoreServices } from "../backup/restore-service.js";
 import { UsageError } from "../cli-command.js";
@@ -134,10 +133,7 @@ export const restore: CliCommand<{ readonly state?: true; readonly fenced?: true
               `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again.`,
             );
           });
-          const problems = [
-            ...(service ? [] : await applyPostponed(place)),
-            ...(await verifyRestore(place, manifest)),
-          ];
+          const problems = await verifyRestore(place, manifest);
           const text =
             problems.length > 0
               ? listText(`backup ${manifest.id} was restored, but the network is not healthy:`, problems)
@@ -169,7 +165,7 @@ async function abandon(
     `stack ${place.stack}: give up the restore of ${service.name}; a node with empty volumes then starts without its data`,
   );
   const apply = async () => {
-    await importState(place, withMarker(await exportState(place), undefined));
+    await storeMarker(place, undefined);
     return { report: { ...report, done: true }, text: `Next: pulumi up --refresh --stack ${place.stack}\n` };
   };
   return { report, change: { audit: { service: service.name, abandon: true }, apply } };

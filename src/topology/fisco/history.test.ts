@@ -223,7 +223,10 @@ describe("a node without a container in the state", () => {
 
 describe("key rotation", () => {
   const rotated = update(created.done, initial, { rotatedKeys: { n1: 2 } });
-  const restoring = [...created.done, { urn: "", name: "", type: restoreMarkerType, outputs: {} }];
+  const [restoring = [], restored = []] = ["starting", "running"].map((phase) => [
+    ...created.done,
+    { urn: "", name: "", type: restoreMarkerType, outputs: { phase } },
+  ]);
   const all = { n1: 2, n2: 2, n3: 2, n4: 2 };
   const allRotated = update(created.done, initial, { rotatedKeys: all });
   const restoringOne = [
@@ -239,6 +242,8 @@ describe("key rotation", () => {
     { given: "a failed rotation, reverted", state: rotated.failed, keys: {}, rekeyed: [], errors: [] },
     { given: "a completed rotation", state: rotated.done, keys: { n1: 2 }, rekeyed: [], errors: [] },
     { given: "a restore", state: restoring, keys: { n1: 2 }, rekeyed: [], errors: ["fisco.rotatedKeys.n1"] },
+    { given: "a restored chain that runs", state: restored, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },
+    { given: "a misspelt name", state: created.done, keys: { m1: 2 }, errors: ["fisco.rotatedKeys.m1"] },
     { given: "the restore of one node", state: restoringOne, keys: { n1: 2 }, rekeyed: ["n1"], errors: [] },
     {
       given: "a completed rotation, reverted",

@@ -215,7 +215,7 @@ function stayingSealers(fisco: FiscoPlan, state: State): FiscoNode[] {
 function withPossibleKeys(fisco: FiscoPlan, state: State): FiscoPlan {
   if (!fisco.rotatedKeys) return fisco;
   const [marker, applied] = [restoreMarkerIn(state), appliedKeys(state)];
-  if (marker && !marker.services) return { ...fisco, rotatedKeys: applied };
+  if (marker && !marker.services && marker.phase !== "running") return { ...fisco, rotatedKeys: applied };
   const [last, rekeyed] = [storedRecord(state), rekeyedNodes(fisco, state)];
   const sealers = fisco.nodes.filter(({ name, role }) => role === "sealer" && rekeyed.includes(name));
   // A sealer whose rotation has started cannot be the one.
@@ -291,6 +291,20 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
         remedy: `set it to ${generation}`,
       });
   }
+  const holders = [
+    ...fisco.nodes.map(({ name }) => name),
+    ...fisco.agencies.map(({ name }) => `sdk@${name}`),
+  ];
+  // The entry of a removed node stays, so that its name cannot return with the old key.
+  for (const name of Object.keys(planned.rotatedKeys ?? {}))
+    if (!holders.includes(name) && !(name in last.nodes) && !(name in appliedKeys(state)))
+      findings.push({
+        path: `fisco.rotatedKeys.${name}`,
+        message: "no node or SDK has this name, so no key would be rotated",
+        found: name,
+        allowed: holders.join(", "),
+        remedy: "correct the name, or remove the entry",
+      });
   const rekeyed = rekeyedNodes(fisco, state).filter((name) => fisco.rotatedKeys?.[name]);
   if (rekeyed.length > 0 && (stayingSealers(fisco, state).length === 0 || moving.length > 0))
     findings.push({

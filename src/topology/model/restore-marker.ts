@@ -1,8 +1,8 @@
 import type { StoredResource } from "./stored-resource.js";
 
 /**
- * The type of a resource that `restore` adds to the state. The program does not register it, so the first successful
- * update deletes it.
+ * The type of a resource that `restore` adds to the state. The program does not register it, so a successful
+ * update deletes it, unless the update excludes it.
  */
 export const restoreMarkerType = "consortium:index:Restore";
 
@@ -13,9 +13,18 @@ export interface RestoreMarker {
   readonly machines: readonly string[];
   /** The services that it restores into a running network. Default: the whole network is restored. */
   readonly services?: readonly string[];
-  /** Whether all volumes are restored. No node may start before. */
-  readonly filled: boolean;
+  /**
+   * - `writing`: volumes are being written. Each has the incomplete marker, and only such a volume may be overwritten.
+   * - `written`: all volumes are complete, and their incomplete markers are being removed.
+   * - `starting`: nodes may start.
+   * - `running`: the network has started, and the key rotations that need a running network may be applied.
+   */
+  readonly phase: "writing" | "written" | "starting" | "running";
 }
+
+/** Whether the restore still needs the volumes, so that no node may start. */
+export const blocksUpdates = ({ phase }: RestoreMarker): boolean =>
+  phase === "writing" || phase === "written";
 
 /** Returns the unfinished restore in a state. */
 export function restoreMarkerIn(

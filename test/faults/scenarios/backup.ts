@@ -13,6 +13,7 @@ import { status } from "../../../dev/lab/status.js";
 import type { ListedBackup, Manifest } from "../../../src/cli/backup/catalog.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
 import { run } from "../../../src/runtime/process.js";
+import { incompleteMarker, volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
@@ -22,6 +23,7 @@ import { importOnAllNodes, kubectlInNamespace } from "../cluster.js";
 import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { disks, initialNodes, useNodes } from "../fisco/environment.js";
+import { requireDeclaredChain } from "../fisco/invariants.js";
 import { interruptCommand } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
@@ -166,8 +168,11 @@ async function checkProjectFiles(
   await rm(target, { recursive: true });
 }
 
-/** Deletes all hosts and the state, and restores the backup on hosts with other addresses. */
-export async function loseAndRestore(stage: ScenarioContext): Promise<void> {
+/**
+ * Deletes all hosts and the state, and restores the backup on hosts with other addresses.
+ * @param killAgainAt the line at which the repeated command is killed too
+ */
+export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegExp): Promise<void> {
   const { testEnv, findings } = stage;
   const { stack } = testEnv;
   const refusal = async (...options: string[]) => {
@@ -205,11 +210,18 @@ export async function loseAndRestore(stage: ScenarioContext): Promise<void> {
   );
   const started = Object.keys(await running(testEnv)).filter((name) => name !== "registry");
   findings.expect(started.length === 0, `${started.join(", ")} started before the volumes were restored`);
+  if (killAgainAt) {
+    const when = (line: string) => killAgainAt.test(line);
+    const again = await interruptCommand(stack, { when, delayMs: 0, how: "kill" }, ...restore);
+    if (again.at === undefined) throw new Error(`the restore was not killed again\n${again.text}`);
+  }
   await stack.consortium(...restore);
-  findings.note(`restore, with one kill: ${Math.round((Date.now() - begun) / 1000)} s`);
+  findings.note(
+    `restore, with ${killAgainAt ? "two kills" : "one kill"}: ${Math.round((Date.now() - begun) / 1000)} s`,
+  );
 }
 
-/** Follows "Restore one service" in docs/guides/disaster-recovery.md, with one kill. */
+/** Follows "Restore one service" in docs/guides/disaster-recovery.md, with kills. */
 export async function loseAndRestoreService(
   { testEnv, findings }: ScenarioContext,
   name: string,
@@ -225,14 +237,35 @@ export async function loseAndRestoreService(
     await (host ? onHost(host, command) : run(["sh", "-c", command], { env: await labEnvironment() }));
   const begun = Date.now();
   const when = (line: string) => /: restoring /.test(line);
-  const killed = await interruptCommand(stack, { when, delayMs: 200, how: "kill" }, ...restore);
-  if (killed.at === undefined) throw new Error(`the restore of ${name} was not killed\n${killed.text}`);
-  findings.expectOutput(
-    await testEnv.pulumiError("up", "--yes", "--skip-preview"),
-    "Next: npx consortium restore",
-  );
+  const interrupt = async () => {
+    const killed = await interruptCommand(stack, { when, delayMs: 200, how: "kill" }, ...restore);
+    if (killed.at === undefined) throw new Error(`the restore of ${name} was not killed\n${killed.text}`);
+    findings.expectOutput(
+      await testEnv.pulumiError("up", "--yes", "--skip-preview"),
+      "Next: npx consortium restore",
+    );
+  };
+  await interrupt();
+  const [, host, removal] = removals[0] ?? [];
+  if (host) {
+    const inVolume = (script: string) =>
+      onHost(host, `cd "$(${volumeDirectory(removal?.split(" ").at(-1) ?? "")})" && ${script}`);
+    await inVolume(`touch ${incompleteMarker}`);
+    findings.expectOutput(
+      (await stack.tryConsortium(...restore, "--abandon")).stderr,
+      "partly restored data",
+    );
+    // The operator has found the original disk.
+    await inVolume(`touch original && rm ${incompleteMarker}`);
+    findings.expectOutput((await stack.tryConsortium(...restore)).stderr, "with --abandon");
+    await inVolume("test -e original");
+    for (const [, other = "", command = ""] of removals.slice(1)) await onHost(other, command);
+    await stack.consortium(...restore, "--abandon");
+    await inVolume(`touch ${incompleteMarker}`);
+    await interrupt();
+  }
   await stack.consortium(...restore);
-  findings.note(`restore of ${name}, with one kill: ${Math.round((Date.now() - begun) / 1000)} s`);
+  findings.note(`restore of ${name}, with kills: ${Math.round((Date.now() - begun) / 1000)} s`);
 }
 
 /** What a network type adds to the scenario. */
@@ -241,13 +274,22 @@ interface Variant {
   readonly testEnv: EnvironmentName;
   /** The line of `backup create` at which it is killed. */
   readonly killAt: RegExp;
+  /** The line of `restore` at which it is killed a second time. */
+  readonly killRestoreAt?: RegExp;
   /** The node that loses its disk and is restored alone. */
   readonly node: string;
   /** Runs before the backup. Returns what runs between the backup and the loss, which returns the check after the restore. */
   prepare?(stage: ScenarioContext): Promise<() => Promise<() => Promise<void>>>;
 }
 
-function backupScenario({ name, testEnv: environment, killAt, node, prepare }: Variant): Scenario {
+function backupScenario({
+  name,
+  testEnv: environment,
+  killAt,
+  killRestoreAt,
+  node,
+  prepare,
+}: Variant): Scenario {
   return {
     name,
     title:
@@ -275,7 +317,7 @@ function backupScenario({ name, testEnv: environment, killAt, node, prepare }: V
         const afterRestore = await afterBackup?.();
         await underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node));
 
-        await loseAndRestore(stage);
+        await loseAndRestore(stage, killRestoreAt);
         await afterRestore?.();
         await underLoad(`${name}-after`, stage, async (load) => {
           const transactions = record.transactions.filter(({ ended }) => ended < begun);
@@ -358,12 +400,25 @@ async function privateDataAndChannelUpdate({ testEnv, findings }: ScenarioContex
   };
 }
 
-async function ledgerOnOtherDisk({ testEnv }: ScenarioContext) {
+/** Keeps one ledger on a data disk, and rotates a sealer's key after the backup. */
+async function dataDiskAndRotation({ testEnv, findings }: ScenarioContext) {
   await testEnv.configurePermanently(
     useNodes({ ...initialNodes, node4: { ...initialNodes.node4, dataDirectory: disks[0] } }),
   );
   await testEnv.up();
-  return async () => async () => {};
+  return async () => {
+    const { nodeIds } = await testEnv.chain();
+    await testEnv.stack.consortium("certs", "rotate", "node1", "--yes");
+    await testEnv.keepRotations();
+    await testEnv.up();
+    return async () => {
+      findings.expect(
+        (await testEnv.chain()).nodeIds.node1 !== nodeIds.node1,
+        "node1 has its rotated key again",
+      );
+      await requireDeclaredChain(testEnv);
+    };
+  };
 }
 
 /** These scenarios require micromamba. */
@@ -394,6 +449,7 @@ export const backupScenarios: readonly Scenario[] = [
     testEnv: "fisco",
     killAt: /^node.*: restarting/,
     node: "node4",
-    prepare: ledgerOnOtherDisk,
+    killRestoreAt: /^applying the key rotations/,
+    prepare: dataDiskAndRotation,
   }),
 ];
