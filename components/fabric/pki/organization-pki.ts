@@ -94,7 +94,7 @@ export function organizationPki(args: OrganizationPkiArgs, parent: pulumi.Resour
         given: args.given.get(commonName),
       };
       const created = new CertificateAuthority(`${organization}-${label}`, settings, { parent });
-      expiry.set(commonName, created.notAfter);
+      expiry.set(settings.given ? `${commonName} intermediate` : commonName, created.notAfter);
       return created;
     };
     const [issuing, other] = [create(cas.issuing), cas.other === undefined ? undefined : create(cas.other)];

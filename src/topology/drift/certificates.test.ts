@@ -16,6 +16,7 @@ test.each([
 
 test.each([
   { name: "peer0.org1.example.com tls", remedy: "run pulumi up to renew the certificate with the same key" },
+  { name: "ca.org1.example.com intermediate", remedy: expect.stringContaining("certs rotate-ca") },
   { name: "fisco node/node0", remedy: "raise fisco.certificates.validityDays, then run pulumi up" },
 ])("the remedy for certificate $name is $remedy", ({ name, remedy }) => {
   expect(certificateDrift({ [name]: "2026-06-02T00:00:00Z" }, now).map((one) => one.remedy)).toEqual([

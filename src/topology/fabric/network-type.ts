@@ -91,6 +91,10 @@ export const fabricNetworkType: NetworkType = {
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   status: fabricStatus,
   reasons: [...couchdbReasons, ...chaincodeReasons],
+  renewal: (certificate) =>
+    certificate.endsWith(" intermediate")
+      ? "add a new CA to fabric.intermediateCas, then run npx consortium certs rotate-ca; see docs/guides/certificates.md"
+      : undefined,
   text: ({ networks: { fabric } }) => fabric && fabricText(fabric),
 };
 
