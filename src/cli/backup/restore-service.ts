@@ -1,6 +1,7 @@
 /** Restores services that lost their data into a network that still runs. */
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
+import { quote } from "../../runtime/ssh/quote.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { directoryContent } from "../../runtime/volume-directory.js";
 import { serverOf } from "../../steps/gates/member.js";
@@ -94,9 +95,12 @@ function volumesWith(
         for (const { name, path, directory } of service.volumes) {
           const shell = await open({ ...service, server, path, volume: platform.volumeName(name) });
           const has = `${service.name} ${content === "data" ? "still has" : "has partly restored"} data`;
+          // Docker does not delete the data of a volume with its own directory.
+          const deletion = `rm -rf ${quote(directory ?? "")}`;
           if (shell) {
-            const refusal = `${has} in ${name}. To give it up: ${platform.removalCommand(service.container, name)}`;
-            if (String(await shell(directoryContent("."))).trim() === content) found.push(refusal);
+            const removal = platform.removalCommand(service.container, name);
+            if (String(await shell(directoryContent("."))).trim() === content)
+              found.push(`${has} in ${name}. To give it up: ${removal}${directory ? ` && ${deletion}` : ""}`);
           } else if (directory && host) {
             // A data disk can outlive its server, and be attached to the replacement.
             const printed = await connections.runAsRoot(
@@ -104,8 +108,9 @@ function volumesWith(
               "listing a data disk",
               directoryContent(directory),
             );
-            const remedy = content === "data" ? "To use it, run pulumi up" : "Delete that directory";
-            if (printed.trim() === content) found.push(`${has} in ${directory} on ${server.name}. ${remedy}`);
+            const use = content === "data" ? " To use it, run pulumi up." : "";
+            if (printed.trim() === content)
+              found.push(`${has} in ${directory}.${use} To give it up: run on ${server.name}: ${deletion}`);
           }
         }
       }

@@ -249,7 +249,10 @@ export async function loseAndRestoreService(
   const [, host, removal] = removals[0] ?? [];
   if (host) {
     const inVolume = (script: string) =>
-      onHost(host, `cd "$(${volumeDirectory(removal?.split(" ").at(-1) ?? "")})" && ${script}`);
+      onHost(
+        host,
+        `cd "$(${volumeDirectory(/volume rm (\S+)/.exec(removal ?? "")?.[1] ?? "")})" && ${script}`,
+      );
     await inVolume(`touch ${incompleteMarker}`);
     findings.expectOutput(
       (await stack.tryConsortium(...restore, "--abandon")).stderr,
