@@ -38,7 +38,7 @@ import { registryAddress } from "../src/topology/images/registry.js";
 import { pulledSources, withoutLockedTags } from "../src/topology/images/sources.js";
 import { type VendorImage, vendorImages } from "../src/topology/images/vendor-images.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import { restoreMarkerIn } from "../src/topology/model/restore-marker.js";
+import { isBeforeStart, restoreMarkerIn } from "../src/topology/model/restore-marker.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { networkTypes } from "../src/topology/networks.js";
 import type { PackageSecrets } from "../src/topology/package-secrets.js";
@@ -167,7 +167,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const unsafe = [
       ...identityChanges(
         deployedIdentities(previous),
-        restoreMarkerIn(previous) ? inRestore(identities) : identities,
+        isBeforeStart(restoreMarkerIn(previous)) ? inRestore(identities) : identities,
       ),
       ...networkTypes.flatMap((kind) => kind.unsafeChanges?.(plan, previous) ?? []),
     ];

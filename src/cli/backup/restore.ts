@@ -139,20 +139,20 @@ export async function restoreNetwork(
     await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed), marker);
   }
   // The marker stays until rotated keys are replaced, so that a repeated command does that too.
-  const keep = ["--exclude", markerUrn(start).urn];
+  const keepMarker = ["--exclude", markerUrn(start).urn];
   if (marker.phase !== "running") {
     logProgress("starting the network");
-    await streamPulumi(place, [...up, ...keep]);
+    await streamPulumi(place, [...up, ...keepMarker]);
     await storeMarker(place, { ...marker, phase: "running" });
   }
   // If all nodes of a quorum get new keys, one of them waits for a second update.
   for (const _round of [1, 2]) {
-    const preview = ["preview", "--expect-no-changes", "--non-interactive", ...keep];
+    const preview = ["preview", "--expect-no-changes", "--non-interactive", ...keepMarker];
     if ((await attemptPulumi(preview, place)).code === 0) break;
     logProgress(
       "applying the key rotations that need a running network; until then, the old keys are in use",
     );
-    await streamPulumi(place, [...up, ...keep]);
+    await streamPulumi(place, [...up, ...keepMarker]);
   }
   await storeMarker(place, undefined);
 }

@@ -4,7 +4,7 @@ import type { Finding, RuleDescription } from "../../config/findings.js";
 import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
 import type { CertificateSummary } from "../certificate-summary.js";
 import type { Plan } from "../model/plan.js";
-import { restoreMarkerIn } from "../model/restore-marker.js";
+import { isBeforeStart, restoreMarkerIn } from "../model/restore-marker.js";
 import type { PlannedService } from "../model/service.js";
 import { storedSteps } from "../model/state.js";
 import { specIn } from "../model/step-input.js";
@@ -215,7 +215,7 @@ function stayingSealers(fisco: FiscoPlan, state: State): FiscoNode[] {
 function withPossibleKeys(fisco: FiscoPlan, state: State): FiscoPlan {
   if (!fisco.rotatedKeys) return fisco;
   const [marker, applied] = [restoreMarkerIn(state), appliedKeys(state)];
-  if (marker && !marker.services && marker.phase !== "running") return { ...fisco, rotatedKeys: applied };
+  if (isBeforeStart(marker) && !marker?.services) return { ...fisco, rotatedKeys: applied };
   const [last, rekeyed] = [storedRecord(state), rekeyedNodes(fisco, state)];
   const sealers = fisco.nodes.filter(({ name, role }) => role === "sealer" && rekeyed.includes(name));
   // A sealer whose rotation has started cannot be the one.

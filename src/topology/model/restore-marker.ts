@@ -26,6 +26,10 @@ export interface RestoreMarker {
 export const blocksUpdates = ({ phase }: RestoreMarker): boolean =>
   phase === "writing" || phase === "written";
 
+/** Whether the restored services have not started yet. After that, an update follows the usual rules. */
+export const isBeforeStart = (marker: RestoreMarker | undefined): boolean =>
+  marker !== undefined && marker.phase !== "running";
+
 /** Returns the unfinished restore in a state. */
 export function restoreMarkerIn(
   state: readonly (Pick<StoredResource, "type"> & { readonly outputs?: unknown })[],

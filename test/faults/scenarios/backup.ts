@@ -415,10 +415,7 @@ async function dataDiskAndRotation({ testEnv, findings }: ScenarioContext) {
     await testEnv.keepRotations();
     await testEnv.up();
     return async () => {
-      findings.expect(
-        (await testEnv.chain()).nodeIds.node1 !== nodeIds.node1,
-        "node1 has its rotated key again",
-      );
+      findings.expect((await testEnv.chain()).nodeIds.node1 !== nodeIds.node1, "node1 has its old key again");
       await requireDeclaredChain(testEnv);
     };
   };
