@@ -1,9 +1,9 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { directoryContent, removeVolume, volumeDirectory } from "./volume-directory.js";
+import { removeVolume, volumeDirectory } from "./volume-directory.js";
 
 /** Runs a script with a Docker stub whose only volume has its data in `directory`, if that is given. */
 function run(script: string, directory: string | undefined, removal = 0) {
@@ -46,17 +46,4 @@ test.each([
 test.each(["set -e", ":"])("the files of a volume that is in use are kept, also after `%s`", (options) => {
   const script = `${options}; v=prod-data; ${removeVolume("")}`;
   expect(run(script, "disk2/prod-data", 1)).toMatchObject({ status: 1, kept: true });
-});
-
-test.each([
-  { entries: undefined, content: "" },
-  { entries: [], content: "" },
-  { entries: ["lost+found"], content: "" },
-  { entries: ["lost+found", "ledger"], content: "data" },
-  { entries: [".hidden"], content: "data" },
-  { entries: ["ledger", ".consortium-incomplete"], content: "incomplete" },
-])("a directory with $entries has the content $content", ({ entries, content }) => {
-  const directory = join(mkdtempSync(join(tmpdir(), "volume-")), "data disk");
-  for (const entry of entries ? ["", ...entries] : []) mkdirSync(join(directory, entry));
-  expect(execFileSync("sh", ["-ec", directoryContent(directory)], { encoding: "utf8" }).trim()).toBe(content);
 });

@@ -9,15 +9,6 @@ export const directoryFormat = `'{{or (index .Options "device") .Mountpoint}}'`;
 /** The file that marks a volume whose data is being copied. Such a volume counts as empty. */
 export const incompleteMarker = ".consortium-incomplete";
 
-/** Returns a shell command that prints `incomplete` or `data`, or nothing if the directory is empty or missing. */
-export function directoryContent(directory: string): string {
-  const at = quote(directory);
-  return [
-    `if [ -e ${at}/${incompleteMarker} ]; then echo incomplete`,
-    `elif [ -d ${at} ]; then files=$(ls -A ${at}) && case $files in ''|lost+found) ;; *) echo data ;; esac; fi`,
-  ].join("; ");
-}
-
 /** Returns a shell command that prints the directory of a volume's data. It fails if the volume does not exist. */
 export function volumeDirectory(volume: string): string {
   return `docker volume inspect --format ${directoryFormat} ${quote(volume)}`;

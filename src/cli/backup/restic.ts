@@ -9,7 +9,6 @@ import { Lines } from "../../runtime/lines.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
-import { directoryContent, incompleteMarker } from "../../runtime/volume-directory.js";
 import { quorumOfService, repositoryOf, stackRepository } from "../../topology/backup.js";
 import type { PlannedService, PlannedVolume } from "../../topology/model/service.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
@@ -22,6 +21,7 @@ import { logProgress } from "../output/output.js";
 import { findProject, readSettings } from "../project.js";
 import { operationsOf } from "../target.js";
 import type { Job, JobPass } from "../target-operations.js";
+import { moveStaged, otherData, stagingDirectory } from "./staging.js";
 
 /** restic retries an unreachable backend for 15 minutes, so the first request gets a deadline. */
 const probeSeconds = scaled(30);
@@ -265,38 +265,31 @@ export class VolumeJob {
   }
 
   /**
-   * Makes the service's volumes equal to a snapshot, and leaves the incomplete marker in them. A repeated call downloads
-   * only what is missing.
-   * @throws Error if a volume has data without that marker
+   * Writes a snapshot into the volumes' staging directories. A repeated call downloads only what is missing.
+   * @throws Error if a volume has other data
    */
   async restore(snapshot: string): Promise<void> {
     const { name, volumes } = this.service;
-    const checks = volumes.map(
-      (volume, index) =>
-        `found=$(${directoryContent(`${index}`)}); [ "$found" != data ] || { echo ${quote(`${volume.name} has other data, which a restore never overwrites`)} >&2; exit 1; }`,
-    );
-    await this.#shell("marking the volumes", [...checks, `touch ${this.#markers()}`].join("\n"));
-    const parts = this.#job.isRoot
-      ? [[snapshot, "."]]
-      : volumes.map((_, index) => [`${snapshot}:/${index}`, `${index}`]);
-    for (const [source = "", target = ""] of parts) {
-      const command = ["restic", "restore", source, "--target", target, "--delete", "--no-lock", "--json"];
-      // --delete keeps excluded files.
-      const result = await this.#run(
-        [`exec ${commandLine(command)} --exclude ${incompleteMarker} </dev/null`],
-        {},
-      );
+    for (const [index, volume] of volumes.entries()) {
+      const found = await this.#shell("inspecting a volume", `cd ${index}; ${otherData}`);
+      if (found !== "")
+        throw new Error(
+          `${volume.name} has other data (${JSON.stringify(found)}), which a restore never overwrites. Move it out of the volume`,
+        );
+    }
+    for (const index of volumes.keys()) {
+      const paths = ["--include", `/${index}`, "--target", `${index}/${stagingDirectory}`];
+      const command = ["restic", "restore", snapshot, ...paths, "--delete", "--no-lock", "--json"];
+      const result = await this.#run([`exec ${commandLine(command)} </dev/null`], {});
       if (result.code !== 0) throw this.repository.failure(`restoring ${name}`, result);
     }
   }
 
-  /** Removes the incomplete markers. @throws Error */
+  /** Moves the restored data out of the staging directories. @throws Error */
   async complete(): Promise<void> {
-    await this.#shell("completing the volumes", `rm -f ${this.#markers()}`);
-  }
-
-  #markers(): string {
-    return this.service.volumes.map((_, index) => `${index}/${incompleteMarker}`).join(" ");
+    const root = this.#job.isRoot ? "restore owner" : "keep owner";
+    for (const [index, { name }] of this.service.volumes.entries())
+      await this.#shell("completing a volume", `cd ${index}\n${moveStaged(name, index, root)}`);
   }
 
   async #shell(what: string, script: string): Promise<string> {

@@ -3,7 +3,6 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { withVolumes } from "../../runtime/volume.js";
-import { directoryContent } from "../../runtime/volume-directory.js";
 import { serverOf } from "../../steps/gates/member.js";
 import { backupMethodOf, quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -11,7 +10,7 @@ import { blocksUpdates, type RestoreMarker, restoreMarkerIn } from "../../topolo
 import type { PlannedService } from "../../topology/model/service.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { streamPulumi } from "../operations/pulumi.js";
-import { exportState } from "../operations/stack-ref.js";
+import { exportState, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
@@ -24,6 +23,7 @@ import {
   unfinished,
   up,
 } from "./restore.js";
+import { otherData, stagingDirectory } from "./staging.js";
 
 /** Returns the services that must be restored together with this one, or the reason why it cannot be restored alone. */
 export function restoredWith(plan: Plan, service: PlannedService): PlannedService[] | string {
@@ -57,7 +57,7 @@ export async function assessServices(
   const missing = services.filter(({ name }) => !saved.includes(name));
   if (missing.length > 0) return refuse(...missing.map(({ name }) => `the backup lacks ${name}`));
   const { differing, unreadable } = await compareBlocks(place, manifest);
-  const inUse = await volumesWith("data", plan, services);
+  const inUse = await volumesInUse(plan, services);
   return {
     refused: [
       ...inUse,
@@ -75,42 +75,71 @@ const isOf = (marker: RestoreMarker, services: readonly PlannedService[]) =>
 export async function abandonRefusals(plan: Plan, state: StateExport, services: readonly PlannedService[]) {
   const marker = restoreMarkerIn(resourcesOf(state));
   if (!marker || !isOf(marker, services)) return ["no restore of this service is unfinished"];
-  // A service must not start on partly restored data.
-  return volumesWith("incomplete", plan, services);
+  if (marker.phase !== "written") return [];
+  // A service must not start on partly moved data.
+  const moving = await inVolumes(plan, services, "read", `[ ! -e ${stagingDirectory} ] || echo staged`);
+  return moving.map(
+    ({ service, location, removal }) =>
+      `${service} has partly restored data in ${location}. Run the restore again to finish it. To give it up: ${removal}`,
+  );
 }
 
-/** Returns a refusal for each volume with this content. */
-function volumesWith(
-  content: "data" | "incomplete",
+/** Deletes what the unfinished restore of these services has written, and allows updates again. @throws Error */
+export async function abandonRestore(place: StackRef, plan: Plan, services: readonly PlannedService[]) {
+  const operations = await operationsOf(plan).backup();
+  // The job of a killed command may still be writing.
+  await ConnectionPool.during((connections) =>
+    Promise.all(services.map((service) => operations.removeJob(service, connections))),
+  );
+  await inVolumes(plan, services, "write", `rm -rf ${stagingDirectory}`);
+  await storeMarker(place, undefined);
+}
+
+/** Returns a refusal for each volume with data that a restore did not write. */
+async function volumesInUse(plan: Plan, services: readonly PlannedService[]): Promise<string[]> {
+  return (await inVolumes(plan, services, "read", otherData)).map(
+    ({ service, location, removal, hasVolume }) =>
+      `${service} still has data in ${location}.${hasVolume ? "" : " To use it, run pulumi up."} To give it up: ${removal}`,
+  );
+}
+
+/** A volume, or the data directory of a volume that does not exist. */
+interface DataLocation {
+  readonly service: string;
+  readonly location: string;
+  readonly hasVolume: boolean;
+  /** The command that deletes it. */
+  readonly removal: string;
+}
+
+/** Runs a script in each volume of the services. Returns those in which it printed something. */
+function inVolumes(
   plan: Plan,
   services: readonly PlannedService[],
-): Promise<string[]> {
+  access: "read" | "write",
+  script: string,
+): Promise<DataLocation[]> {
   return ConnectionPool.during((connections) =>
-    withVolumes(connections, "read", async (open) => {
-      const found: string[] = [];
+    withVolumes(connections, access, async (open) => {
+      const found: DataLocation[] = [];
       for (const service of services) {
         const server = serverOf(plan, service);
         const host = plan.servers.find(({ name }) => name === service.server);
         const platform = platformOf(server);
         for (const { name, path, directory } of service.volumes) {
           const shell = await open({ ...service, server, path, volume: platform.volumeName(name) });
-          const has = `${service.name} ${content === "data" ? "still has" : "has partly restored"} data`;
-          // Docker does not delete the data of a volume with its own directory.
-          const deletion = `rm -rf ${quote(directory ?? "")}`;
+          const at = quote(directory ?? "");
           if (shell) {
-            const removal = platform.removalCommand(service.container, name);
-            if (String(await shell(directoryContent("."))).trim() === content)
-              found.push(`${has} in ${name}. To give it up: ${removal}${directory ? ` && ${deletion}` : ""}`);
+            // Docker does not delete the data of a volume with its own directory.
+            const removal = `${platform.removalCommand(service.container, name)}${directory ? ` && rm -rf ${at}` : ""}`;
+            if (String(await shell(script)).trim() !== "")
+              found.push({ service: service.name, location: name, hasVolume: true, removal });
           } else if (directory && host) {
             // A data disk can outlive its server, and be attached to the replacement.
-            const printed = await connections.runAsRoot(
-              host,
-              "listing a data disk",
-              directoryContent(directory),
-            );
-            const use = content === "data" ? " To use it, run pulumi up." : "";
-            if (printed.trim() === content)
-              found.push(`${has} in ${directory}.${use} To give it up: run on ${server.name}: ${deletion}`);
+            const inDirectory = `set -eu; [ -d ${at} ] || exit 0; cd ${at}; ${script}`;
+            const removal = `run on ${server.name}: rm -rf ${at}`;
+            if ((await connections.runAsRoot(host, "inspecting a data disk", inDirectory)).trim() !== "")
+              found.push({ service: service.name, location: directory, hasVolume: false, removal });
           }
         }
       }
@@ -135,7 +164,7 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
   };
   if (marker.phase === "writing") {
     // Check again: a disk may have been mounted during the confirmation prompt.
-    const inUse = await volumesWith("data", plan, services);
+    const inUse = await volumesInUse(plan, services);
     if (inUse.length > 0) throw new Error(inUse.join("\n"));
     await storeMarker(place, marker);
     await ConnectionPool.during(async (connections) => {

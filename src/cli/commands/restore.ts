@@ -6,14 +6,14 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { type Manifest, readBackup, readSavedFile, verifyBackup } from "../backup/catalog.js";
 import { describeLoss, survivingLedgers } from "../backup/ledgers.js";
 import { openStore } from "../backup/restic.js";
+import { type Restore, restoreNetwork, restoreRefusals, verifyRestore } from "../backup/restore.js";
 import {
-  type Restore,
-  restoreNetwork,
-  restoreRefusals,
-  storeMarker,
-  verifyRestore,
-} from "../backup/restore.js";
-import { abandonRefusals, assessServices, restoredWith, restoreServices } from "../backup/restore-service.js";
+  abandonRefusals,
+  abandonRestore,
+  assessServices,
+  restoredWith,
+  restoreServices,
+} from "../backup/restore-service.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
@@ -159,13 +159,13 @@ async function abandon(
   const services = restoredWith(plan, service);
   const refused = typeof services === "string" ? [services] : await abandonRefusals(plan, current, services);
   const report = { stack: place.stack, refused, done: false };
-  if (refused.length > 0)
+  if (refused.length > 0 || typeof services === "string")
     return { report, notice: joinLines(listText("the restore cannot be given up", refused)), status: 1 };
   logProgress(
     `stack ${place.stack}: give up the restore of ${service.name}; a node with empty volumes then starts without its data`,
   );
   const apply = async () => {
-    await storeMarker(place, undefined);
+    await abandonRestore(place, plan, services);
     return { report: { ...report, done: true }, text: `Next: pulumi up --refresh --stack ${place.stack}\n` };
   };
   return { report, change: { audit: { service: service.name, abandon: true }, apply } };

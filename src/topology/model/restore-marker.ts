@@ -14,8 +14,8 @@ export interface RestoreMarker {
   /** The services that it restores into a running network. Default: the whole network is restored. */
   readonly services?: readonly string[];
   /**
-   * - `writing`: volumes are being written. Each has the incomplete marker, and only such a volume may be overwritten.
-   * - `written`: all volumes are complete, and their incomplete markers are being removed.
+   * - `writing`: the data is being written to a staging directory in each volume.
+   * - `written`: all data is complete, and is being moved out of the staging directories.
    * - `starting`: nodes may start.
    * - `running`: the network has started, and the key rotations that need a running network may be applied.
    */

@@ -11,9 +11,10 @@ import { runOnMachine } from "../../../dev/lab/kubernetes/on-machine.js";
 import { status as clusterStatus } from "../../../dev/lab/kubernetes/status.js";
 import { status } from "../../../dev/lab/status.js";
 import type { ListedBackup, Manifest } from "../../../src/cli/backup/catalog.js";
+import { stagingDirectory } from "../../../src/cli/backup/staging.js";
 import { cachePath, root } from "../../../src/cli/checkout.js";
 import { run } from "../../../src/runtime/process.js";
-import { incompleteMarker, volumeDirectory } from "../../../src/runtime/volume-directory.js";
+import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
@@ -253,18 +254,11 @@ export async function loseAndRestoreService(
         host,
         `cd "$(${volumeDirectory(/volume rm (\S+)/.exec(removal ?? "")?.[1] ?? "")})" && ${script}`,
       );
-    await inVolume(`touch ${incompleteMarker}`);
-    findings.expectOutput(
-      (await stack.tryConsortium(...restore, "--abandon")).stderr,
-      "partly restored data",
-    );
-    // The operator has found the original disk.
-    await inVolume(`touch original && rm ${incompleteMarker}`);
+    // The operator has copied the original data into the volume.
+    await inVolume(`mkdir -p ${stagingDirectory} && touch original`);
     findings.expectOutput((await stack.tryConsortium(...restore)).stderr, "with --abandon");
-    await inVolume("test -e original");
-    for (const [, other = "", command = ""] of removals.slice(1)) await onHost(other, command);
     await stack.consortium(...restore, "--abandon");
-    await inVolume(`touch ${incompleteMarker}`);
+    await inVolume(`test ! -e ${stagingDirectory} && rm original`);
     await interrupt();
   }
   await stack.consortium(...restore);
