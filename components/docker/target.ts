@@ -57,7 +57,7 @@ export class DockerTarget implements DeploymentTarget {
   readonly #bridges: ReadonlyMap<string, docker.Network>;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
   /** The resources that a restore needs before it can fill the volumes. */
-  readonly #beforeRestore: pulumi.Resource[];
+  readonly #beforeRestore: pulumi.Resource[] = [];
   /** During a restore, a step that fails until the volumes are filled. Every service depends on it. */
   readonly #restored: readonly pulumi.Resource[];
   readonly #gates = new Map<PlannedService, command.local.Command>();
@@ -138,6 +138,7 @@ export class DockerTarget implements DeploymentTarget {
         bridge(planned, network, this.server(planned.server), { dependsOn: this.#beforeBridge(planned) }),
       ]),
     );
+    this.#restored = awaitRestore(plan.stack, stack.previous, this.#beforeRestore);
     this.#images = new Images(
       "images",
       {
@@ -146,20 +147,17 @@ export class DockerTarget implements DeploymentTarget {
         network,
         registry: registryService &&
           access && { service: registryService, access, secretEnv, after: [this.end] },
+        restored: this.#restored,
       },
       stackResourceOptions(stateParent, "images"),
     );
     const withData = new Set(plan.backup ? savedServices(plan).map(({ server }) => server) : []);
-    this.#beforeRestore = [...withData].map((name) => {
+    for (const name of withData) {
       const server = this.server(name);
       const image = this.#images.idFor({ server: name, image: resticImage.name });
-      return step(
-        `${name}-restic`,
-        { step: "restic-image", spec: { server: server.forSteps, image } },
-        { parent: server },
-      );
-    });
-    this.#restored = awaitRestore(plan.stack, stack.previous, this.#beforeRestore);
+      const spec = { server: server.forSteps, image };
+      this.#beforeRestore.push(step(`${name}-restic`, { step: "restic-image", spec }, { parent: server }));
+    }
   }
 
   server(name: string): Server {

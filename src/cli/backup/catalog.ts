@@ -20,6 +20,8 @@ const manifest = z.object({
       bytes: z.number(),
       /** The services that are restored from this snapshot. */
       services: z.array(z.object({ name: z.string(), server: z.string() })),
+      /** The service whose built image it holds instead. */
+      imageOf: z.string().optional(),
     }),
   ),
   /** For each ledger, a block that the backup contains. It may also contain later ones. */
@@ -110,7 +112,7 @@ export async function requireSnapshots(store: BackupStore, backup: Manifest): Pr
     );
     if (missing.length > 0)
       throw new UsageError(
-        `${repository.location} lacks the data of ${missing.flatMap(({ services }) => services.map((one) => one.name)).join(", ")}`,
+        `${repository.location} lacks the data of ${missing.flatMap(({ services, imageOf }) => imageOf ?? services.map((one) => one.name)).join(", ")}`,
       );
   }
 }

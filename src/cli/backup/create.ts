@@ -44,6 +44,7 @@ import { networkOf, resourcesOf, type StateExport, versionOf } from "../operatio
 import { logProgress } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";
+import { saveBuiltImages } from "./built-images.js";
 import { backupIdAt, type Manifest, requireSnapshots, snapshotOptions } from "./catalog.js";
 import { readBlockHash, waitForHeights } from "./ledgers.js";
 import { copyProjectFiles } from "./project-files.js";
@@ -194,9 +195,18 @@ export async function createBackup(
       }),
     );
 
+    const snapshots: Manifest["snapshots"] = [];
+    for (const { addedBytes: added, ...snapshot } of await saveBuiltImages(
+      site,
+      snapshotOptions(about),
+      signal,
+    )) {
+      addedBytes += added;
+      snapshots.push(snapshot);
+    }
+
     const initial = await waitForHeights(context, {});
     const blocks = await lastBlocks(source, stages, initial);
-    const snapshots: Manifest["snapshots"] = [];
     for (const [index, stage] of stages.entries()) {
       signal.throwIfAborted();
       if (stage.method !== "each member") await catchUp(context, stage, stages.slice(0, index), initial);

@@ -22,6 +22,7 @@ import { listText, logProgress } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";
 import type { ProbedLocation } from "../target-operations.js";
+import { restoreBuiltImages } from "./built-images.js";
 import type { Manifest } from "./catalog.js";
 import { readBlockHash } from "./ledgers.js";
 import { type BackupStore, VolumeJob } from "./restic.js";
@@ -136,6 +137,10 @@ export async function restoreNetwork(
     // A reused server may have the revision of an update that followed the backup.
     await acceptStaleState(deployed, start);
     await createVolumes(place, manifest, up);
+    const state = await exportState(place);
+    await ConnectionPool.during((connections) =>
+      restoreBuiltImages({ plan: deployed, connections, state, store }, manifest),
+    );
     await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed), marker);
   }
   // The marker stays until rotated keys are replaced, so that a repeated command does that too.

@@ -358,7 +358,11 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
       ...documented("revocation.md", /^certs revoke/, { "Eve@org1.example.com": user }),
       "--yes",
     );
+    const onBuilder = async () =>
+      (await run(["docker", "images", "--quiet", "--filter=reference=consortium.invalid/*notes*"])).trim();
+    await run(["docker", "rmi", "--force", ...new Set((await onBuilder()).split("\n"))]);
     return async () => {
+      findings.expect((await onBuilder()) === "", "the restore built the chaincode again");
       const read = await stack.consortium<{ result: string }>(
         "chaincode",
         "query",
