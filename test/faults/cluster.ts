@@ -2,6 +2,7 @@ import { down } from "../../dev/lab/kubernetes/down.js";
 import { importArchive } from "../../dev/lab/kubernetes/images.js";
 import { kubectl, tryKubectl } from "../../dev/lab/kubernetes/kubectl.js";
 import { controlPlane } from "../../dev/lab/kubernetes/machines.js";
+import { readSubnet, writeSubnet } from "../../dev/lab/kubernetes/network.js";
 import { status } from "../../dev/lab/kubernetes/status.js";
 import { up } from "../../dev/lab/kubernetes/up.js";
 import { checkoutPath } from "../../src/cli/checkout.js";
@@ -45,7 +46,10 @@ export async function recreateCluster(
     if (stdout !== "")
       throw new Error("another stack has data on the lab's cluster; destroy that stack first");
   }
+  // A scenario's backup repository listens on this machine's address in the subnet.
+  const subnet = await readSubnet();
   await down(logProgress);
+  if (subnet) await writeSubnet(subnet);
   await up(nodes, logProgress);
 }
 

@@ -24,6 +24,12 @@ export async function readSubnet(): Promise<string | undefined> {
   return readFile(subnetFile, "utf8").catch(() => undefined);
 }
 
+/** Sets the /24 for the cluster's first start. */
+export async function writeSubnet(subnet: string): Promise<void> {
+  await mkdir(clusterFolder, { recursive: true, mode: 0o700 });
+  await writeFile(subnetFile, subnet);
+}
+
 /** Returns the switch if it is running. */
 export async function findSwitch(): Promise<Switch | undefined> {
   const [process] = await findMachineProcesses(switchName);
@@ -50,8 +56,7 @@ async function ensureSubnet(): Promise<string> {
   const before = await readSubnet();
   if (before === undefined) {
     const subnet = chooseSubnet(taken);
-    await mkdir(clusterFolder, { recursive: true, mode: 0o700 });
-    await writeFile(subnetFile, subnet);
+    await writeSubnet(subnet);
     return subnet;
   }
   const own = parseNetwork(before);

@@ -52,8 +52,11 @@ export const fiscoRotated: Scenario = {
     await testEnv.stack.consortium("drift");
     await testEnv.keepRotations();
     const added = { agency: "bank", server: "f5", role: "observer" } as const;
-    await testEnv.configurePermanently(useNodes({ ...initialNodes, node5: added }));
-    await runEpisodes("fisco-added", stage, [chainEpisode("a node is added", ["node5"], () => testEnv.up())]);
+    const addition = chainEpisode("a node is added", ["node5"], async () => {
+      await testEnv.configurePermanently(useNodes({ ...initialNodes, node5: added }));
+      await testEnv.up();
+    });
+    await runEpisodes("fisco-added", stage, [addition]);
   },
 };
 

@@ -341,7 +341,11 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
   await ensureImages("node-chaincode", findings.logProgress);
   await addArchive(testEnv, "base-node");
   await testEnv.configurePermanently((config) => {
-    organizationOf(config, "Org5").users = ["User1", { name: "Writer", attributes: { role: "writer" } }];
+    organizationOf(config, "Org5").users = [
+      "User1",
+      "Eve",
+      { name: "Writer", attributes: { role: "writer" } },
+    ];
     const collections = [{ name: "notes", policy: "OR('Org5MSP.member')" }];
     const notes = { path: "test/e2e/chaincode", collections, policy: "OR('Org5MSP.peer')", memory: "256MiB" };
     Object.assign(mychannelOf(config).chaincodes ?? {}, { notes });
@@ -351,7 +355,7 @@ async function privateDataAndRevocation(stage: ScenarioContext) {
   await writeFile(transient, JSON.stringify({ note: "confidential" }));
   const asOrg5 = ["--org", "Org5", "--user", "Writer"];
   await stack.consortium("chaincode", "invoke", "notes", "write", "n1", "--transient", transient, ...asOrg5);
-  const user = "User1@org5.example.com";
+  const user = "Eve@org5.example.com";
   const stolen = await steal(testEnv, [user]);
   return async () => {
     await stack.consortium(
