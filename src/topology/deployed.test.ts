@@ -86,6 +86,17 @@ describe.each(Object.entries({ ...onServers, cluster }))("%s", (_name, stack) =>
   );
 });
 
+test("a new peer that would take a deployed peer's port is refused, and the remedy keeps all its ports", () => {
+  const from = '"foo27":"p2"';
+  const [error] = identityChanges(identitiesOf(raft), identitiesOf(raft, from, `${from},"a":"p2"`));
+  expect(error?.remedy).toMatch(/^set port to 7051, and give each new node on its server an explicit port/);
+  const explicit = '"foo27":{"server":"p2","port":7051},"a":{"server":"p2","port":8051}';
+  const portsOf = (to: string) =>
+    edited(raft, from, to).plan.services.find(({ name }) => name.startsWith("foo27"))?.ports;
+  expect(refused(raft, from, explicit)).toBe("");
+  expect(portsOf(explicit)).toEqual(portsOf(from));
+});
+
 describe.each(Object.entries(onServers))("%s on servers", (_name, stack) => {
   test.each([
     ["100.91", "100.99", "servers.o1.address"],

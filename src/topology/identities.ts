@@ -138,7 +138,7 @@ export function identityChanges(
     movable,
     derived,
   } of planned) {
-    const refuse = (at: string, change: string, found: string, allowed: string) =>
+    const refuse = (at: string, change: string, found: string, allowed: string, remedy?: string) =>
       errors.set(id, {
         path: at,
         rule: identityRule.id,
@@ -146,7 +146,7 @@ export function identityChanges(
         message: `${change}: ${reason}`,
         found,
         allowed,
-        remedy: `restore ${allowed}; ${at.endsWith(".address") ? insteadOfAddress : instead}`,
+        remedy: `${remedy ?? `restore ${allowed}`}; ${at.endsWith(".address") ? insteadOfAddress : instead}`,
       });
     const before = deployed.find((one) => one.id === id);
     if (before) {
@@ -160,6 +160,9 @@ export function identityChanges(
         `the ${key} of ${id} cannot change`,
         fixed[key] ?? "",
         value,
+        !derived && /port$/i.test(key)
+          ? `set ${key} to ${value}, and give each new node on its server an explicit ${key}, because automatic ports depend on the server's other nodes`
+          : undefined,
       );
     } else {
       const isSwap = swapped.length === 1 && swapped[0]?.id === id;

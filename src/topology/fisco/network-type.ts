@@ -121,7 +121,7 @@ function fiscoIdentities(plan: Plan): PlannedIdentity[] {
         reason:
           "the chain knows it by the key of that name, and the running nodes connect to its current endpoint",
         instead:
-          "default ports depend on the other nodes of the server, so set p2pPort to keep a port; to give a node another address, move it to another server; to replace a node, add the new one in one update and remove the old one in the next",
+          "to give a node another address, move it to another server; to replace a node, add the new one in one update and remove the old one in the next",
       }),
     ),
   ]);
