@@ -9,7 +9,7 @@ import type { ResticImageSpec } from "../../src/steps/backup.js";
 import { storedSteps } from "../../src/topology/model/state.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { Findings } from "../../test/faults/result.js";
-import { withBackups } from "../../test/faults/scenarios/backup.js";
+import { withBackups } from "../../test/faults/scenarios/backup-steps.js";
 import { TestEnvironment } from "../../test/faults/test-environment.js";
 import type { S3Server } from "../../test/support/s3.js";
 import { ProcessTreeMonitor } from "../tools/processes.js";

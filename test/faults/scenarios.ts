@@ -4,7 +4,7 @@ import { fiscoRotated } from "./fisco/rotated.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
 import { randomFabric } from "./random/fabric.js";
-import { randomFisco } from "./random/fisco.js";
+import { randomFisco, randomFiscoLifecycle } from "./random/fisco.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged, behindNat } from "./scenarios/addresses.js";
 import { backupScenarios } from "./scenarios/backup.js";
@@ -132,6 +132,7 @@ export const scenarios: readonly Scenario[] = [
   fiscoUpgraded,
   fiscoRotated,
   randomFisco,
+  randomFiscoLifecycle,
   fiscoServerLost,
   ...backupScenarios,
   wefeBackup,

@@ -12,7 +12,7 @@ import { type Edit, organizationOf } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { findOrdererLeader, quorumOf, updateChannelManually } from "../orderers.js";
 import type { Scenario } from "../scenario.js";
-import { withBackups } from "../scenarios/backup.js";
+import { withBackups } from "../scenarios/backup-steps.js";
 import { crashingImage } from "../scenarios/reverted.js";
 import type { TestEnvironment } from "../test-environment.js";
 import { mistakes, type ReversibleEdit, validEdits } from "./edits.js";

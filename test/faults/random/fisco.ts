@@ -5,6 +5,7 @@ import { nodeVariant, useNodes } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
 import { watchChain } from "../fisco/watch.js";
 import type { Scenario } from "../scenario.js";
+import { withBackups } from "../scenarios/backup-steps.js";
 import {
   drawFiscoSteps,
   type FiscoStep,
@@ -13,6 +14,7 @@ import {
   operationNames,
 } from "./fisco-schedule.js";
 import { Run, runSteps } from "./run.js";
+import { withLifecycleSteps } from "./schedule.js";
 
 /** A randomised run on FISCO BCOS. */
 class FiscoRun extends Run<FiscoStep> {
@@ -78,5 +80,26 @@ export const randomFisco: Scenario = {
     // The next scenario must not reuse this chain.
     await testEnv.configurePermanently(() => {});
     await runSteps(name, stage, steps, (load) => new FiscoRun(testEnv, load));
+  },
+};
+
+/** Requires micromamba. */
+export const randomFiscoLifecycle: Scenario = {
+  ...randomFisco,
+  name: `${name}-lifecycle`,
+  title:
+    "a random sequence of backups, restores, rotations, rolling updates, kills and faults runs under load",
+  async run(stage) {
+    const { testEnv, chance, steps: count = 20 } = stage;
+    // These operations keep the nodes that a restore or a rotation names.
+    const others = drawFiscoSteps(chance, count, ["reweight", "image", "log level"]);
+    const steps = withLifecycleSteps(chance, others, count, {
+      restorable: ["node2", "node4"],
+      identities: ["node0", "node2", "node4", "sdk@bank"],
+      cas: [""],
+    });
+    await withBackups(stage, () =>
+      runSteps<FiscoStep>(`${name}-lifecycle`, stage, steps, (load) => new FiscoRun(testEnv, load)),
+    );
   },
 };

@@ -3,7 +3,7 @@ import { MongoClient } from "mongodb";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { Scenario } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
-import { backUp, loseAndRestore, loseAndRestoreService, withBackups } from "./backup.js";
+import { backUp, loseAndRestore, loseAndRestoreService, withBackups } from "./backup-steps.js";
 
 /** A table or collection of numbers. */
 interface Database {
