@@ -1,9 +1,11 @@
 /** Runs the repository operations with a real restic and a real S3 server. The fault scenarios cover the servers. */
+import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { hasMicromamba } from "../dev/tools/conda.js";
 import {
   listBackups,
@@ -58,7 +60,7 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
 
   test("lists only complete backups of the stack", async () => {
     expect(await ids()).toEqual([]);
-    for (const name of ["stack", owner]) await store.repository(name).run(["init"]);
+    for (const name of ["stack", owner]) await store.repository(name).prepare();
     await create("1", "n0");
     await create("2");
     await saveData("3");
@@ -95,6 +97,19 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
       "backup:4",
       "backup:5",
     ]);
+  });
+
+  test("removes the lock of a killed command", async () => {
+    const repository = store.repository(owner);
+    const holder = spawn("restic", ["backup", "--stdin"], { env: { ...process.env, ...repository.env } });
+    const locks = async () => (await repository.run(["list", "locks", "--no-lock"])).trim();
+    await vi.waitFor(async () => expect(await locks()).not.toBe(""), { timeout: 60_000 });
+    await repository.prepare();
+    expect(await locks()).not.toBe("");
+    holder.kill("SIGKILL");
+    await once(holder, "exit");
+    await repository.prepare();
+    expect(await locks()).toBe("");
   });
 
   test("reports damaged data and a missing snapshot", async () => {

@@ -70,6 +70,10 @@ export interface CommandHooks {
   unreplicated?(plan: Plan, service: PlannedService, running: HeightsByService): readonly string[];
   /** Returns the state of a backup with the records of the current state that a restore must not undo. */
   mergeRestored?(saved: StateExport, current: StateExport): StateExport;
+  /** Names the CAs that a backup trusts, and that were removed or rotated afterwards. */
+  removedCas?(saved: StateExport, current: StateExport): string[];
+  /** Returns a refusal for each rotation in the current state that a restore with this plan would undo. */
+  undoneByRestore?(plan: Plan, current: StateExport): string[];
   /** Removes a member from the network before it is rebuilt with new keys. */
   removeMember?(leaving: LeavingMember): Promise<void>;
   /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */

@@ -3,6 +3,7 @@
  * Each server gets back only its own copy, because servers may belong to different organisations.
  */
 import { limits } from "../../runtime/limits.js";
+import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
 import type { BuildImageSpec } from "../../steps/images/specs.js";
@@ -10,7 +11,6 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { storedSteps } from "../../topology/model/state.js";
 import { resourcesOf } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
-import { operationsOf } from "../target.js";
 import type { Manifest } from "./catalog.js";
 import { type JobSite, VolumeJob } from "./restic.js";
 
@@ -24,8 +24,8 @@ export async function saveBuiltImages(site: JobSite, options: readonly string[],
       const service = site.plan.services.find((one) => one.server === server && one.image === spec.name);
       if (!service) continue;
       logProgress(`${service.name}: saving its image`);
-      const snapshot = await withArchive(service, "running", site, async (job, docker) => {
-        await docker(`save ${quote(spec.reference)} --output`);
+      const snapshot = await withArchive(service, "running", site, async (job, shell) => {
+        await shell(saveScript(spec.reference));
         return { repository: job.repository.name, ...(await job.save(options, { signal })) };
       });
       saved.push({ ...snapshot, services: [], imageOf: service.name });
@@ -33,42 +33,58 @@ export async function saveBuiltImages(site: JobSite, options: readonly string[],
   return saved;
 }
 
-/** Loads the saved images of the services that are still in the stack file. @throws Error */
-export async function restoreBuiltImages(site: JobSite, { snapshots }: Manifest): Promise<void> {
+/** `docker save` writes the image twice, and must not fill the disk of running nodes. */
+function saveScript(reference: string): string {
+  return [
+    `needed=$(($(docker image inspect --format '{{.Size}}' ${quote(reference)}) * 3 / 1048576))`,
+    `free=$(df -Pk "$at" | awk 'END { print int($4 / 1024) }')`,
+    '[ "$free" -ge "$needed" ] || { echo "too little disk space: $free MiB are free, $needed MiB are needed" >&2; exit 1; }',
+    `docker save ${quote(reference)} --output "$at/image.tar"`,
+  ].join("\n");
+}
+
+/** Loads the saved images of these servers' services. The next update builds an image that cannot be loaded. */
+export async function restoreBuiltImages(
+  site: JobSite,
+  { snapshots }: Manifest,
+  servers: ReadonlySet<string>,
+): Promise<void> {
   for (const { id, imageOf } of snapshots) {
     const service = site.plan.services.find(({ name }) => name === imageOf);
-    if (!service) continue;
+    if (!service || !servers.has(service.server)) continue;
     logProgress(`${service.name}: loading its image`);
-    await withArchive(service, "restore", site, async (job, docker) => {
+    await withArchive(service, "restore", site, async (job, shell) => {
       await job.restore(id);
       await job.complete();
-      await docker("load --quiet --input");
-    });
+      await shell('docker load --quiet --input "$at/image.tar"');
+    }).catch((error: unknown) =>
+      logProgress(`warning: the image of ${service.name} must be built again: ${messageOf(error)}`),
+    );
   }
 }
 
-/** Runs `work` with a temporary volume. `docker` runs a command whose last argument is the archive in that volume. */
+/** Runs `work` with a temporary volume. `shell` runs a script on the server, with its directory in `$at`. */
 async function withArchive<T>(
   service: PlannedService,
   pass: "running" | "restore",
   site: JobSite,
-  work: (job: VolumeJob, docker: (command: string) => Promise<unknown>) => Promise<T>,
+  work: (job: VolumeJob, shell: (script: string) => Promise<unknown>) => Promise<T>,
 ): Promise<T> {
   const { plan, connections } = site;
   const server = plan.servers.find(({ name }) => name === service.server);
   if (!server) throw new Error(`the stack file lacks server ${service.server}`);
-  const name = `${service.container}-image`;
+  const name = `${plan.stack}-image-archive`;
   const run = (script: string) =>
     connections.runAsRoot(server, `copying the image of ${service.name}`, script, limits.transferSeconds);
-  const docker = (command: string) =>
-    run(`set -e; at=$(${volumeDirectory(name)}); docker ${command} "$at/image.tar"`);
+  const shell = (script: string) => run(`set -e; at=$(${volumeDirectory(name)})\n${script}`);
   const removal = `docker volume rm --force ${quote(name)}`;
   // A killed command leaves its job and the volume.
-  await (await operationsOf(plan).backup()).removeJob(service, connections);
-  await run(`${removal} && docker volume create ${quote(name)}`);
+  await run(
+    `docker ps --all --quiet --filter ${quote(`volume=${name}`)} | xargs -r docker rm --force; ${removal} && docker volume create ${quote(name)}`,
+  );
   try {
     const withVolume = { ...service, volumes: [{ name, path: "/", frozen: {} }] };
-    return await VolumeJob.during([withVolume], pass, site, ([job]) => work(job as VolumeJob, docker));
+    return await VolumeJob.during([withVolume], pass, site, ([job]) => work(job as VolumeJob, shell));
   } finally {
     await run(removal).catch(() => {});
   }

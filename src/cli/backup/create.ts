@@ -178,7 +178,7 @@ export async function createBackup(
   try {
     const project = await copyProjectFiles(place, settings, join(staging, "files"));
     for (const name of new Set([stackRepository, ...all.map((one) => repositoryOf(plan, one))]))
-      if (!(await store.repository(name).exists())) await store.repository(name).run(["init"]);
+      await store.repository(name).prepare();
 
     // The first pass uploads most of the data while the services run. Only the second pass is consistent.
     let addedBytes = 0;

@@ -82,6 +82,11 @@ export class Repository {
     return result.code === 0;
   }
 
+  /** Creates the repository, or removes the locks of killed commands, which restic never does by itself. @throws UsageError */
+  async prepare(): Promise<void> {
+    await this.run([(await this.exists()) ? "unlock" : "init"]);
+  }
+
   /** Returns the error for a failed run of restic, with a remedy. */
   failure(what: string, { code, stderr }: ProcessResult): UsageError {
     if (stderr.includes("spawn restic ENOENT"))
@@ -90,7 +95,7 @@ export class Repository {
       [exitStatus.wrongPassword]: "set backup.password to the password with which the repository was created",
       [exitStatus.notStarted]: "run npx consortium status",
       [exitStatus.locked]:
-        "wait for the other command. The lock of a killed command expires after 30 minutes",
+        "wait for the other command. backup create and backup prune remove a killed command's lock after 30 minutes",
     };
     const remedy =
       remedies[code] ?? "check backup.repository, backup.env, the backend's free space and the route to it";
@@ -271,7 +276,7 @@ export class VolumeJob {
   async restore(snapshot: string): Promise<void> {
     const { name, volumes } = this.service;
     for (const [index, volume] of volumes.entries()) {
-      const found = await this.#shell("inspecting a volume", `cd ${index}; ${otherData}`);
+      const found = await this.#otherData(index);
       if (found !== "")
         throw new Error(
           `${volume.name} has other data (${JSON.stringify(found)}), which a restore never overwrites. Move it out of the volume`,
@@ -290,6 +295,19 @@ export class VolumeJob {
     const root = this.#job.isRoot ? "restore owner" : "keep owner";
     for (const [index, { name }] of this.service.volumes.entries())
       await this.#shell("completing a volume", `cd ${index}\n${moveStaged(name, index, root)}`);
+  }
+
+  /** Whether all volumes are empty, or one that must have data. @throws Error */
+  async isEmpty(): Promise<boolean> {
+    const { volumes } = this.service;
+    const empty: PlannedVolume[] = [];
+    for (const [index, volume] of volumes.entries())
+      if ((await this.#otherData(index)) === "") empty.push(volume);
+    return empty.length === volumes.length || empty.some((one) => this.#required.includes(one));
+  }
+
+  #otherData(index: number): Promise<string> {
+    return this.#shell("inspecting a volume", `cd ${index}; ${otherData}`);
   }
 
   async #shell(what: string, script: string): Promise<string> {

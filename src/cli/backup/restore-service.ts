@@ -61,6 +61,9 @@ export async function assessServices(
   return {
     refused: [
       ...inUse,
+      ...(inUse.length > 0
+        ? [`Before you delete any data, run npx consortium backup verify ${manifest.id}`]
+        : []),
       ...(isSame && inUse.length > 0 ? ["To keep that data, repeat this command with --abandon"] : []),
       ...differing.map((one) => `the backup is of another history than the running network. ${one}`),
     ],
@@ -80,19 +83,23 @@ export async function abandonRefusals(plan: Plan, state: StateExport, services: 
   const moving = await inVolumes(plan, services, "read", `[ ! -e ${stagingDirectory} ] || echo staged`);
   return moving.map(
     ({ service, location, removal }) =>
-      `${service} has partly restored data in ${location}. Run the restore again to finish it. To give it up: ${removal}`,
+      `${service} has partly restored data in ${location}. Run the restore again to finish it. To give it up, with anything that you copied there: ${removal}`,
   );
 }
 
 /** Deletes what the unfinished restore of these services has written, and allows updates again. @throws Error */
 export async function abandonRestore(place: StackRef, plan: Plan, services: readonly PlannedService[]) {
+  await removeJobs(plan, services);
+  await inVolumes(plan, services, "write", `rm -rf ${stagingDirectory}`);
+  await storeMarker(place, undefined);
+}
+
+/** Removes the jobs of a killed command, which may still be writing. */
+async function removeJobs(plan: Plan, services: readonly PlannedService[]): Promise<void> {
   const operations = await operationsOf(plan).backup();
-  // The job of a killed command may still be writing.
   await ConnectionPool.during((connections) =>
     Promise.all(services.map((service) => operations.removeJob(service, connections))),
   );
-  await inVolumes(plan, services, "write", `rm -rf ${stagingDirectory}`);
-  await storeMarker(place, undefined);
 }
 
 /** Returns a refusal for each volume with data that a restore did not write. */
@@ -163,6 +170,7 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
     phase: isResumed ? earlier.phase : "writing",
   };
   if (marker.phase === "writing") {
+    if (isResumed) await removeJobs(plan, services);
     // Check again: a disk may have been mounted during the confirmation prompt.
     const inUse = await volumesInUse(plan, services);
     if (inUse.length > 0) throw new Error(inUse.join("\n"));
@@ -170,7 +178,8 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
     await ConnectionPool.during(async (connections) => {
       for (const service of services) {
         const quorum = quorumOfService(plan, service)?.name;
-        const volumes = service.volumes.map(({ name }) => name);
+        // A repeated command keeps what was downloaded.
+        const volumes = isResumed ? [] : service.volumes.map(({ name }) => name);
         // As after a rebuild, the update then joins the ledgers that are newer than the backup.
         if (quorum)
           await operationsOf(plan).resetMember(

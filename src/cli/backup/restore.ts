@@ -76,7 +76,7 @@ export function restoreRefusals({ manifest, services, servers, marker, fenced }:
       if (marker && marker.phase !== "writing" && server.planned && !isRestoring)
         return `${at} is not the server whose volumes were restored. Use that server, or ${startOver}`;
       if (server.found === "data" && !isRestoring)
-        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, delete it or shut its machines down`;
+        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, run npx consortium backup verify ${manifest.id}, and then delete the data or shut its machines down`;
       if (server.found === "unknown") return `${at} cannot be inspected: ${server.reason}`;
       if (server.found === "unreachable" && server.planned)
         return `${at} is in the stack file, but is unreachable: ${server.reason}. Set its address and hostKey to those of the new server`;
@@ -137,10 +137,6 @@ export async function restoreNetwork(
     // A reused server may have the revision of an update that followed the backup.
     await acceptStaleState(deployed, start);
     await createVolumes(place, manifest, up);
-    const state = await exportState(place);
-    await ConnectionPool.during((connections) =>
-      restoreBuiltImages({ plan: deployed, connections, state, store }, manifest),
-    );
     await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed), marker);
   }
   // The marker stays until rotated keys are replaced, so that a repeated command does that too.
@@ -183,7 +179,6 @@ export async function fillVolumes(
   services: readonly PlannedService[],
   marker: RestoreMarker,
 ): Promise<void> {
-  logProgress("opening the repository from the volumes' machines");
   const state = await exportState(place);
   const snapshotOf = ({ service }: VolumeJob) => {
     const found = manifest.snapshots.find((one) => one.services.some(({ name }) => name === service.name));
@@ -204,12 +199,23 @@ export async function fillVolumes(
     });
     await storeMarker(place, { ...marker, phase: "written" });
   };
-  await ConnectionPool.during((connections) =>
-    VolumeJob.during(services, "restore", { plan, connections, state, store }, async (jobs) => {
+  const complete = async (job: VolumeJob) => {
+    await job.complete();
+    if (snapshotOf(job).bytes === 0 || !(await job.isEmpty())) return;
+    const remedy = marker.services
+      ? "Repeat the command with --abandon, and then without it"
+      : `Now ${startOver}`;
+    throw new Error(`the restored data of ${job.service.name} was deleted. ${remedy}`);
+  };
+  await ConnectionPool.during(async (connections) => {
+    const site = { plan, connections, state, store };
+    await restoreBuiltImages(site, manifest, new Set(services.map(({ server }) => server)));
+    logProgress("opening the repository from the volumes' machines");
+    await VolumeJob.during(services, "restore", site, async (jobs) => {
       if (marker.phase === "writing") await write(jobs);
-      await inParallel(concurrentJobs, jobs, (job) => job.complete());
-    }),
-  );
+      await inParallel(concurrentJobs, jobs, complete);
+    });
+  });
   await storeMarker(place, { ...marker, phase: "starting" });
 }
 

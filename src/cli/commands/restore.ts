@@ -3,9 +3,15 @@ import { quorumOfService, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { type Manifest, readBackup, readSavedFile, verifyBackup } from "../backup/catalog.js";
+import {
+  type Manifest,
+  readBackup,
+  readSavedFile,
+  requireSnapshots,
+  verifyBackup,
+} from "../backup/catalog.js";
 import { describeLoss, survivingLedgers } from "../backup/ledgers.js";
-import { openStore } from "../backup/restic.js";
+import { type BackupStore, openStore } from "../backup/restic.js";
 import { type Restore, restoreNetwork, restoreRefusals, verifyRestore } from "../backup/restore.js";
 import {
   abandonRefusals,
@@ -16,10 +22,11 @@ import {
 } from "../backup/restore-service.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
+import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
+import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
 import { joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -61,93 +68,118 @@ export interface RestoreReport {
   readonly problems?: readonly string[];
 }
 
-export const restore: CliCommand<{ readonly state?: true; readonly fenced?: true; readonly abandon?: true }> =
-  {
-    name: "restore",
-    summary: "Restore a network, a service or the state from a backup",
-    details,
-    needs: "stack",
-    configure: (command) =>
-      command
-        .argument("<backup>", "backup ID, or latest")
-        .argument("[service]", "restore only this service, whose data is lost, into the running network")
-        .option("--abandon", "give up the unfinished restore of the service, so that updates can run again")
-        .option("--state", "restore only the Pulumi state, into an empty stack")
-        .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
-    dryRun: "check the backup and the servers without changing anything",
-    json: "print the result as JSON {stack, backup, blocks, refused, done, problems}; progress goes to stderr",
-    async run({ place, options, show }, id: string, pattern: string | undefined) {
-      const plan = await loadPlan(place);
-      if (pattern !== undefined && (options.state || options.fenced))
-        throw new UsageError("--state and --fenced do not apply to the restore of one service");
-      const service = pattern === undefined ? undefined : selectService(plan, pattern);
-      const current = await exportState(place);
-      if (options.abandon) return abandon(place, plan, current, service);
-      const store = await openStore(place);
-      const marker = restoreMarkerIn(resourcesOf(current));
-      const { snapshot, manifest } = await readBackup(
-        store,
-        plan.stack,
-        id === "latest" ? (marker?.backup ?? id) : id,
-      );
-      const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
-      const run: Restore = { place, store, manifest, saved, current, plan };
-      const report: RestoreReport = {
-        stack: place.stack,
-        backup: manifest.id,
-        blocks: manifest.blocks,
-        refused: [],
-        done: false,
-      };
-      const refuse = (refused: readonly string[]): Outcome => ({
-        report: { ...report, refused },
-        notice: joinLines(
-          listText(`stack ${place.stack}: cannot restore ${manifest.id}; nothing was changed`, refused),
-        ),
-        status: 1,
-      });
-      const network = networkOf(current);
-      if (network !== undefined && network !== manifest.network)
-        return refuse([
-          `the backup is of network ${manifest.network}, but the state has network ${network}. Select another backup, or use an empty backend`,
-        ]);
-      if (options.state) {
-        if (network !== undefined)
-          return refuse(["the stack has a state. To restore the state, use an empty backend"]);
-        show(`stack ${place.stack}: import the state of backup ${manifest.id}\n`);
-        return { report, change: stateChange(run, report) };
-      }
+type RestoreOptions = Readonly<Partial<Record<"state" | "fenced" | "abandon" | "skipCheck", true>>>;
 
-      const { refused, intent, perform } = await (service
-        ? planService(run, service)
-        : planNetwork(run, options));
-      show(joinLines(listText(`stack ${place.stack}: restore backup ${manifest.id}`, intent)));
-      if (refused.length === 0) refused.push(...(await verifyBackup(store, manifest, "structure")));
-      if (refused.length > 0) return refuse(refused);
-      const change: Change = {
-        confirm: { question: "Type the stack's name to restore it:", answer: place.label },
-        audit: { backup: manifest.id },
-        async apply() {
-          await perform().catch((error: unknown) => {
-            throw new UsageError(
-              `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again.`,
-            );
-          });
-          const problems = await verifyRestore(place, manifest);
-          const text =
-            problems.length > 0
-              ? listText(`backup ${manifest.id} was restored, but the network is not healthy:`, problems)
-              : `backup ${manifest.id} is restored; compared block hashes: ${manifest.blocks.length}, all equal`;
-          return {
-            report: { ...report, done: true, problems },
-            text: `${text}\n`,
-            status: problems.length > 0 ? 1 : 0,
-          };
-        },
-      };
-      return { report, change };
-    },
-  };
+export const restore: CliCommand<RestoreOptions> = {
+  name: "restore",
+  summary: "Restore a network, a service or the state from a backup",
+  details,
+  needs: "stack",
+  configure: (command) =>
+    command
+      .argument("<backup>", "backup ID, or latest")
+      .argument("[service]", "restore only this service, whose data is lost, into the running network")
+      .option("--abandon", "give up the unfinished restore of the service, so that updates can run again")
+      .option("--skip-check", "try the backup although restic check finds damage in its repositories")
+      .option("--state", "restore only the Pulumi state, into an empty stack")
+      .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
+  dryRun: "check the backup and the servers without changing anything",
+  json: "print the result as JSON {stack, backup, blocks, refused, done, problems}; progress goes to stderr",
+  async run({ place, options, show }, id: string, pattern: string | undefined) {
+    const plan = await loadPlan(place);
+    if (pattern !== undefined && (options.state || options.fenced))
+      throw new UsageError("--state and --fenced do not apply to the restore of one service");
+    const service = pattern === undefined ? undefined : selectService(plan, pattern);
+    const current = await exportState(place);
+    if (options.abandon) return abandon(place, plan, current, service);
+    const store = await openStore(place);
+    const marker = restoreMarkerIn(resourcesOf(current));
+    const { snapshot, manifest } = await readBackup(
+      store,
+      plan.stack,
+      id === "latest" ? (marker?.backup ?? id) : id,
+    );
+    const saved = await readSavedState(store, snapshot);
+    const run: Restore = { place, store, manifest, saved, current, plan };
+    const report: RestoreReport = {
+      stack: place.stack,
+      backup: manifest.id,
+      blocks: manifest.blocks,
+      refused: [],
+      done: false,
+    };
+    const refuse = (refused: readonly string[]): Outcome => ({
+      report: { ...report, refused },
+      notice: joinLines(
+        listText(`stack ${place.stack}: cannot restore ${manifest.id}; nothing was changed`, refused),
+      ),
+      status: 1,
+    });
+    const network = networkOf(current);
+    if (network !== undefined && network !== manifest.network)
+      return refuse([
+        `the backup is of network ${manifest.network}, but the state has network ${network}. Select another backup, or use an empty backend`,
+      ]);
+    if (options.state) {
+      if (network !== undefined)
+        return refuse(["the stack has a state. To restore the state, use an empty backend"]);
+      show(`stack ${place.stack}: import the state of backup ${manifest.id}\n`);
+      return { report, change: stateChange(run, report) };
+    }
+
+    // First, because the remedies of later refusals delete data.
+    const damage = await damageOf(run, options);
+    if (damage.length > 0) return refuse(damage);
+    const { refused, intent, perform } = await (service
+      ? planService(run, service)
+      : planNetwork(run, options));
+    show(joinLines(listText(`stack ${place.stack}: restore backup ${manifest.id}`, intent)));
+    if (refused.length > 0) return refuse(refused);
+    const change: Change = {
+      confirm: { question: "Type the stack's name to restore it:", answer: place.label },
+      audit: { backup: manifest.id },
+      async apply() {
+        await perform().catch((error: unknown) => {
+          throw new UsageError(
+            `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again.`,
+          );
+        });
+        const problems = await verifyRestore(place, manifest);
+        const text =
+          problems.length > 0
+            ? listText(`backup ${manifest.id} was restored, but the network is not healthy:`, problems)
+            : `backup ${manifest.id} is restored; compared block hashes: ${manifest.blocks.length}, all equal`;
+        return {
+          report: { ...report, done: true, problems },
+          text: `${text}\n`,
+          status: problems.length > 0 ? 1 : 0,
+        };
+      },
+    };
+    return { report, change };
+  },
+};
+
+async function readSavedState(store: BackupStore, snapshot: string): Promise<StateExport> {
+  return JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
+}
+
+/** Returns the damage in a backup's repositories, with a remedy. */
+async function damageOf({ store, manifest }: Restore, { skipCheck }: RestoreOptions): Promise<string[]> {
+  const missing = await requireSnapshots(store, manifest).then(() => undefined, messageOf);
+  if (missing !== undefined) return [`${missing}. Select another backup`];
+  const problems = skipCheck ? [] : await verifyBackup(store, manifest, "structure");
+  const remedy = "The damage may affect only other backups. To try this one, pass --skip-check";
+  return problems.length > 0 ? [...problems, remedy] : [];
+}
+
+/** Returns the unfinished restore. While it downloads, this backup can take its place if both have the same state. */
+async function markerFor({ store, plan, manifest, saved, current }: Restore) {
+  const marker = restoreMarkerIn(resourcesOf(current));
+  if (marker?.phase !== "writing" || marker.backup === manifest.id) return marker;
+  const earlier = await readSavedState(store, (await readBackup(store, plan.stack, marker.backup)).snapshot);
+  return versionOf(earlier) === versionOf(saved) ? { ...marker, backup: manifest.id } : marker;
+}
 
 async function abandon(
   place: StackRef,
@@ -191,20 +223,34 @@ interface PlannedRestore {
   perform(): Promise<void>;
 }
 
-async function planNetwork(
-  run: Restore,
-  { fenced = false }: { readonly fenced?: boolean },
-): Promise<PlannedRestore> {
+async function planNetwork(run: Restore, { fenced }: RestoreOptions): Promise<PlannedRestore> {
   const { plan, manifest, saved, current } = run;
   const servers = await (await operationsOf(plan).backup()).probe([saved, current]);
   const planned = servers.filter((one) => one.planned);
-  const marker = restoreMarkerIn(resourcesOf(current));
+  const marker = await markerFor(run);
+  const cas = commandHooks.flatMap(
+    (hooks) => (networkOf(current) && hooks.removedCas?.(saved, current)) || [],
+  );
   const hasSurvivor = !marker && planned.some(({ found }) => found === "data");
   return {
-    refused: restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced }),
+    refused: [
+      ...restoreRefusals({
+        manifest,
+        services: savedServices(plan),
+        servers,
+        marker,
+        fenced: fenced === true,
+      }),
+      ...commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, current) ?? []),
+    ],
     intent: [
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
       ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
+      ...(cas.length > 0
+        ? [
+            `warning: the backup trusts CAs that were rotated or removed later: ${cas.join(", ")}. Rotate them afterwards`,
+          ]
+        : []),
     ],
     perform: () =>
       restoreNetwork(

@@ -20,7 +20,7 @@ import type { CallResults, CommandHooks } from "../command-hooks.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { type StateExport, stepsOf } from "../operations/state.js";
 import { onOneLine } from "../output/output.js";
-import { mergeCaDatabases } from "./merge-restored.js";
+import { mergeCaDatabases, removedCas } from "./merge-restored.js";
 import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
 
 /** Fabric's hooks for the generic commands. */
@@ -30,6 +30,7 @@ export const fabricCommandHooks: CommandHooks = {
       ? { script: dropDatabases(stack, service), command: dropCommand(service) }
       : undefined,
   mergeRestored: mergeCaDatabases,
+  removedCas,
   unreplicated: ({ networks: { fabric } }, { name }, running) =>
     fabric ? unreplicatedData(fabric, name, running) : [],
   async removeMember(leaving) {

@@ -21,3 +21,11 @@ export function mergeCaDatabases(saved: StateExport, current: StateExport): Stat
   };
   return withChanges(saved, [old], { inputs: { ...old.inputs, input }, outputs: { ...old.outputs, input } });
 }
+
+/** Returns the CAs of a backup that the current state no longer has. */
+export function removedCas(saved: StateExport, current: StateExport): string[] {
+  const urns = new Set(resourcesOf(current).map(({ urn }) => urn));
+  return resourcesOf(saved)
+    .filter(({ urn, inputs }) => inputs?.isCaCertificate === true && !urns.has(urn))
+    .map(({ urn }) => nameIn(urn).replace(/-cert$/, ""));
+}

@@ -2,7 +2,9 @@ import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
 import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
+import type { Plan } from "../../topology/model/plan.js";
 import { planNetwork } from "../../topology/plan.js";
+import type { StateExport } from "../operations/state.js";
 import { fiscoCommandHooks } from "./command-hooks.js";
 
 /** A fake JSON-RPC connection to a node. @param chain one hex digit per block; the hash repeats that digit */
@@ -46,4 +48,20 @@ test("status reports a node with a different block hash, but not a lagging node"
       says: expect.stringContaining("block 2 has hash ffffffffffff, but bbbbbbbbbbbb"),
     },
   ]);
+});
+
+test.each([
+  { rotatedKeys: undefined, refused: ["Set fisco.rotatedKeys.node1 to 3"] },
+  { rotatedKeys: { node1: 2 }, refused: ["Set fisco.rotatedKeys.node1 to 3"] },
+  { rotatedKeys: { node1: 3 }, refused: [] },
+])("after two rotations, a restore with $rotatedKeys is refused for $refused", ({ rotatedKeys, refused }) => {
+  const outputs = {
+    create: "node steps/run.mjs fisco-membership",
+    environment: { CONSORTIUM_STEP: JSON.stringify({ rotatedKeys: { node1: 3 } }) },
+  };
+  const state = { deployment: { resources: [{ urn: "step", type: "command:local:Command", outputs }] } };
+  const plan = { networks: { fisco: { rotatedKeys } } } as unknown as Plan;
+  expect(fiscoCommandHooks.undoneByRestore?.(plan, state as StateExport)).toEqual(
+    refused.map((text) => expect.stringContaining(text)),
+  );
 });

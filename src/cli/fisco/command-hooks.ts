@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from "node:util";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { MembershipSpec } from "../../steps/fisco/membership.js";
 import { rpcOf } from "../../steps/fisco/sealer.js";
 import { watchedQuorum } from "../../steps/gates/member.js";
 import { observe } from "../../steps/gates/observe.js";
+import { appliedKeys, appliedRotation } from "../../topology/fisco/history.js";
 import { standingOf, standingText } from "../../topology/fisco/membership.js";
 import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
@@ -37,6 +39,17 @@ export const fiscoCommandHooks: CommandHooks = {
       replicas.flatMap((one) => (one.status === "fulfilled" ? one.value : [])),
     );
   },
+  removedCas(saved, current) {
+    const [then, now] = [saved, current].map((state) => appliedRotation(resourcesOf(state)));
+    return now === undefined || isDeepStrictEqual(then, now) ? [] : ["the CAs of the chain"];
+  },
+  undoneByRestore: ({ networks: { fisco } }, current) =>
+    Object.entries(appliedKeys(resourcesOf(current)))
+      .filter(([name, generation]) => (fisco?.rotatedKeys?.[name] ?? 1) < generation)
+      .map(
+        ([name, generation]) =>
+          `${name} would return to a key that was rotated, and that may be stolen. Set fisco.rotatedKeys.${name} to ${generation}`,
+      ),
   driftSubject: ({ networks: { fisco } }) => fisco && "chain membership",
   async drift({ networks }, state) {
     const applied = stepsOf(state).find(({ step }) => step === "fisco-membership");

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { copyFile, mkdtemp, readFile, rm } from "node:fs/promises";
+import { copyFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -161,6 +161,24 @@ export async function checkProjectFiles(
     findings.expect(!leaked, `${basename(path)} contains a secret`);
   }
   await rm(target, { recursive: true });
+}
+
+/** Damages the repository outside the backup. The restore must say so before it advises to delete any data. */
+export async function checkDamage({ testEnv, findings }: ScenarioContext, s3: S3Server): Promise<void> {
+  const damaged = join(s3.directory, "stack", "snapshots", "0".repeat(64));
+  await writeFile(damaged, randomBytes(300));
+  s3.signal("SIGHUP");
+  const refusal = async (...options: string[]) =>
+    (await testEnv.stack.tryConsortium("restore", "latest", "--dry-run", ...options)).stderr;
+  const first = await refusal();
+  findings.expectOutput(first, "pass --skip-check");
+  findings.expect(
+    !first.includes("To give up"),
+    "a restore from a damaged repository advises to delete data",
+  );
+  findings.expectOutput(await refusal("--skip-check"), "still has containers or volumes");
+  await rm(damaged);
+  s3.signal("SIGHUP");
 }
 
 /**

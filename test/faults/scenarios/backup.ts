@@ -15,6 +15,7 @@ import { underLoad } from "../under-load.js";
 import {
   addArchive,
   backUp,
+  checkDamage,
   checkProjectFiles,
   loseAndRestore,
   loseAndRestoreService,
@@ -64,6 +65,7 @@ function backupScenario({
         const { begun, manifest } = created;
         findings.expect(manifest.blocks.length > 0, "the manifest has no block hash");
         await checkProjectFiles(stage, s3, manifest);
+        await checkDamage(stage, s3);
         const left = await onHosts("docker ps --all --quiet --filter name=-restic", testEnv.hosts);
         if (testEnv.onCluster)
           left.pods = await kubectlInNamespace("get pods -l consortium.role=restic -o name");
