@@ -24,6 +24,7 @@ import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { commandHooks } from "../networks.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
+import { withCurrentContainerIds } from "../operations/labelled.js";
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
@@ -208,8 +209,11 @@ function stateChange({ place, saved, plan, manifest }: Restore, report: RestoreR
     confirm: false,
     audit: { backup: manifest.id, state: true },
     async apply() {
-      await importState(place, saved);
       const stale = await refuseStaleComparison(plan, saved).then(() => undefined, messageOf);
+      await importState(
+        place,
+        stale === undefined ? await withCurrentContainerIds(saved, plan.servers) : saved,
+      );
       const done = { report: { ...report, done: true }, text: "the state is restored\n" };
       return stale === undefined ? done : { ...done, notice: `${stale}\n`, status: 1 };
     },

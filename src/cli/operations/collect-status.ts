@@ -1,10 +1,10 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
-import { poll, sleep } from "../../runtime/poll.js";
+import { sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
-import { observe } from "../../steps/gates/observe.js";
+import { observe, observeProgress } from "../../steps/gates/observe.js";
 import { probeService } from "../../steps/gates/probe-service.js";
 import { explainLastExit } from "../../steps/gates/wait-or-explain.js";
 import { readyChecksOf } from "../../steps/networks.js";
@@ -138,8 +138,8 @@ async function observeQuorums(
   };
   const probe = () => Promise.all(quorums.map(observeOne));
   // Some consensus types need several probes to show that all members make progress.
-  const first = await poll({ pauseMs: 1000 }, probe, (all, elapsedMs) =>
-    all.every(({ quorum, health }) => elapsedMs >= (health.rules.probeTimeoutMs?.(quorum, health) ?? 0)),
+  const first = await observeProgress(probe, (all) =>
+    Math.max(0, ...all.map(({ quorum, health }) => health.rules.probeTimeoutMs?.(quorum, health) ?? 0)),
   );
   const heights = highestOf(first);
   const observed = { quorums: first, heights };

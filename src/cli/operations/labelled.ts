@@ -6,6 +6,7 @@ import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
 import { UsageError } from "../cli-command.js";
 import { listText } from "../output/output.js";
+import { networkOf, resourcesOf, type StateExport, serverOf, withChanges } from "./state.js";
 
 /** Kinds of a stack's Docker objects that can be left behind on a server. */
 export type LabelledKind = "container" | "network" | "volume";
@@ -66,6 +67,30 @@ export async function removeLabelled(
     return `${dockerOf(ssh.user)} ${commands[kind].remove} ${names.join(" ")}`;
   });
   refuseErrors(`removing ${kind}s failed; fix the cause and run the command again`, responses);
+}
+
+/**
+ * Returns the state with the current IDs of its containers. An update can recreate a container without a new revision,
+ * and Pulumi could then neither replace nor delete it. A server that cannot be queried is skipped.
+ */
+export async function withCurrentContainerIds(
+  state: StateExport,
+  servers: readonly SshHost[],
+): Promise<StateExport> {
+  const filter = quote(`label=${labelKey.network}=${networkOf(state)}`);
+  const { lines } = await runOnEveryServer(
+    servers,
+    ({ ssh }) => `${dockerOf(ssh.user)} ps -a --no-trunc --filter ${filter} --format '{{.Names}}|{{.ID}}'`,
+  );
+  return lines.reduce((result, { server, line }) => {
+    const [, name, id] = /^(.+)\|([0-9a-f]{64})$/.exec(line) ?? [];
+    const stored = resourcesOf(result).find(
+      (one) =>
+        one.type.endsWith("container:Container") && one.inputs?.name === name && serverOf(one) === server,
+    );
+    if (!stored || id === undefined || stored.id === id) return result;
+    return withChanges(result, [stored], { id, outputs: { ...stored.outputs, id } });
+  }, state);
 }
 
 function runOnEveryServer(

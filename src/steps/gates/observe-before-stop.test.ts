@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { obstaclesToStopping } from "../../topology/quorum/may-restart.js";
 import { ensemble, quorumOf } from "../../topology/quorum/testing.js";
-import { observeBeforeStop } from "./observe.js";
+import { observeBeforeStop, observeProgress } from "./observe.js";
 import { quorum } from "./testing.js";
 import { waitForHealth } from "./wait-for-health.js";
 
@@ -52,5 +52,21 @@ test.each([
     ).catch(String);
     await vi.runAllTimersAsync();
     expect(await failure).toContain(`for ${seconds} s`);
+  },
+);
+
+test.each([
+  { neededMs: 0, probes: 1 },
+  { neededMs: 4000, probes: 3 },
+])(
+  "with probes of 5 s, progress within $neededMs ms is judged after $probes",
+  async ({ neededMs, probes }) => {
+    vi.useFakeTimers({ toFake: ["Date"], now: 0 });
+    let count = 0;
+    const probe = async () => {
+      vi.setSystemTime(Date.now() + 5000);
+      return ++count;
+    };
+    expect(await observeProgress(probe, () => neededMs)).toBe(probes);
   },
 );

@@ -1,4 +1,4 @@
-import { poll } from "../../runtime/poll.js";
+import { poll, sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { unconfirmedFailure } from "../../topology/quorum/may-restart.js";
 import type { Health, Quorum } from "../../topology/quorum/rules.js";
@@ -30,4 +30,21 @@ export function observeBeforeStop(
     (health, elapsedMs) =>
       elapsedMs > confirmationMs || !stopping.some((name) => unconfirmedFailure(quorum, health, name)),
   );
+}
+
+/**
+ * Repeats a probe until it has started `neededMs` after the first result. The first probe may be slow, because it opens
+ * the connections, and a single reading shows no progress.
+ */
+export async function observeProgress<T>(
+  probe: () => Promise<T>,
+  neededMs: (result: T) => number,
+): Promise<T> {
+  let result = await probe();
+  const first = Date.now();
+  for (let started = first; started - first < neededMs(result); result = await probe()) {
+    await sleep(1000);
+    started = Date.now();
+  }
+  return result;
 }

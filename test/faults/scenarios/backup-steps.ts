@@ -205,8 +205,10 @@ export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegEx
   await loseState();
   const state = await stack.tryConsortium(...documented("disaster-recovery.md", /--state/));
   // An update after the backup has made its state stale.
-  if (state.code === 0) await stack.consortium("status");
-  else findings.expectOutput(state.stderr, "is stale");
+  if (state.code === 0) {
+    await stack.consortium("status");
+    await testEnv.up("--refresh", "--expect-no-changes");
+  } else findings.expectOutput(state.stderr, "is stale");
   await loseState();
   await testEnv.replaceHosts(findings.logProgress);
   await prepareNodes(testEnv);
