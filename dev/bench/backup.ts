@@ -1,6 +1,6 @@
 /** Measures `backup create` and `restore` of a 2 GiB volume against plain restic. */
 import { once } from "node:events";
-import { readFile, rm } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { resourcesOf } from "../../src/cli/operations/state.js";
 import { commandLine } from "../../src/runtime/ssh/index.js";
@@ -53,20 +53,16 @@ async function measureRound(testEnv: TestEnvironment, s3: S3Server): Promise<Rec
     const run = ["docker", "run", "--rm", "--network=host", ...variables, `--volume=${mounted}:/data`, image];
     return (await timed(() => onHost(server, commandLine([...run, ...args])))).seconds;
   };
-  const emptyRepository = async () => {
-    await rm(s3.directory, { recursive: true, force: true });
-    s3.signal("SIGHUP");
-  };
 
   await onHost(server, `rm -f ${ballast}`);
-  await emptyRepository();
+  await s3.empty();
   const small = await runCommand(testEnv, "backup", "create", "--yes");
   await onHost(server, `head -c 2G /dev/urandom >${ballast}; sync`);
-  await emptyRepository();
+  await s3.empty();
   const plainBackup = (await restic(volume, "init")) + (await restic(volume, "backup", "/data"));
   const plainRestore = await restic("plain", "restore", "latest:/data", "--target", "/data");
   await onHost(server, "docker volume rm plain; sync");
-  await emptyRepository();
+  await s3.empty();
   const backup = await runCommand(testEnv, "backup", "create", "--yes");
   await testEnv.loseDisk(peer);
   const restore = await runCommand(testEnv, "restore", "latest", peer, "--yes");

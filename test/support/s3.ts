@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
 import { ensureBackupTools } from "../../dev/tools/backup.js";
+import { run } from "../../src/runtime/process.js";
 
 /** A running S3 server with one bucket. */
 export interface S3Server {
@@ -18,6 +19,8 @@ export interface S3Server {
   readonly tools: string;
   /** SIGHUP clears the server's directory cache. */
   signal(name: "SIGSTOP" | "SIGCONT" | "SIGHUP"): boolean;
+  /** Deletes all objects. */
+  empty(): Promise<unknown>;
   close(): Promise<void>;
 }
 
@@ -44,6 +47,7 @@ export async function startS3(address: string): Promise<S3Server> {
     tools,
     directory: join(root, "backups", "network"),
     signal: (name) => server.kill(name),
+    empty: () => run(["rclone", "delete", `:s3,provider=Rclone,env_auth,endpoint='${url}':backups`], { env }),
     async close() {
       server.kill("SIGKILL");
       await exited;
