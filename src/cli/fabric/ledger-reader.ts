@@ -28,8 +28,9 @@ Without --channel, tx searches all channels.`,
   async blockIn(place, ledger, number) {
     const operations = await readOperations(place);
     const channel = operations.channels.find(({ name }) => name === ledger);
+    // A user may have been revoked outside the stack. Every update needs the admin.
     return channel
-      ? fetchBlock(selectCaller(operations, channel, {}), "GetBlockByNumber", number)
+      ? fetchBlock(selectCaller(operations, channel, { user: "Admin" }), "GetBlockByNumber", number)
       : "unmanaged";
   },
   async blockOf(place, id, options) {
