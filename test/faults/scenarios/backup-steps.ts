@@ -207,7 +207,12 @@ export async function loseAndRestore(stage: ScenarioContext, killAgainAt?: RegEx
   // An update after the backup has made its state stale.
   if (state.code === 0) {
     await stack.consortium("status");
-    await testEnv.up("--refresh", "--expect-no-changes");
+    const before = await running(testEnv);
+    await testEnv.up("--refresh");
+    findings.expect(
+      isDeepStrictEqual(before, await running(testEnv)),
+      "the restored state replaced containers",
+    );
   } else findings.expectOutput(state.stderr, "is stale");
   await loseState();
   await testEnv.replaceHosts(findings.logProgress);
