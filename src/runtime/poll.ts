@@ -57,14 +57,25 @@ export function failedAttempt(error: unknown): { readonly instead: string } {
   return { instead: shortReason(error) };
 }
 
-/** Polls with backoff (250 ms to 2 s) until an attempt succeeds. @throws TimeoutError */
+/** The interval between the progress lines of a wait. */
+export const reportIntervalMs = 15_000;
+
+/** Polls with backoff (250 ms to 2 s) until an attempt succeeds, and reports a long wait on stderr. @throws TimeoutError */
 export async function pollUntil<T>(
   deadline: Deadline,
   what: string,
   probe: () => Promise<Attempt<T>>,
 ): Promise<T> {
   const backoff = { pauseMs: 250, factor: 1.5, maxMs: 2000 };
-  const last = await poll(backoff, probe, (one, _, pauseMs) => "done" in one || deadline.left < pauseMs);
+  let reported = 0;
+  const last = await poll(backoff, probe, (one, elapsedMs, pauseMs) => {
+    if ("done" in one || deadline.left < pauseMs) return true;
+    if (elapsedMs - reported >= reportIntervalMs) {
+      reported = elapsedMs;
+      process.stderr.write(`waiting for ${what}, after ${Math.round(elapsedMs / 1000)} s: ${one.instead}\n`);
+    }
+    return false;
+  });
   if ("done" in last) return last.done;
   throw new TimeoutError(
     `timed out after ${deadline.seconds} s waiting for ${what}; last observed: ${last.instead}`,

@@ -1,6 +1,6 @@
 import type { WaitingReason } from "../../runtime/docker/container-state.js";
 import { scaled } from "../../runtime/limits.js";
-import { sleep, TimeoutError } from "../../runtime/poll.js";
+import { reportIntervalMs, sleep, TimeoutError } from "../../runtime/poll.js";
 import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import { requireLease } from "./lease.js";
 
@@ -49,7 +49,6 @@ const steadyMs = 5000;
  * The time limit is needed because a killed broker keeps restarting until its old session expires (18 s by default).
  */
 const crashLoop = { restarts: 5, seconds: 40 };
-const reportIntervalMs = 15_000;
 
 /**
  * Polls until all conditions hold. The deadline is reset on progress, which means that the unmet conditions differ from
