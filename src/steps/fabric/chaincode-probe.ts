@@ -31,7 +31,7 @@ const defaultProbeCall: Call = { function: "isInitialized", args: [] };
  * @param at one of the organisation's servers, through which its peers are reached
  * @returns the problem of each service; undefined for a service that responds
  */
-export function callChaincodes(
+export async function callChaincodes(
   operations: Operations,
   organization: OperatedOrganization,
   at: HostOrPod,
@@ -39,16 +39,22 @@ export function callChaincodes(
 ): Promise<ReadonlyMap<string, string | undefined>> {
   const targets = targetsIn(organization);
   const calls = { operations, deadlineSeconds: callSeconds };
-  return asUser(calls, { ...organization, server: at }, async (client) => {
-    const observed = chaincodes.map(async (called) => {
-      const { service, peer, channel, name, check = defaultProbeCall } = called;
-      const target = targets.find(({ node }) => node.name === peer);
-      if (!target) return [];
-      const response = await client.query(target, callOf(channel, name, check), callSeconds);
-      return [[service, "failure" in response ? problemOf(called, response) : undefined] as const];
+  const callAs = (user?: string) =>
+    asUser({ ...calls, user }, { ...organization, server: at }, async (client) => {
+      const observed = chaincodes.map(async (called) => {
+        const { service, peer, channel, name, check = defaultProbeCall } = called;
+        const target = targets.find(({ node }) => node.name === peer);
+        if (!target) return [];
+        const response = await client.query(target, callOf(channel, name, check), callSeconds);
+        return [[service, "failure" in response ? problemOf(called, response) : undefined] as const];
+      });
+      return new Map((await Promise.all(observed)).flat());
     });
-    return new Map((await Promise.all(observed)).flat());
-  });
+  const problems = await callAs();
+  // A user that was revoked outside the stack says nothing about the chaincode.
+  return [...problems.values()].some((one) => one?.includes("access denied: channel"))
+    ? callAs("Admin")
+    : problems;
 }
 
 /** Returns the problem that a rejected call indicates, or undefined if the rejection shows a working chaincode. */
