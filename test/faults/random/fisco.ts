@@ -5,7 +5,7 @@ import { nodeVariant, useNodes } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
 import { watchChain } from "../fisco/watch.js";
 import type { Scenario } from "../scenario.js";
-import { withBackups } from "../scenarios/backup-steps.js";
+import { withBackups, withResticArchive } from "../scenarios/backup-steps.js";
 import {
   drawFiscoSteps,
   type FiscoStep,
@@ -28,7 +28,8 @@ class FiscoRun extends Run<FiscoStep> {
       return this.mistype(useNodes(mistakes[step.edit]?.(this.#settings.nodes) ?? {}));
     if (step.op === "bad build") return this.rollBack(await nodeVariant("broken"));
     this.#settings = step.settings ?? this.#settings;
-    if (this.#settings.image === "rebuilt") this.#rebuilt ??= await nodeVariant("rebuilt");
+    if (this.#settings.image === "rebuilt")
+      this.#rebuilt ??= await withResticArchive(await nodeVariant("rebuilt"));
     return this.up("interruption" in step ? step.interruption : undefined);
   }
 

@@ -7,6 +7,7 @@ import { between, longestGap } from "../../support/load/record.js";
 import { type Edit, useArchives } from "../edits.js";
 import { changingResource, interruptCommand, interruptUp } from "../interrupt.js";
 import type { ScenarioContext } from "../scenario.js";
+import { withResticArchive } from "../scenarios/backup-steps.js";
 import type { TestEnvironment } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
 import { type Interruption, type Step, stepText } from "./schedule.js";
@@ -130,6 +131,7 @@ export abstract class Run<OwnStep extends Step> {
 
   /** Deploys the archives of an image that exits at startup, and reverts to the previous ones. */
   protected async rollBack(archives: string): Promise<string> {
+    await withResticArchive(archives);
     await this.#write((config) => useArchives(config, archives));
     const when = (line: string) => waitedSeconds(line) >= 15;
     const { code } = await interruptUp(this.testEnv.stack, { how: "ctrl-c", delayMs: 0, when });
