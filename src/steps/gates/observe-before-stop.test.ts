@@ -59,7 +59,7 @@ test.each([
   { neededMs: 0, probes: 1 },
   { neededMs: 4000, probes: 3 },
 ])(
-  "with probes of 5 s, progress within $neededMs ms is judged after $probes",
+  "with probes of 5 s, progress within $neededMs ms is evaluated after $probes",
   async ({ neededMs, probes }) => {
     vi.useFakeTimers({ toFake: ["Date"], now: 0 });
     let count = 0;
