@@ -33,7 +33,7 @@ export async function saveBuiltImages(site: JobSite, options: readonly string[],
   return saved;
 }
 
-/** `docker save` writes the image twice, and must not fill the disk of running nodes. */
+/** Requires three times the image's size: `docker save` writes it twice, and the running nodes need a margin. */
 function saveScript(reference: string): string {
   return [
     `needed=$(($(docker image inspect --format '{{.Size}}' ${quote(reference)}) * 3 / 1048576))`,

@@ -297,7 +297,7 @@ export class VolumeJob {
       await this.#shell("completing a volume", `cd ${index}\n${moveStaged(name, index, root)}`);
   }
 
-  /** Whether all volumes are empty, or one that must have data. @throws Error */
+  /** Whether the service has no data, or a volume that must have data is empty. @throws Error */
   async isEmpty(): Promise<boolean> {
     const { volumes } = this.service;
     const empty: PlannedVolume[] = [];
