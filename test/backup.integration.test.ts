@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { hasMicromamba } from "../dev/tools/conda.js";
 import {
   listBackups,
@@ -18,17 +18,17 @@ import {
 } from "../src/cli/backup/catalog.js";
 import { type BackupStore, storeOf } from "../src/cli/backup/restic.js";
 import { backup } from "../src/config/backup-schema.js";
-import { type S3Server, startS3 } from "./support/s3.js";
+import { type BackupServer, startBackupServer } from "./support/backup-server.js";
 
 describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, () => {
   const folder = mkdtempSync(join(tmpdir(), "consortium-backup-test-"));
   const owner = "owner-Org1";
-  let s3: S3Server;
+  let backend: BackupServer;
   let store: BackupStore;
   const storeWith = (changes: object) =>
     storeOf(
       backup.parse({
-        ...{ repository: s3.repository, env: s3.env, password: "0123456789abcdef" },
+        ...{ repository: backend.repository, env: backend.env, password: "0123456789abcdef" },
         retention: { last: 1, daily: 0, weekly: 0 },
         ...changes,
       }),
@@ -50,11 +50,11 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
   const ids = async () => (await listBackups(store, "prod")).map(({ id }) => id);
 
   beforeAll(async () => {
-    s3 = await startS3("127.0.0.1");
+    backend = await startBackupServer("s3", "127.0.0.1");
     store = storeWith({});
   }, 600_000);
   afterAll(async () => {
-    await s3.close();
+    await backend.close();
     rmSync(folder, { recursive: true });
   });
 
@@ -75,6 +75,22 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
     await expect(listBackups(storeWith({ password: "another password" }), "prod")).rejects.toThrow(
       /exit status 12\n.*wrong password.*\nNext: set backup.password/s,
     );
+  });
+
+  test("opens an SFTP backend only with its pinned host key", async () => {
+    const [server, other] = [
+      await startBackupServer("sftp", "127.0.0.1"),
+      await startBackupServer("sftp", "127.0.0.1"),
+    ];
+    onTestFinished(async () => void (await Promise.all([server.close(), other.close()])));
+    const open = (changes: object) =>
+      storeWith({ repository: server.repository, env: {}, ...server.ssh, ...changes }).repository("stack");
+    await open({}).prepare();
+    expect(readdirSync(join(server.directory, "stack"))).toContain("config");
+    await expect(open({ hostKey: other.ssh?.hostKey }).exists()).rejects.toThrow(
+      "Host key verification failed",
+    );
+    await expect(open({ key: other.ssh?.key }).exists()).rejects.toThrow("Permission denied");
   });
 
   test("cannot be opened with the password that another owner's servers have", async () => {
@@ -115,15 +131,15 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
   test("reports damaged data and a missing snapshot", async () => {
     const { manifest } = await readBackup(store, "prod", "latest");
     expect(await verifyBackup(store, manifest, "data")).toEqual([]);
-    const data = join(s3.directory, owner, "data");
+    const data = join(backend.directory, owner, "data");
     const packs = readdirSync(data, { recursive: true }).map((name) => join(data, String(name)));
     for (const pack of packs.filter((path) => statSync(path).size > 50_000)) truncateSync(pack, 50_000);
-    s3.signal("SIGHUP");
+    backend.signal("SIGHUP");
     expect(await verifyBackup(store, manifest, "structure")).toEqual([
       expect.stringContaining("restic check failed"),
     ]);
-    rmSync(join(s3.directory, owner, "snapshots", manifest.snapshots[0]?.id ?? ""));
-    s3.signal("SIGHUP");
+    rmSync(join(backend.directory, owner, "snapshots", manifest.snapshots[0]?.id ?? ""));
+    backend.signal("SIGHUP");
     expect(await verifyBackup(store, manifest, "structure")).toEqual([
       expect.stringContaining("lacks the data of peer0"),
     ]);

@@ -11,7 +11,7 @@ import { onHost } from "../../test/e2e/support/hosts.js";
 import { Findings } from "../../test/faults/result.js";
 import { withBackups } from "../../test/faults/scenarios/backup-steps.js";
 import { TestEnvironment } from "../../test/faults/test-environment.js";
-import type { S3Server } from "../../test/support/s3.js";
+import type { BackupServer } from "../../test/support/backup-server.js";
 import { ProcessTreeMonitor } from "../tools/processes.js";
 import { timed } from "./measure.js";
 import { tableOf } from "./report.js";
@@ -25,9 +25,9 @@ export async function benchBackup(runs: number): Promise<string> {
   const all: Record<string, number>[] = [];
   try {
     await testEnv.ensureNetwork();
-    await withBackups({ testEnv, findings: new Findings(console.log) }, async (s3) => {
+    await withBackups({ testEnv, findings: new Findings(console.log) }, async (backend) => {
       for (let nth = 0; nth < runs; nth++) {
-        all.push(await measureRound(testEnv, s3));
+        all.push(await measureRound(testEnv, backend));
         console.log(all.at(-1));
       }
     });
@@ -41,13 +41,20 @@ export async function benchBackup(runs: number): Promise<string> {
   return tableOf([`median of ${runs}`, "value"], rows);
 }
 
-async function measureRound(testEnv: TestEnvironment, s3: S3Server): Promise<Record<string, number>> {
+async function measureRound(
+  testEnv: TestEnvironment,
+  backend: BackupServer,
+): Promise<Record<string, number>> {
   const { server, volumes } = await testEnv.service(peer);
   const volume = volumes[0]?.name ?? "";
   const ballast = `"$(${volumeDirectory(volume)})/ballast"`;
   const stored = storedSteps<ResticImageSpec>(resourcesOf(await testEnv.state()), "restic-image");
   const image = stored.find(({ spec }) => spec.server.name === server)?.spec.image ?? "";
-  const env = { ...s3.env, RESTIC_REPOSITORY: `${s3.repository}/plain`, RESTIC_PASSWORD: "benchmark" };
+  const env = {
+    ...backend.env,
+    RESTIC_REPOSITORY: `${backend.repository}/plain`,
+    RESTIC_PASSWORD: "benchmark",
+  };
   const variables = Object.entries(env).map(([key, value]) => `--env=${key}=${value}`);
   const restic = async (mounted: string, ...args: string[]) => {
     const run = ["docker", "run", "--rm", "--network=host", ...variables, `--volume=${mounted}:/data`, image];
@@ -55,14 +62,14 @@ async function measureRound(testEnv: TestEnvironment, s3: S3Server): Promise<Rec
   };
 
   await onHost(server, `rm -f ${ballast}`);
-  await s3.empty();
+  await backend.empty();
   const small = await runCommand(testEnv, "backup", "create", "--yes");
   await onHost(server, `head -c 2G /dev/urandom >${ballast}; sync`);
-  await s3.empty();
+  await backend.empty();
   const plainBackup = (await restic(volume, "init")) + (await restic(volume, "backup", "/data"));
   const plainRestore = await restic("plain", "restore", "latest:/data", "--target", "/data");
   await onHost(server, "docker volume rm plain; sync");
-  await s3.empty();
+  await backend.empty();
   const backup = await runCommand(testEnv, "backup", "create", "--yes");
   await testEnv.loseDisk(peer);
   const restore = await runCommand(testEnv, "restore", "latest", peer, "--yes");

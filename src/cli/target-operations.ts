@@ -73,6 +73,8 @@ export interface BackupOperations {
   removeJob(service: PlannedService, connections: ConnectionPool): Promise<void>;
   /** Looks for the stack's data wherever the plan or one of these states runs the network. */
   probe(states: readonly StateExport[]): Promise<ProbedLocation[]>;
+  /** Deletes the network's workloads, volumes and records where the plan runs it, and leaves the state as it is. */
+  discard(network: string): Promise<unknown>;
   /** Removes everything that existed on the servers or in the cluster from a state. */
   forgetAll(state: StateExport): StateExport;
 }

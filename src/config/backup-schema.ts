@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { secretPlaceholder } from "./redact.js";
-import { milliseconds } from "./server-schema.js";
+import { hostKey, milliseconds } from "./server-schema.js";
 
 /** Every server holds a password that is derived from this one, and could try to guess it offline. */
 const passwordLength = 16;
@@ -18,12 +18,12 @@ export const backup = z.strictObject({
   repository: z
     .string()
     .regex(
-      /^((s3|rest):[^\s@?#]+|(azure|b2|swift):[^\s@:]+:[^\s@]+)$/,
-      "a restic location that starts with s3:, rest:, azure:, b2: or swift:, without credentials",
+      /^((s3|rest):[^\s@?#]+|(azure|b2|gs|swift):[^\s@:]+:[^\s@]+|sftp:(\/\/)?\w[\w.-]*@[\w[][^\s@?#]+)$/,
+      "a restic location that starts with s3:, rest:, azure:, b2:, gs:, swift: or sftp:USER@, without a password",
     )
     .meta({
       description:
-        "Location in restic's syntax, under which the stack creates its repositories. All servers and the operator's machine must reach it. To use a directory or another backend, serve it with `rest-server` or `rclone serve restic`.",
+        "Location in restic's syntax, under which the stack creates its repositories. All servers and the operator's machine must reach it. A local directory and `rclone:` exist on one machine only; serve them over SFTP, with `rest-server` or with `rclone serve restic`.",
       examples: ["s3:https://s3.bank.internal/ledger-backups/prod"],
     }),
   password: z
@@ -52,6 +52,18 @@ export const backup = z.strictObject({
         "restic's environment variables for the backend, such as credentials. Every server with data receives them.",
       examples: [{ AWS_DEFAULT_REGION: "eu-central-1" }],
     }),
+  key: z
+    .string()
+    .refine((value) => value.trim() !== "" && !value.includes("\0"), "text without NUL characters")
+    .optional()
+    .meta({
+      secret: true,
+      description:
+        "For `sftp:`, the private SSH key, without a passphrase. For `gs:`, the service account's JSON key. Every server with data receives it.",
+    }),
+  hostKey: hostKey.optional().meta({
+    description: "For `sftp:`, the server's public SSH host key. Any other key is rejected.",
+  }),
   caFile: z.string().min(1).optional().meta({
     projectFile: true,
     description: "PEM file with the CA certificates of the backend, relative to the project directory.",

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
+import { backup as backupSchema } from "../config/backup-schema.js";
 import type { StackInput } from "../config/schema.js";
 import { backupStages, repositoryOf, savedServices } from "./backup.js";
 import { neededImages } from "./images/needed.js";
-import { backupComplete } from "./rules/backup.js";
+import { backupComplete, backupCredentials } from "./rules/backup.js";
 import { pathsOf } from "./rules/testing/stack.js";
 import { fabricPlanOf, referenceStack, withCouchdb } from "./testing/stack.js";
 import { planOf as wefePlanOf, wefeStack } from "./wefe/testing/stack.js";
@@ -63,6 +64,25 @@ test("backup settings are rejected if a volume would not be saved", () => {
   expect(pathsOf(backupComplete, planOf("kafka"))).toEqual([]);
   expect(pathsOf(backupComplete, withDatabase(planOf("kafka")))).toEqual(["backup"]);
   expect(pathsOf(backupComplete, withDatabase(planOf("kafka", {})))).toEqual([]);
+});
+
+const sftp = "sftp:backup@files.example.com:/srv/ledger";
+const both = { key: "KEY", hostKey: "ssh-ed25519 KEY" };
+
+test.each([
+  { repository: sftp, given: both, errors: [] },
+  {
+    repository: "sftp://backup@[fd00::1]:2222//srv/ledger",
+    given: {},
+    errors: ["backup.key", "backup.hostKey"],
+  },
+  { repository: sftp, given: both, cluster: {}, errors: ["backup.repository"] },
+  { repository: "gs:bucket:/ledger", given: {}, errors: [] },
+  { repository: "gs:bucket:/ledger", given: both, errors: ["backup.hostKey"] },
+  { repository: backup.repository, given: { key: "KEY" }, errors: ["backup.key"] },
+])("$repository with $given has the errors $errors", ({ repository, given, cluster, errors }) => {
+  const settings = { backup: { ...backupSchema.parse({ ...backup, repository }), ...given } };
+  expect(pathsOf(backupCredentials, { ...settings, cluster: cluster as undefined })).toEqual(errors);
 });
 
 test("in a federation, the member is saved before the union, and the union before its chain", async () => {

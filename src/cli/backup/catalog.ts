@@ -1,6 +1,5 @@
 /** Lists, reads, verifies and prunes backups. Nothing here needs a server. */
 import { z } from "zod";
-import { messageOf } from "../../runtime/ssh/errors.js";
 import { stackRepository } from "../../topology/backup.js";
 import { UsageError } from "../cli-command.js";
 import { logProgress } from "../output/output.js";
@@ -60,8 +59,8 @@ const listed = z.array(z.object({ id: snapshotId, tags: z.array(z.string()).defa
 
 /** Returns the snapshots that backups of a stack created. Other snapshots are never listed or deleted. */
 async function snapshotsIn(repository: Repository, stack: string): Promise<ListedBackup[]> {
-  const printed = await repository.run(["snapshots", "--json", "--no-lock", "--host", stack]);
-  return listed.parse(JSON.parse(printed)).flatMap(({ id: snapshot, tags }) => {
+  const printed = await repository.runIfExists(["snapshots", "--json", "--no-lock", "--host", stack]);
+  return listed.parse(JSON.parse(printed ?? "[]")).flatMap(({ id: snapshot, tags }) => {
     const tag = (name: string) => tags.find((one) => one.startsWith(`${name}:`))?.slice(name.length + 1);
     const [id, network] = [tag("backup"), tag("network")];
     return id && network ? { id, network, bytes: Number(tag("bytes") ?? 0), snapshot } : [];
@@ -70,8 +69,7 @@ async function snapshotsIn(repository: Repository, stack: string): Promise<Liste
 
 /** Returns a stack's backups, oldest first. @throws UsageError */
 export async function listBackups(store: BackupStore, stack: string): Promise<ListedBackup[]> {
-  const repository = store.repository(stackRepository);
-  const found = (await repository.exists()) ? await snapshotsIn(repository, stack) : [];
+  const found = await snapshotsIn(store.repository(stackRepository), stack);
   return found.sort((a, b) => (a.id < b.id ? -1 : 1));
 }
 
@@ -98,47 +96,50 @@ async function readManifest(store: BackupStore, { id, snapshot }: ListedBackup):
   throw new UsageError(`backup ${id} has an unknown format; use the release of consortium that created it`);
 }
 
-const repositoriesOf = (manifests: readonly Manifest[]) => [
+/** Returns the names of the repositories with the backups' data. */
+export const repositoriesOf = (manifests: readonly Manifest[]) => [
   ...new Set(manifests.flatMap(({ snapshots }) => snapshots.map(({ repository }) => repository))),
 ];
 
-/** @throws UsageError if a snapshot of the backup is not in its repository */
-export async function requireSnapshots(store: BackupStore, backup: Manifest): Promise<void> {
+/** Returns a line for each repository that lacks snapshots of the backup. @throws UsageError if one cannot be read */
+export async function missingSnapshots(store: BackupStore, backup: Manifest): Promise<string[]> {
+  const lines: string[] = [];
   for (const name of repositoriesOf([backup])) {
     const repository = store.repository(name);
-    const present = (await repository.exists()) ? await snapshotsIn(repository, backup.stack) : [];
-    const missing = backup.snapshots.filter(
-      (one) => one.repository === name && present.every(({ snapshot }) => snapshot !== one.id),
-    );
-    if (missing.length > 0)
-      throw new UsageError(
-        `${repository.location} lacks the data of ${missing.flatMap(({ services, imageOf }) => imageOf ?? services.map((one) => one.name)).join(", ")}`,
-      );
+    const present = await snapshotsIn(repository, backup.stack);
+    const missing = backup.snapshots
+      .filter((one) => one.repository === name && present.every(({ snapshot }) => snapshot !== one.id))
+      .flatMap(({ services, imageOf }) => imageOf ?? services.map((one) => one.name));
+    if (missing.length > 0) lines.push(`${repository.location} lacks the data of ${missing.join(", ")}`);
   }
+  return lines;
 }
 
-/**
- * Checks the repositories that a backup uses, and returns their problems.
- * @param depth `data` downloads and decrypts everything in them
- */
-export async function verifyBackup(
-  store: BackupStore,
-  backup: Manifest,
-  depth: "structure" | "data",
-): Promise<string[]> {
+/** How much `restic check` reads. `data` downloads and decrypts everything in a repository. */
+type CheckDepth = "structure" | "data";
+
+/** Runs `restic check`, and returns the problems. */
+export async function checkRepositories(store: BackupStore, names: readonly string[], depth: CheckDepth) {
   const problems: string[] = [];
-  const report = (error: unknown) => {
-    if (!(error instanceof UsageError)) throw error;
-    problems.push(error.message.replace(/\nNext: .*/, ""));
-  };
-  await requireSnapshots(store, backup).catch(report);
-  if (problems.length > 0) return problems;
-  for (const name of [stackRepository, ...repositoriesOf([backup])]) {
+  for (const name of names) {
     logProgress(`checking the repository ${name}`);
     const args = ["check", "--no-lock", ...(depth === "data" ? ["--read-data"] : [])];
-    await store.repository(name).run(args).catch(report);
+    await store
+      .repository(name)
+      .run(args)
+      .catch((error: unknown) => {
+        if (!(error instanceof UsageError)) throw error;
+        problems.push(error.message.replace(/\nNext: .*/, ""));
+      });
   }
   return problems;
+}
+
+/** Checks the repositories that a backup uses, and returns their problems. */
+export async function verifyBackup(store: BackupStore, backup: Manifest, depth: CheckDepth) {
+  const missing = await missingSnapshots(store, backup);
+  if (missing.length > 0) return missing;
+  return checkRepositories(store, [stackRepository, ...repositoriesOf([backup])], depth);
 }
 
 const forgotten = z.array(z.object({ remove: listed.nullable() })).nullable();
@@ -171,10 +172,11 @@ export async function prune(
   const manifests: Manifest[] = [];
   for (const backup of [...kept, ...removed]) manifests.push(await readManifest(store, backup));
   // An older backup may be the last one that can be restored.
-  for (const latest of new Map(manifests.slice(0, kept.length).map((one) => [one.network, one])).values())
-    await requireSnapshots(store, latest).catch((error: unknown) => {
-      throw new UsageError(`backup ${latest.id} is incomplete, so nothing was deleted: ${messageOf(error)}`);
-    });
+  for (const latest of new Map(manifests.slice(0, kept.length).map((one) => [one.network, one])).values()) {
+    const [missing] = await missingSnapshots(store, latest);
+    if (missing)
+      throw new UsageError(`backup ${latest.id} is incomplete, so nothing was deleted: ${missing}`);
+  }
   const needed = manifests.slice(0, kept.length).flatMap(({ snapshots }) => snapshots.map(({ id }) => id));
   const planned = [...kept, ...removed];
   // A backup that is running, or that finished during the confirmation prompt, has a later ID.

@@ -45,7 +45,7 @@ import { logProgress } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";
 import { saveBuiltImages } from "./built-images.js";
-import { backupIdAt, type Manifest, requireSnapshots, snapshotOptions } from "./catalog.js";
+import { backupIdAt, type Manifest, missingSnapshots, snapshotOptions } from "./catalog.js";
 import { readBlockHash, waitForHeights } from "./ledgers.js";
 import { copyProjectFiles } from "./project-files.js";
 import { type BackupStore, VolumeJob } from "./restic.js";
@@ -226,7 +226,8 @@ export async function createBackup(
     }
 
     const manifest: Manifest = { format: 1, ...about, project, snapshots, blocks };
-    await requireSnapshots(store, manifest);
+    const [missing] = await missingSnapshots(store, manifest);
+    if (missing) throw new Error(missing);
     if (versionOf(await exportState(place)) !== versionOf(state))
       throw new Error(`the stack was updated during the backup; ${again}`);
     await writeFile(join(staging, "state.json"), JSON.stringify(state));

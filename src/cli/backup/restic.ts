@@ -1,7 +1,9 @@
 /** Runs restic on the operator's machine and beside volumes. Secrets reach it in its environment, never as arguments. */
 import { scryptSync } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import { z } from "zod";
 import { type BackupSettings, backup } from "../../config/backup-schema.js";
 import { noLimit, scaled } from "../../runtime/limits.js";
@@ -43,13 +45,19 @@ export class Repository {
   readonly name: string;
   readonly location: string;
   readonly env: Readonly<Record<string, string>>;
-  readonly caFile: string | undefined;
+  readonly #settings: BackupSettings;
+  readonly #backend: { hasAnswered: boolean };
 
-  /** @param settings with decrypted secrets and an absolute `caFile` */
-  constructor({ repository, password, env, caFile }: BackupSettings, name: string) {
+  /**
+   * @param settings with decrypted secrets and an absolute `caFile`
+   * @param backend shared by the repositories of one location
+   */
+  constructor(settings: BackupSettings, name: string, backend: { hasAnswered: boolean }) {
+    const { repository, password, env } = settings;
     this.name = name;
     this.location = `${repository.replace(/\/+$/, "")}/${name}`;
-    this.caFile = caFile;
+    this.#settings = settings;
+    this.#backend = backend;
     this.env = {
       // The operator's own variables may be those of the Pulumi backend, or of another repository.
       ...("AWS_ACCESS_KEY_ID" in env ? { AWS_SESSION_TOKEN: "" } : {}),
@@ -63,9 +71,37 @@ export class Repository {
     };
   }
 
-  #attempt(args: readonly string[], options: RunOptions): Promise<ProcessResult> {
-    const trust = this.caFile === undefined ? [] : ["--cacert", this.caFile];
-    return tryRun(["restic", ...trust, ...args], { ...options, env: this.env });
+  /** Returns restic's command and variables, and the files that must be written to `directory` first, with mode 0600. */
+  invocation(directory: string) {
+    const { caFile, key, hostKey } = this.#settings;
+    const files = {
+      ...(caFile && { "ca.pem": readFileSync(caFile, "utf8") }),
+      // OpenSSH rejects a key without a final newline, which `pulumi config set` removes.
+      ...(key && { key: `${key.trim()}\n` }),
+      ...(hostKey && { known_hosts: `backup ${hostKey}\n` }),
+    };
+    const ssh = [
+      ...["IdentitiesOnly=yes", "BatchMode=yes", "StrictHostKeyChecking=yes", "HostKeyAlias=backup"],
+      ...["GlobalKnownHostsFile=/dev/null", "UpdateHostKeys=no", "ServerAliveInterval=30"],
+      ...[`IdentityFile=${directory}/key`, `UserKnownHostsFile=${directory}/known_hosts`],
+    ];
+    const command: [string, ...string[]] = ["restic"];
+    if (caFile) command.push("--cacert", `${directory}/ca.pem`);
+    if (hostKey) command.push("--option", `sftp.args=-F /dev/null -o ${ssh.join(" -o ")}`);
+    const google = key && !hostKey && { GOOGLE_APPLICATION_CREDENTIALS: `${directory}/key` };
+    return { command, files, env: { ...this.env, ...google } };
+  }
+
+  async #attempt(args: readonly string[], options: RunOptions): Promise<ProcessResult> {
+    const directory = await mkdtemp(join(tmpdir(), "consortium-restic-"));
+    try {
+      const { command, files, env } = this.invocation(directory);
+      for (const [name, content] of Object.entries(files))
+        await writeFile(join(directory, name), content, { mode: 0o600 });
+      return await tryRun([...command, ...args], { ...options, env });
+    } finally {
+      await rm(directory, { recursive: true });
+    }
   }
 
   /** Runs restic on this machine, and returns its output. @throws UsageError */
@@ -79,12 +115,23 @@ export class Repository {
   async exists(): Promise<boolean> {
     const result = await this.#attempt(["cat", "config", "--no-lock"], { timeoutSeconds: probeSeconds });
     if (result.code !== 0 && result.code !== exitStatus.noRepository) throw this.failure("opening", result);
+    this.#backend.hasAnswered = true;
     return result.code === 0;
+  }
+
+  /** Like {@link run}, but returns undefined if the repository does not exist. @throws UsageError */
+  async runIfExists(args: readonly string[]): Promise<string | undefined> {
+    // Each start of restic derives a key for half a second, so only the first request is a separate probe.
+    if (!this.#backend.hasAnswered && !(await this.exists())) return undefined;
+    const result = await this.#attempt(args, {});
+    if (result.code === exitStatus.noRepository) return undefined;
+    if (result.code !== 0) throw this.failure(`restic ${args[0]}`, result);
+    return result.stdout;
   }
 
   /** Creates the repository, or removes the locks of killed commands, which restic never does by itself. @throws UsageError */
   async prepare(): Promise<void> {
-    await this.run([(await this.exists()) ? "unlock" : "init"]);
+    if ((await this.runIfExists(["unlock"])) === undefined) await this.run(["init"]);
   }
 
   /** Returns the error for a failed run of restic, with a remedy. */
@@ -98,7 +145,8 @@ export class Repository {
         "wait for the other command. backup create and backup prune remove a killed command's lock after 30 minutes",
     };
     const remedy =
-      remedies[code] ?? "check backup.repository, backup.env, the backend's free space and the route to it";
+      remedies[code] ??
+      "check backup.repository, its credentials, the backend's free space and the route to it";
     const said = stderr
       .split("\n")
       .filter((line) => !afterTimeout.test(line))
@@ -143,10 +191,11 @@ export async function openStore(place: StackRef): Promise<BackupStore> {
 /** @param settings with decrypted secrets and an absolute `caFile` */
 export function storeOf(settings: BackupSettings): BackupStore {
   const known = new Map<string, Repository>();
+  const backend = { hasAnswered: false };
   return {
     settings,
     repository(name) {
-      const repository = known.get(name) ?? new Repository(settings, name);
+      const repository = known.get(name) ?? new Repository(settings, name, backend);
       known.set(name, repository);
       return repository;
     },
@@ -170,6 +219,9 @@ const backupSummary = z.object({
   total_bytes_processed: z.int().min(0),
   data_added: z.int().min(0),
 });
+
+/** The directory of the credential files in restic's container, which is deleted after the job. */
+const jobFiles = "/tmp";
 
 /** The options of one run of restic beside a volume. */
 interface JobOptions {
@@ -237,7 +289,7 @@ export class VolumeJob {
 
   /** Checks that the repository can be opened from there. @throws Error */
   async probe(): Promise<void> {
-    const command = `timeout ${probeSeconds} restic cat config --no-lock </dev/null`;
+    const command = `timeout ${probeSeconds} ${this.#restic("cat", "config", "--no-lock")}`;
     const result = await this.#run([command], { timeoutSeconds: 2 * probeSeconds });
     if (result.code !== 0) throw this.repository.failure(`opening it from ${this.service.server}`, result);
   }
@@ -250,8 +302,8 @@ export class VolumeJob {
       (volume) =>
         `ls -A ${volumes.indexOf(volume)} | grep -q . || { echo ${quote(`volume ${volume.name} has no data`)} >&2; exit ${exitStatus.notStarted}; }`,
     );
-    const command = commandLine(["restic", "backup", "--json", ...args, ...paths]);
-    const result = await this.#run([...checks, `exec ${command} </dev/null`], options);
+    const command = this.#restic("backup", "--json", ...args, ...paths);
+    const result = await this.#run([...checks, `exec ${command}`], options);
     const summary = backupSummary.safeParse(result.summary).data;
     // A running service may delete files while they are read.
     const isComplete =
@@ -284,8 +336,8 @@ export class VolumeJob {
     }
     for (const index of volumes.keys()) {
       const paths = ["--include", `/${index}`, "--target", `${index}/${stagingDirectory}`];
-      const command = ["restic", "restore", snapshot, ...paths, "--delete", "--no-lock", "--json"];
-      const result = await this.#run([`exec ${commandLine(command)} </dev/null`], {});
+      const command = this.#restic("restore", snapshot, ...paths, "--delete", "--no-lock", "--json");
+      const result = await this.#run([`exec ${command}`], {});
       if (result.code !== 0) throw this.repository.failure(`restoring ${name}`, result);
     }
   }
@@ -315,16 +367,18 @@ export class VolumeJob {
     return outputOf(this.service.server, what, result).trim();
   }
 
+  /** Standard input is the job's script, so restic must not read it. */
+  #restic(...args: string[]): string {
+    return `${commandLine([...this.repository.invocation(jobFiles).command, ...args])} </dev/null`;
+  }
+
   async #run(commands: readonly string[], { signal, timeoutSeconds = noLimit }: JobOptions) {
-    const { env, caFile } = this.repository;
+    const { env, files } = this.repository.invocation(jobFiles);
     const script = [
       ...Object.entries(env).map(([key, value]) => `export ${key}=${quote(value)}`),
-      ...(caFile
-        ? [
-            `printf %s ${quote(readFileSync(caFile, "utf8"))} >/tmp/ca.pem`,
-            "export RESTIC_CACERT=/tmp/ca.pem",
-          ]
-        : []),
+      ...Object.entries(files).map(
+        ([name, content]) => `(umask 077; printf %s ${quote(content)} >${jobFiles}/${name})`,
+      ),
       ...commands,
     ];
     const lines = new Lines();

@@ -19,6 +19,7 @@ import {
   createVolumes,
   fillVolumes,
   type Restore,
+  removeJobs,
   storeMarker,
   unfinished,
   up,
@@ -92,14 +93,6 @@ export async function abandonRestore(place: StackRef, plan: Plan, services: read
   await removeJobs(plan, services);
   await inVolumes(plan, services, "write", `rm -rf ${stagingDirectory}`);
   await storeMarker(place, undefined);
-}
-
-/** Removes the jobs of a killed command, which may still be writing. */
-async function removeJobs(plan: Plan, services: readonly PlannedService[]): Promise<void> {
-  const operations = await operationsOf(plan).backup();
-  await ConnectionPool.during((connections) =>
-    Promise.all(services.map((service) => operations.removeJob(service, connections))),
-  );
 }
 
 /** Returns a refusal for each volume with data that a restore did not write. */

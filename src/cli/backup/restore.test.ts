@@ -19,6 +19,7 @@ const safe: RestoreRequest = {
   servers: [lost, replacement],
   marker: undefined,
   fenced: true,
+  discardData: false,
 };
 
 test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }>([
@@ -77,6 +78,20 @@ test.each<{ given: string; request: Partial<RestoreRequest>; refused: string[] }
     given: "an interrupted restore of another backup",
     request: { marker: { ...marker, backup: "A" } },
     refused: ["the restore of backup A is not finished"],
+  },
+  {
+    given: "--discard-data, and data of an interrupted restore of another backup",
+    request: {
+      discardData: true,
+      marker: { ...marker, backup: "A", phase: "starting" },
+      servers: [lost, { ...replacement, found: "data" }],
+    },
+    refused: [],
+  },
+  {
+    given: "--discard-data, and data on a server that is not in the stack file",
+    request: { discardData: true, servers: [{ ...former, found: "data" }, replacement] },
+    refused: ["shut its machines down"],
   },
   {
     given: "a node on a server of another name",

@@ -48,9 +48,12 @@ export interface RestoreRequest {
   /** The unfinished restore in the current state. */
   readonly marker: RestoreMarker | undefined;
   readonly fenced: boolean;
+  /** Whether the data on the planned servers is deleted first, which also ends an unfinished restore. */
+  readonly discardData: boolean;
 }
 
-const startOver = "remove what the restore created (docs/guides/teardown.md) and start again";
+/** Never a teardown, which would delete the revocations that only the state records. */
+const startOver = "start again with --discard-data, which deletes what the restore created";
 
 /** Returns the refusal for a restore while another one is unfinished. */
 export function unfinished({ backup, services }: RestoreMarker): string {
@@ -60,7 +63,9 @@ export function unfinished({ backup, services }: RestoreMarker): string {
 }
 
 /** Returns all reasons why a restore could fork the chain, run an identity twice or overwrite data. */
-export function restoreRefusals({ manifest, services, servers, marker, fenced }: RestoreRequest): string[] {
+export function restoreRefusals(request: RestoreRequest): string[] {
+  const { manifest, services, servers, fenced, discardData } = request;
+  const marker = discardData ? undefined : request.marker;
   if (marker && (marker.backup !== manifest.id || marker.services)) return [unfinished(marker)];
   const describe = (list: RestoreRequest["services"]) =>
     list.map(({ name, server }) => `${name} on ${server}`);
@@ -75,8 +80,8 @@ export function restoreRefusals({ manifest, services, servers, marker, fenced }:
       const isRestoring = server.planned && marker?.machines.includes(server.machine);
       if (marker && marker.phase !== "writing" && server.planned && !isRestoring)
         return `${at} is not the server whose volumes were restored. Use that server, or ${startOver}`;
-      if (server.found === "data" && !isRestoring)
-        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, run npx consortium backup verify ${manifest.id}, and then delete the data or shut its machines down`;
+      if (server.found === "data" && !isRestoring && !(server.planned && discardData))
+        return `${at} still has containers or volumes of the stack, which may have newer blocks. To repair the network, see docs/guides/recover-quorum.md. To give up this data, ${server.planned ? "pass --discard-data" : "shut its machines down"}`;
       if (server.found === "unknown") return `${at} cannot be inspected: ${server.reason}`;
       if (server.found === "unreachable" && server.planned)
         return `${at} is in the stack file, but is unreachable: ${server.reason}. Set its address and hostKey to those of the new server`;
@@ -113,23 +118,39 @@ const concurrentJobs = 8;
 /** The arguments of an update during a restore. */
 export const up = ["up", "--yes", "--skip-preview"];
 
+/** Removes the jobs of a killed command, which may still be writing. */
+export async function removeJobs(plan: Plan, services: readonly PlannedService[]): Promise<void> {
+  const operations = await operationsOf(plan).backup();
+  await ConnectionPool.during((connections) =>
+    inParallel(concurrentJobs, services, (service) => operations.removeJob(service, connections)),
+  );
+}
+
 /**
  * Restores the state and the volumes, and starts the network. Each phase can be repeated. Until all volumes are
  * restored, the marker in the state makes every `pulumi up` stop before it starts a node.
+ * @param existing what happens to the network's containers and volumes on the planned servers
  * @throws Error
  */
 export async function restoreNetwork(
   { place, store, manifest, saved, current, plan }: Restore,
   machines: readonly string[],
+  existing: "resume" | "discard",
 ): Promise<void> {
-  const earlier = restoreMarkerIn(resourcesOf(current));
+  const earlier = existing === "resume" ? restoreMarkerIn(resourcesOf(current)) : undefined;
+  const operations = await operationsOf(plan).backup();
   if (versionOf(await exportState(place)) !== versionOf(current))
     throw new Error("the state has changed since this command started");
   const marker: RestoreMarker = { backup: manifest.id, machines, phase: earlier?.phase ?? "writing" };
   if (!earlier && networkOf(current) !== undefined)
     logProgress(`saved the previous state as ${saveStateBackup(place, "restore", current)}`);
+  if (existing === "discard") {
+    logProgress("deleting the network's containers and volumes");
+    await removeJobs(plan, savedServices(plan));
+    await operations.discard(manifest.network);
+  }
   const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
-  const start = earlier ? current : (await operationsOf(plan).backup()).forgetAll(merged);
+  const start = earlier ? current : operations.forgetAll(merged);
   await importState(place, withMarker(start, marker));
 
   if (blocksUpdates(marker)) {
@@ -204,7 +225,7 @@ export async function fillVolumes(
     if (snapshotOf(job).bytes === 0 || !(await job.isEmpty())) return;
     const remedy = marker.services
       ? "Repeat the command with --abandon, and then without it"
-      : `Now ${startOver}`;
+      : "Repeat the command with --discard-data";
     throw new Error(`the restored data of ${job.service.name} was deleted. ${remedy}`);
   };
   await ConnectionPool.during(async (connections) => {

@@ -1,17 +1,18 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { quorumOfService, savedServices } from "../../topology/backup.js";
+import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { restoreMarkerIn } from "../../topology/model/restore-marker.js";
+import { blocksUpdates, restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import {
+  checkRepositories,
   type Manifest,
+  missingSnapshots,
   readBackup,
   readSavedFile,
-  requireSnapshots,
-  verifyBackup,
+  repositoriesOf,
 } from "../backup/catalog.js";
 import { describeLoss, survivingLedgers } from "../backup/ledgers.js";
-import { type BackupStore, openStore } from "../backup/restic.js";
+import { openStore } from "../backup/restic.js";
 import { type Restore, restoreNetwork, restoreRefusals, verifyRestore } from "../backup/restore.js";
 import {
   abandonRefusals,
@@ -27,7 +28,7 @@ import { refuseStaleComparison } from "../operations/current-state.js";
 import { withCurrentContainerIds } from "../operations/labelled.js";
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
+import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -41,11 +42,14 @@ replacement, or cluster.context to the new cluster. The command does the followi
   4. Runs pulumi up, which also applies the revocations and other changes in the current stack file.
   5. Compares the block hashes with those in the backup.
 
+--discard-data returns a network to a backup on its own servers, or starts an unfinished restore again. It keeps the
+revocations in the current state. Before it deletes a ledger that was in use, this machine reads all data of the backup.
+
 With a service name, the command fills only that service's empty volumes and runs pulumi up --refresh. Services whose
 data must be of one moment are restored together.
 
-Transactions after the backup are lost, unless another node has them. If the command is interrupted, run it again. If Pulumi was killed, run
-npx consortium repair first. See docs/guides/disaster-recovery.md.
+Transactions after the backup are lost, unless another node has them. If the command is interrupted, run it again,
+without --discard-data. If Pulumi was killed, run npx consortium repair first. See docs/guides/disaster-recovery.md.
 
 Examples:
   npx consortium restore latest --stack prod --dry-run
@@ -69,7 +73,9 @@ export interface RestoreReport {
   readonly problems?: readonly string[];
 }
 
-type RestoreOptions = Readonly<Partial<Record<"state" | "fenced" | "abandon" | "skipCheck", true>>>;
+type RestoreOptions = Readonly<
+  Partial<Record<"state" | "fenced" | "abandon" | "skipCheck" | "discardData", true>>
+>;
 
 export const restore: CliCommand<RestoreOptions> = {
   name: "restore",
@@ -81,6 +87,10 @@ export const restore: CliCommand<RestoreOptions> = {
       .argument("<backup>", "backup ID, or latest")
       .argument("[service]", "restore only this service, whose data is lost, into the running network")
       .option("--abandon", "give up the unfinished restore of the service, so that updates can run again")
+      .option(
+        "--discard-data",
+        "first delete the network's containers and volumes on the stack file's servers or cluster",
+      )
       .option("--skip-check", "try the backup although restic check finds damage in its repositories")
       .option("--state", "restore only the Pulumi state, into an empty stack")
       .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
@@ -88,8 +98,10 @@ export const restore: CliCommand<RestoreOptions> = {
   json: "print the result as JSON {stack, backup, blocks, refused, done, problems}; progress goes to stderr",
   async run({ place, options, show }, id: string, pattern: string | undefined) {
     const plan = await loadPlan(place);
-    if (pattern !== undefined && (options.state || options.fenced))
-      throw new UsageError("--state and --fenced do not apply to the restore of one service");
+    if (pattern !== undefined && (options.state || options.fenced || options.discardData))
+      throw new UsageError("--state, --fenced and --discard-data do not apply to the restore of one service");
+    if (options.state && options.discardData)
+      throw new UsageError("--state restores no volume, so --discard-data does not apply");
     const service = pattern === undefined ? undefined : selectService(plan, pattern);
     const current = await exportState(place);
     if (options.abandon) return abandon(place, plan, current, service);
@@ -100,7 +112,7 @@ export const restore: CliCommand<RestoreOptions> = {
       plan.stack,
       id === "latest" ? (marker?.backup ?? id) : id,
     );
-    const saved = await readSavedState(store, snapshot);
+    const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
     const run: Restore = { place, store, manifest, saved, current, plan };
     const report: RestoreReport = {
       stack: place.stack,
@@ -129,9 +141,9 @@ export const restore: CliCommand<RestoreOptions> = {
     }
 
     // First, because the remedies of later refusals delete data.
-    const damage = await damageOf(run, options);
+    const damage = await damageOf(run, service, options);
     if (damage.length > 0) return refuse(damage);
-    const { refused, intent, perform } = await (service
+    const { refused, intent, checkData, perform } = await (service
       ? planService(run, service)
       : planNetwork(run, options));
     show(joinLines(listText(`stack ${place.stack}: restore backup ${manifest.id}`, intent)));
@@ -140,9 +152,11 @@ export const restore: CliCommand<RestoreOptions> = {
       confirm: { question: "Type the stack's name to restore it:", answer: place.label },
       audit: { backup: manifest.id },
       async apply() {
+        const damaged = (await checkData?.()) ?? [];
+        if (damaged.length > 0) return refuse(damaged);
         await perform().catch((error: unknown) => {
           throw new UsageError(
-            `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again.`,
+            `${messageOf(error)}\nThe restore is not finished. Fix the cause and run the command again${options.discardData ? ", without --discard-data" : ""}.`,
           );
         });
         const problems = await verifyRestore(place, manifest);
@@ -161,25 +175,20 @@ export const restore: CliCommand<RestoreOptions> = {
   },
 };
 
-async function readSavedState(store: BackupStore, snapshot: string): Promise<StateExport> {
-  return JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
-}
-
-/** Returns the damage in a backup's repositories, with a remedy. */
-async function damageOf({ store, manifest }: Restore, { skipCheck }: RestoreOptions): Promise<string[]> {
-  const missing = await requireSnapshots(store, manifest).then(() => undefined, messageOf);
-  if (missing !== undefined) return [`${missing}. Select another backup`];
-  const problems = skipCheck ? [] : await verifyBackup(store, manifest, "structure");
+/** Returns the damage in the repositories that this restore reads, with a remedy. */
+async function damageOf(
+  { store, manifest, plan }: Restore,
+  service: PlannedService | undefined,
+  { skipCheck }: RestoreOptions,
+): Promise<string[]> {
+  const isRead = ({ repository }: Manifest["snapshots"][number]) =>
+    !service || repository === repositoryOf(plan, service);
+  const needed = { ...manifest, snapshots: manifest.snapshots.filter(isRead) };
+  const missing = await missingSnapshots(store, needed);
+  if (missing.length > 0) return missing.map((one) => `${one}. Select another backup`);
+  const problems = skipCheck ? [] : await checkRepositories(store, repositoriesOf([needed]), "structure");
   const remedy = "The damage may affect only other backups. To try this one, pass --skip-check";
   return problems.length > 0 ? [...problems, remedy] : [];
-}
-
-/** Returns the unfinished restore. While it downloads, this backup can take its place if both have the same state. */
-async function markerFor({ store, plan, manifest, saved, current }: Restore) {
-  const marker = restoreMarkerIn(resourcesOf(current));
-  if (marker?.phase !== "writing" || marker.backup === manifest.id) return marker;
-  const earlier = await readSavedState(store, (await readBackup(store, plan.stack, marker.backup)).snapshot);
-  return versionOf(earlier) === versionOf(saved) ? { ...marker, backup: manifest.id } : marker;
 }
 
 async function abandon(
@@ -224,31 +233,36 @@ function stateChange({ place, saved, plan, manifest }: Restore, report: RestoreR
 interface PlannedRestore {
   readonly refused: string[];
   readonly intent: readonly string[];
+  /** Reads all data of the backup if the restore deletes a ledger. Returns the damage. */
+  checkData?(): Promise<string[]>;
   perform(): Promise<void>;
 }
 
-async function planNetwork(run: Restore, { fenced }: RestoreOptions): Promise<PlannedRestore> {
-  const { plan, manifest, saved, current } = run;
+async function planNetwork(run: Restore, options: RestoreOptions): Promise<PlannedRestore> {
+  const { store, plan, manifest, saved, current } = run;
+  const { fenced = false, discardData = false } = options;
   const servers = await (await operationsOf(plan).backup()).probe([saved, current]);
   const planned = servers.filter((one) => one.planned);
-  const marker = await markerFor(run);
+  const marker = restoreMarkerIn(resourcesOf(current));
   const cas = commandHooks.flatMap(
     (hooks) => (networkOf(current) && hooks.removedCas?.(saved, current)) || [],
   );
-  const hasSurvivor = !marker && planned.some(({ found }) => found === "data");
+  // No node has run on the volumes that an unfinished restore is still filling.
+  const filling = marker && blocksUpdates(marker) ? marker.machines : [];
+  const withLedgers = planned.filter(({ found, machine }) => found === "data" && !filling.includes(machine));
+  const hasSurvivor = withLedgers.length > 0 && (discardData || !marker);
   return {
     refused: [
-      ...restoreRefusals({
-        manifest,
-        services: savedServices(plan),
-        servers,
-        marker,
-        fenced: fenced === true,
-      }),
+      ...restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced, discardData }),
       ...commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, current) ?? []),
     ],
     intent: [
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
+      ...(discardData
+        ? [
+            "warning: first delete the network's containers and volumes there, and a namespace that the stack created",
+          ]
+        : []),
       ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
       ...(cas.length > 0
         ? [
@@ -256,10 +270,15 @@ async function planNetwork(run: Restore, { fenced }: RestoreOptions): Promise<Pl
           ]
         : []),
     ],
+    checkData: async () => {
+      const problems = hasSurvivor ? await checkRepositories(store, repositoriesOf([manifest]), "data") : [];
+      return problems.length > 0 ? [...problems, "To try this backup, restore it onto other servers"] : [];
+    },
     perform: () =>
       restoreNetwork(
         run,
         planned.map(({ machine }) => machine),
+        discardData ? "discard" : "resume",
       ),
   };
 }

@@ -11,7 +11,7 @@ import { startHelper } from "../../runtime/kubernetes/volume.js";
 import { scaled } from "../../runtime/limits.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import type { NamespaceSpec } from "../../steps/kubernetes/namespace.js";
+import { leaveNamespace, type NamespaceSpec } from "../../steps/kubernetes/namespace.js";
 import type { ClusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
 import { jobDirectory, resticImage } from "../../topology/backup.js";
 import { podOf } from "../../topology/kubernetes/pods.js";
@@ -40,7 +40,7 @@ const jobName = ({ name }: PlannedService) => objectName(`${name}-restic`);
 
 /** Returns the backup operations for a stack on a cluster. */
 export function clusterBackup(plan: ClusterPlan): BackupOperations {
-  const { target } = plan.cluster;
+  const { target, createNamespace } = plan.cluster;
   const removeJob = async (service: PlannedService) =>
     deleteAndWait(await connectApi(target), pathOf(target.namespace, "Pod", jobName(service)));
   return {
@@ -62,6 +62,11 @@ export function clusterBackup(plan: ClusterPlan): BackupOperations {
     },
     removeJob,
     probe: (states) => probeNamespaces(plan, states),
+    discard: (network) =>
+      leaveNamespace.run(
+        { cluster: target, stack: plan.stack, network, data: "delete", createNamespace },
+        {},
+      ),
     // The preflight refuses another context than that of its last run.
     forgetAll: (state) =>
       forgetResources(

@@ -4,6 +4,7 @@ import { rootShell } from "../../runtime/shell.js";
 import { commandLine, quote, SshError } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { ResticImageSpec } from "../../steps/backup.js";
+import { teardown } from "../../steps/teardown/teardown.js";
 import { jobDirectory } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -48,6 +49,8 @@ export function serverBackup(plan: Plan): BackupOperations {
         await connections.runAsRoot(server, "removing restic's container", removal(service));
     },
     probe: (states) => probeServers(plan, states),
+    discard: (network) =>
+      teardown.run({ stack: plan.stack, network, data: "delete", servers: plan.servers }, {}),
     forgetAll: (saved) =>
       knownServers(saved).reduce((state, { name }) => forgetServer(state, name).state, saved),
   };

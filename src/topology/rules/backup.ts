@@ -1,3 +1,4 @@
+import type { LoadedSettings } from "../../config/load.js";
 import { backupMethodOf } from "../backup.js";
 import type { Plan } from "../model/plan.js";
 import type { Rule } from "./rule.js";
@@ -18,6 +19,47 @@ export const backupComplete: Rule<Plan> = {
       found: [...new Set(omitted.map(({ role }) => role))].join(", "),
       allowed: "the networks that docs/guides/backup.md lists",
       remedy: "remove consortium:backup, and copy the volumes while the network is hibernated",
+    });
+  },
+};
+
+/** restic would otherwise use the SSH configuration of whichever machine it runs on. */
+export const backupCredentials: Rule<Pick<LoadedSettings, "backup" | "cluster">> = {
+  id: "backup-credentials",
+  severity: "error",
+  holds:
+    "an `sftp:` repository needs servers, `backup.key` and `backup.hostKey`; `gs:` may have a key; other backends use `backup.env`",
+  source: "restic documentation, Preparing a new repository; project rule",
+  check({ backup, cluster }, at) {
+    if (!backup) return [];
+    const [backend] = backup.repository.split(":");
+    if (backend === "sftp" && cluster)
+      return at(["backup", "repository"], {
+        message: "OpenSSH cannot run as a pod's user, which has no entry in /etc/passwd",
+        found: backup.repository,
+        allowed: "another backend on Kubernetes",
+        remedy: "serve the directory with rest-server, and use a rest: location",
+      });
+    const remedies = {
+      key: "run pulumi config set --secret --path consortium:backup.key < KEY_FILE",
+      hostKey: "copy the host's public key, e.g. from: ssh-keyscan -t ed25519 HOST",
+    };
+    return (["key", "hostKey"] as const).flatMap((name) => {
+      const isSet = backup[name] !== undefined;
+      if (backend === "sftp" && !isSet)
+        return at(["backup", name], {
+          message: "an sftp: repository needs this setting",
+          found: "nothing",
+          allowed: `${name === "key" ? "a private" : "a public"} SSH key`,
+          remedy: remedies[name],
+        });
+      if (!isSet || backend === "sftp" || (backend === "gs" && name === "key")) return [];
+      return at(["backup", name], {
+        message: "this backend does not use the setting",
+        found: `a repository that starts with ${backend}:`,
+        allowed: name === "key" ? "sftp: or gs:" : "sftp:",
+        remedy: "remove it, and set the credentials in backup.env",
+      });
     });
   },
 };

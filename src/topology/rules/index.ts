@@ -16,7 +16,7 @@ import {
   bridgeSubnet,
   hostEntries,
 } from "./addresses.js";
-import { backupComplete } from "./backup.js";
+import { backupComplete, backupCredentials } from "./backup.js";
 import { clusterRules, exposedService } from "./cluster.js";
 import { dataVolume } from "./data-volume.js";
 import {
@@ -44,6 +44,7 @@ const stackRules: readonly Rule<LoadedSettings>[] = [
   jumpAndProxy,
   proxySecret,
   networkMissing,
+  backupCredentials,
 ];
 
 /** Placement and image rules for all network types. */

@@ -19,8 +19,8 @@ import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { onHost } from "../../e2e/support/hosts.js";
 import type { Configuration } from "../../e2e/support/stack.js";
+import { type BackupServer, startBackupServer } from "../../support/backup-server.js";
 import { documented } from "../../support/guides.js";
-import { type S3Server, startS3 } from "../../support/s3.js";
 import { importOnAllNodes, kubectlInNamespace } from "../cluster.js";
 import { interruptCommand } from "../interrupt.js";
 import type { ScenarioContext } from "../scenario.js";
@@ -67,29 +67,31 @@ async function running(testEnv: TestEnvironment): Promise<Record<string, unknown
 /** Runs `work` with a backup repository on this machine, which the stack is set up to use. */
 export async function withBackups(
   stage: Pick<ScenarioContext, "testEnv" | "findings">,
-  work: (s3: S3Server) => Promise<void>,
+  work: (backend: BackupServer) => Promise<void>,
+  protocol: "s3" | "sftp" = "s3",
 ): Promise<void> {
   const { testEnv } = stage;
-  const s3 = await startS3(await ownAddress(testEnv));
-  testEnv.stack.addToPath(s3.tools);
+  const backend = await startBackupServer(protocol, await ownAddress(testEnv));
+  testEnv.stack.addToPath(backend.tools);
   try {
-    await setUp(stage, s3);
-    await work(s3);
+    await setUp(stage, backend);
+    await work(backend);
   } finally {
-    await s3.close();
+    await backend.close();
   }
 }
 
 /** Follows "Set up" in docs/guides/backup.md. */
 async function setUp(
   { testEnv, findings }: Pick<ScenarioContext, "testEnv" | "findings">,
-  s3: S3Server,
+  backend: BackupServer,
 ): Promise<void> {
   const { stack } = testEnv;
   await ensureImages("backup", findings.logProgress);
   const secrets = {
     password,
-    ...Object.fromEntries(Object.entries(s3.env).map(([key, value]) => [`env.${key}`, value])),
+    ...(backend.ssh && { key: backend.ssh.key }),
+    ...Object.fromEntries(Object.entries(backend.env).map(([key, value]) => [`env.${key}`, value])),
   };
   for (const [key, value] of Object.entries(secrets))
     await stack.pulumiUnlogged(
@@ -98,14 +100,17 @@ async function setUp(
       "--secret",
       "--path",
       `consortium:backup.${key}`,
-      value,
-      "--stack",
-      stack.name,
+      ...["--stack", stack.name, "--", value],
     );
   const { config } = parse(await readFile(stack.file, "utf8")) as { config: Configuration };
   await addArchive(testEnv, "restic");
   await prepareNodes(testEnv);
-  const backup = { ...config["consortium:backup"], repository: s3.repository, retention: { last: 1 } };
+  const backup = {
+    ...config["consortium:backup"],
+    repository: backend.repository,
+    hostKey: backend.ssh?.hostKey,
+    retention: { last: 1 },
+  };
   await testEnv.configurePermanently((edited) => Object.assign(edited, { "consortium:backup": backup }));
   const before = await running(testEnv);
   await testEnv.up();
@@ -118,12 +123,12 @@ async function isOverdue({ testEnv }: ScenarioContext): Promise<boolean> {
 }
 
 /** Kills a backup while a service is stopped, and creates one. @returns it, and the time at which it began */
-export async function backUp(stage: ScenarioContext, s3: S3Server, killAt: RegExp) {
+export async function backUp(stage: ScenarioContext, backend: BackupServer, killAt: RegExp) {
   const { stack } = stage.testEnv;
   const { findings } = stage;
   findings.expect(await isOverdue(stage), "status does not report that there is no backup");
   // The frozen backend keeps the service stopped until the kill.
-  const when = (line: string) => killAt.test(line) && s3.signal("SIGSTOP");
+  const when = (line: string) => killAt.test(line) && backend.signal("SIGSTOP");
   const killed = await interruptCommand(
     stack,
     { when, delayMs: 4000, how: "kill" },
@@ -131,7 +136,7 @@ export async function backUp(stage: ScenarioContext, s3: S3Server, killAt: RegEx
     "create",
     "--yes",
   );
-  s3.signal("SIGCONT");
+  backend.signal("SIGCONT");
   if (killed.at === undefined) throw new Error(`the backup was not killed\n${killed.text}`);
   const incomplete = await stack.consortium<ListedBackup[]>("backup", "list");
   findings.expect(incomplete.length === 0, "a killed backup is listed");
@@ -150,12 +155,14 @@ export async function backUp(stage: ScenarioContext, s3: S3Server, killAt: RegEx
 /** Follows "Recover the project" in docs/guides/disaster-recovery.md, and searches the files for secrets. */
 export async function checkProjectFiles(
   { testEnv, findings }: ScenarioContext,
-  s3: S3Server,
+  backend: BackupServer,
   { project }: Manifest,
 ) {
   const target = await mkdtemp(join(tmpdir(), "consortium-recovered-"));
-  const env = { ...s3.env, RESTIC_PASSWORD: password };
-  await run(["restic", "--repo", `${s3.repository}/stack`, "restore", "latest", "--target", target], { env });
+  const env = { ...backend.env, RESTIC_PASSWORD: password };
+  await run(["restic", "--repo", `${backend.repository}/stack`, "restore", "latest", "--target", target], {
+    env,
+  });
   const { file, log } = testEnv.stack;
   const [own, saved] = await Promise.all(
     [file, join(target, "files", project, basename(file))].map((path) => readFile(path, "utf8")),
@@ -163,7 +170,7 @@ export async function checkProjectFiles(
   findings.expect(own === saved, "the backup does not have the stack file");
   for (const path of [join(target, "state.json"), log]) {
     const text = await readFile(path, "utf8");
-    const leaked = [password, s3.env.AWS_SECRET_ACCESS_KEY, "PRIVATE KEY"].some((secret) =>
+    const leaked = [password, backend.env.AWS_SECRET_ACCESS_KEY ?? "", "PRIVATE KEY"].some((secret) =>
       text.includes(secret),
     );
     findings.expect(!leaked, `${basename(path)} contains a secret`);
@@ -172,10 +179,14 @@ export async function checkProjectFiles(
 }
 
 /** Damages the repository outside the backup. The restore must say so before it advises to delete any data. */
-export async function checkDamage({ testEnv, findings }: ScenarioContext, s3: S3Server): Promise<void> {
-  const damaged = join(s3.directory, "stack", "snapshots", "0".repeat(64));
+export async function checkDamage(
+  { testEnv, findings }: ScenarioContext,
+  backend: BackupServer,
+  { snapshots }: Manifest,
+): Promise<void> {
+  const damaged = join(backend.directory, snapshots[0]?.repository ?? "", "snapshots", "0".repeat(64));
   await writeFile(damaged, randomBytes(300));
-  s3.signal("SIGHUP");
+  backend.signal("SIGHUP");
   const refusal = async (...options: string[]) =>
     (await testEnv.stack.tryConsortium("restore", "latest", "--dry-run", ...options)).stderr;
   const first = await refusal();
@@ -186,7 +197,7 @@ export async function checkDamage({ testEnv, findings }: ScenarioContext, s3: S3
   );
   findings.expectOutput(await refusal("--skip-check"), "still has containers or volumes");
   await rm(damaged);
-  s3.signal("SIGHUP");
+  backend.signal("SIGHUP");
 }
 
 /**

@@ -1,8 +1,11 @@
-import { writeFile } from "node:fs/promises";
+import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { ensureImages } from "../../../dev/lab/images/build.js";
+import type { Manifest } from "../../../src/cli/backup/catalog.js";
 import { run } from "../../../src/runtime/process.js";
-import { onHosts } from "../../e2e/support/hosts.js";
+import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
+import { onHost, onHosts } from "../../e2e/support/hosts.js";
 import { documented } from "../../support/guides.js";
 import { kubectlInNamespace } from "../cluster.js";
 import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
@@ -54,18 +57,18 @@ function backupScenario({
     starts: "network",
     testEnv: environment,
     run: (stage) =>
-      withBackups(stage, async (s3) => {
+      withBackups(stage, async (backend) => {
         const { testEnv, findings } = stage;
         const afterBackup = await prepare?.(stage);
         let created: Awaited<ReturnType<typeof backUp>> | undefined;
         const record = await underLoad(name, stage, async () => {
-          created = await backUp(stage, s3, killAt);
+          created = await backUp(stage, backend, killAt);
         });
         if (!created) return;
         const { begun, manifest } = created;
         findings.expect(manifest.blocks.length > 0, "the manifest has no block hash");
-        await checkProjectFiles(stage, s3, manifest);
-        await checkDamage(stage, s3);
+        await checkProjectFiles(stage, backend, manifest);
+        await checkDamage(stage, backend, manifest);
         const left = await onHosts("docker ps --all --quiet --filter name=-restic", testEnv.hosts);
         if (testEnv.onCluster)
           left.pods = await kubectlInNamespace("get pods -l consortium.role=restic -o name");
@@ -74,6 +77,8 @@ function backupScenario({
         await underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node));
 
         await loseAndRestore(stage, killRestoreAt);
+        // `restore-restarted` does this on servers.
+        if (testEnv.onCluster) await testEnv.stack.consortium(...restoreInPlace("latest"));
         await afterRestore?.();
         await underLoad(`${name}-after`, stage, async (load) => {
           const transactions = record.transactions.filter(({ ended }) => ended < begun);
@@ -182,6 +187,77 @@ async function dataDiskAndRotation({ testEnv, findings }: ScenarioContext) {
   };
 }
 
+const restoreInPlace = (id: string) => [
+  ...documented("disaster-recovery.md", /--discard-data/, { "20261227T210041Z": id }),
+  "--fenced",
+];
+
+const restoreRestarted: Scenario = {
+  name: "restore-restarted",
+  title:
+    "with backups over SFTP, a restore meets damaged data and starts again with an older backup; then the running network is restored in place",
+  holds:
+    "no ledger is deleted for a damaged backup; a revocation that only the state records stays in effect",
+  starts: "network",
+  testEnv: "raftKept",
+  run: (stage) =>
+    withBackups(
+      stage,
+      async (backend) => {
+        const { testEnv, findings } = stage;
+        const { stack } = testEnv;
+        const create = async () =>
+          (await stack.consortium<{ backup: Manifest }>("backup", "create", "--yes")).backup.id;
+        const failure = async (...args: string[]) => (await stack.tryConsortium(...args)).stderr;
+        const older = await create();
+        const user = "Eve@org5.example.com";
+        const stolen = await steal(testEnv, [user]);
+        await testEnv.configurePermanently((config) =>
+          Object.assign(config["consortium:fabric"].ordering, { batch: { timeout: "1s" } }),
+        );
+        await testEnv.up();
+        const { server, volumes } = await testEnv.service("bar.org5.example.com");
+        await onHost(
+          server,
+          `head -c 9000000 /dev/urandom >"$(${volumeDirectory(volumes[0]?.name ?? "")})/new"`,
+        );
+        const damaged = await create();
+        await stack.consortium("certs", "revoke", user, "--yes");
+        await testEnv.up();
+        // The stack file no longer has the revocation.
+        await testEnv.configure();
+
+        const repair = await damageLargestFile(join(backend.directory, "owner-Org5", "data"));
+        const before = await testEnv.containers();
+        findings.expectOutput(await failure(...restoreInPlace(damaged)), "restore it onto other servers");
+        findings.expect(isDeepStrictEqual(before, await testEnv.containers()), "containers were deleted");
+
+        await testEnv.replaceHosts(findings.logProgress);
+        findings.expectOutput(await failure("restore", damaged, "--fenced", "--yes"), "restoring bar.org5");
+        findings.expectOutput(await failure("restore", older, "--fenced", "--yes"), "with --discard-data");
+        await stack.consortium(...restoreInPlace(older));
+        await expectAccess(stage, stolen, ["mychannel"], "denied");
+
+        await repair();
+        await stack.consortium(...restoreInPlace(damaged));
+        await expectAccess(stage, stolen, ["mychannel"], "denied");
+        findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+        await stack.consortium("drift");
+      },
+      "sftp",
+    ),
+};
+
+/** Changes bytes in the middle of a file, which only reading the data reveals. @returns the function that undoes it */
+async function damageLargestFile(directory: string) {
+  const paths = (await readdir(directory, { recursive: true })).map((name) => join(directory, name));
+  const sizes = await Promise.all(paths.map(async (path) => (await stat(path)).size));
+  const path = paths[sizes.indexOf(Math.max(...sizes))] ?? "";
+  const content = await readFile(path);
+  await writeFile(path, Buffer.from(content).fill(0, content.length >> 1, (content.length >> 1) + 100));
+  return () => writeFile(path, content);
+}
+
 /** These scenarios require micromamba. */
 export const backupScenarios: readonly Scenario[] = [
   backupScenario({
@@ -213,4 +289,5 @@ export const backupScenarios: readonly Scenario[] = [
     killRestoreAt: /^applying the key rotations/,
     prepare: dataDiskAndRotation,
   }),
+  restoreRestarted,
 ];

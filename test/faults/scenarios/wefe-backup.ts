@@ -64,11 +64,11 @@ export const wefeBackup: Scenario = {
   starts: "network",
   testEnv: "wefe",
   run: (stage) =>
-    withBackups(stage, async (s3) => {
+    withBackups(stage, async (backend) => {
       const { testEnv, findings } = stage;
       const databases = [mariadb(testEnv), mongodb(testEnv)];
       const { result, rows } = await whileWriting(databases, () =>
-        backUp(stage, s3, /^alpha-mysql .* stopped after/),
+        backUp(stage, backend, /^alpha-mysql .* stopped after/),
       );
       findings.expect(result.manifest.blocks.length > 0, "the manifest has no block hash");
       const compare = async (written: number) => {

@@ -6,7 +6,7 @@ import { debianParts } from "../debian.js";
 import { type LabImage, originLabels, searchPath } from "../image.js";
 import { fileEntry } from "../layer.js";
 
-/** conda-forge's restic with BusyBox. Like the published image, it has a shell. It has no CA bundle. */
+/** conda-forge's restic with BusyBox. Like the published image, it has a shell and OpenSSH's client. It has no CA bundle. */
 export const restic: LabImage = {
   name: "restic",
   version: resticVersion,
@@ -21,8 +21,7 @@ export const restic: LabImage = {
       },
       layers: [
         await baseEntries(),
-        // The binary needs no library, but names the dynamic loader.
-        (await debianParts(["libc6"], onLine)).entries,
+        (await debianParts(["openssh-client"], onLine)).entries,
         [await fileEntry("/usr/bin/restic", join(await ensureBackupTools(onLine), "restic"))],
       ],
     };
