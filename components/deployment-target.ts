@@ -5,6 +5,7 @@ import type { HostOrPod } from "../src/runtime/pod.js";
 import type { TlsClient } from "../src/steps/tls-over.js";
 import type { PlannedQuorum } from "../src/topology/model/quorum.js";
 import type { PlannedService } from "../src/topology/model/service.js";
+import type { TlsFiles } from "../src/topology/monitoring/types.js";
 import type { NetworkIdentity } from "./network-identity.js";
 import type { Workload } from "./quorum/member.js";
 import type { Material } from "./service/material.js";
@@ -116,6 +117,8 @@ export interface DeploymentTarget {
   service(service: PlannedService, options: ServiceOptions): Workload;
   /** Records a service's readiness gate, so that a subnet change can proceed one server at a time. Docker only. */
   recordGate?(service: PlannedService, gate: command.local.Command): void;
+  /** Creates the objects that make the cluster's Prometheus scrape the exporter with this client. Kubernetes only. */
+  monitor?(client: pulumi.Output<TlsFiles>, opts: pulumi.CustomResourceOptions): void;
   /** External `host:port` by service name. Undefined if clients use the services' own addresses. */
   readonly outside?: pulumi.Output<Readonly<Record<string, string>>> | undefined;
   /**

@@ -8,6 +8,7 @@ import { fiscoComponents } from "./fisco/network-type.js";
 import { rejectGenesisConflicts } from "./genesis-state.js";
 import { buildImages } from "./images/builds.js";
 import { KubernetesTarget } from "./kubernetes/target.js";
+import { Monitoring } from "./monitoring/monitoring.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
@@ -24,6 +25,8 @@ export interface StackOutputs extends Partial<NetworkTypeOutputs> {
   readonly endpoints: Readonly<Record<string, string>>;
   /** `name → host:port` for clients outside the cluster. If this is set, `endpoints` holds in-cluster addresses. */
   readonly outside?: NonNullable<DeploymentTarget["outside"]>;
+  /** The CA, certificate and key with which Prometheus scrapes the exporters. Secret. */
+  readonly monitoringClient?: Monitoring["client"];
   /** Expiry date by certificate, ISO 8601. */
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
   /** The connection details and credentials that CLI commands use on the running network. Secret. */
@@ -81,14 +84,27 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   for (const { key, network } of networks)
     created.set(key, network.deployTo(target, { secrets, made: created }));
   const all = [...created.values()];
-  const certificates = pulumi
+  const ofNetworks = pulumi
     .all(all.map((one) => one.certificates))
-    .apply((known) => Object.assign({}, ...known));
+    .apply((known): Readonly<Record<string, string>> => Object.assign({}, ...known));
+  const monitoring =
+    plan.monitoring &&
+    new Monitoring(
+      "monitoring",
+      {
+        ...{ plan, target, certificates: ofNetworks, alertmanagerConfig: stack.alertmanagerConfig },
+        material: new Map(all.flatMap(({ offers }) => [...(offers?.material ?? [])])),
+        after: networks.map(({ network }) => network),
+      },
+      parent ? { parent } : {},
+    );
+  const certificates = monitoring?.certificates ?? ofNetworks;
   resolveIssued(certificates);
   return {
     ...Object.assign({}, ...all.map(({ own }) => own)),
     endpoints: Object.assign({}, ...all.map(({ endpoints }) => endpoints)),
     ...(target.outside ? { outside: target.outside } : {}),
+    ...(monitoring && { monitoringClient: monitoring.client }),
     certificates,
     operations:
       all.map(({ operations }) => operations).find((reported) => reported !== undefined) ??

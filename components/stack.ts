@@ -68,6 +68,8 @@ export interface CheckedStack {
   /** Login for the user's registry. */
   readonly login?: RegistryLogin;
   readonly secretEnv?: SecretEnv;
+  /** The user's Alertmanager configuration. Secret. */
+  readonly alertmanagerConfig?: string | undefined;
   /** The mirror's CA, if Docker on the servers must be configured to trust it. */
   readonly mirrorCa?: MirrorCa | undefined;
 }
@@ -192,6 +194,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
         identities: identities.map(({ id, fixed, traits }) => ({ id, fixed, traits })),
       },
       mirrorCa: packages.mirrorCa,
+      alertmanagerConfig: settings.monitoring?.alertmanagerConfig,
       ...(credentials ? { login: credentials } : {}),
     };
   } catch (error) {

@@ -6,7 +6,7 @@ import { planReplacement } from "../src/cli/operations/replacement.js";
 import type { ServiceHandle } from "../src/runtime/runtime.js";
 import { observeMembers } from "../src/steps/gates/observe-members.js";
 import { quorum } from "../src/steps/gates/testing.js";
-import { loadQuorumProbe } from "../src/steps/networks.js";
+import { loadQuorumProbe } from "../src/steps/probes.js";
 import { raftRules } from "../src/topology/fabric/ordering/raft/quorum-rules.js";
 import { sealerRules } from "../src/topology/fisco/quorum/sealer.js";
 import { isUp } from "../src/topology/quorum/health.js";

@@ -9,7 +9,7 @@ import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedBridge } from "../../src/topology/model/server.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
-import { leafLifetime } from "../../src/topology/networks.js";
+import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
 import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
@@ -263,7 +263,7 @@ export class DockerTarget implements DeploymentTarget {
     const server = this.server(service.server);
     const volumes = dataVolumes(service, this.network, server, {
       parent,
-      protect: this.#keep,
+      protect: this.#keep && !traitsOf(service.role).disposable,
       dependsOn: [this.end],
     });
     this.#beforeRestore.push(...volumes);

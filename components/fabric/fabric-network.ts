@@ -259,7 +259,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       { parent: this, dependsOn: updated },
     );
     this.registerOutputs({});
-    return fabricOutputs(
+    const outputs = fabricOutputs(
       plan,
       {
         ordererTlsCa,
@@ -270,6 +270,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       },
       members,
     );
+    return { ...outputs, offers: { ready: [], material: files } };
   }
 
   /** Returns the bootstrap step. With a system channel, it generates the orderers' genesis block. */

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
 import { material } from "../../src/topology/fabric/material.js";
+import { exporterCertificates } from "../../src/topology/fabric/ordering/kafka/messaging.js";
 import { usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
@@ -19,7 +20,7 @@ export function messagingPki(
     "messaging",
     {
       domain: owner.domain,
-      certificates: consensus.messagingTls,
+      certificates: [...consensus.messagingTls, ...(plan.monitoring ? exporterCertificates : [])],
       protect: keep,
       lifetime: plan.networks.fabric.certificates,
     },

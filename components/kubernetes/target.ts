@@ -8,6 +8,7 @@ import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
 import { serverOf } from "../../src/steps/gates/member.js";
 import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
 import { resolvedImages } from "../../src/topology/kubernetes/images.js";
+import { clientKeys, monitorName, monitorSpecs } from "../../src/topology/kubernetes/monitors.js";
 import { type PlannedPod, podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
 import { exposureOf } from "../../src/topology/kubernetes/traffic.js";
 import {
@@ -20,6 +21,7 @@ import {
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import type { TlsFiles } from "../../src/topology/monitoring/types.js";
 import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
@@ -143,6 +145,27 @@ export class KubernetesTarget implements DeploymentTarget {
         namespace.options({ parent }),
       );
     return { resource, id: pulumi.interpolate`${resource.metadata.uid}/${hash}` };
+  }
+
+  monitor(client: pulumi.Output<TlsFiles>, opts: pulumi.CustomResourceOptions): void {
+    const { plan, namespace } = this.#context;
+    const options = namespace.options(opts);
+    const data = Object.entries(clientKeys).map(([part, key]) => [
+      key,
+      client.apply((known) => btoa(known[part as keyof TlsFiles])),
+    ]);
+    new k8s.core.v1.Secret(
+      monitorName,
+      { metadata: namespace.metadata(monitorName), data: Object.fromEntries(data) },
+      options,
+    );
+    const metadata = namespace.metadata(monitorName, plan.monitoring?.labels);
+    for (const { kind, spec } of monitorSpecs(plan))
+      new k8s.apiextensions.CustomResource(
+        monitorName,
+        { apiVersion: resources[kind][0], kind, metadata, spec },
+        options,
+      );
   }
 
   quorum(type: string, quorum: PlannedQuorum, options: QuorumOptions): Quorum {

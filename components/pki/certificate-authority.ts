@@ -42,6 +42,8 @@ export interface LeafArgs {
   readonly profile: LeafProfile;
   readonly dnsNames?: readonly string[];
   readonly ipAddresses?: readonly string[];
+  /** Set if the key may be deleted although the CA protects its keys. */
+  readonly disposable?: true;
   /** The key's generation number. Increasing it generates a new key. Default: 1. */
   readonly generation?: number | undefined;
 }
@@ -102,7 +104,7 @@ export class CertificateAuthority extends pulumi.ComponentResource {
     const key = new tls.PrivateKey(
       resource,
       p256,
-      trackedKey(resource, { parent: this, protect: this.#protect }),
+      trackedKey(resource, { parent: this, protect: this.#protect && !args.disposable }),
     );
     const request = new tls.CertRequest(
       `${name}-request`,
@@ -215,6 +217,8 @@ const caHours = 131_400;
 export const profiles = {
   identity: ["digital_signature"],
   tls: ["digital_signature", "key_encipherment", "server_auth", "client_auth"],
+  /** For servers only: it is not accepted as a client certificate. */
+  tlsServer: ["digital_signature", "key_encipherment", "server_auth"],
   /** For clients only: it is not accepted as a server certificate. */
   tlsClient: ["digital_signature", "client_auth"],
 } satisfies Record<string, string[]>;

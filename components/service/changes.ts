@@ -1,20 +1,25 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
+import { serverOf } from "../../src/steps/gates/member.js";
 import { hasOwnParent } from "../../src/topology/model/component.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { monitoringPhase } from "../../src/topology/monitoring/roles.js";
+import { affectedBy } from "../../src/topology/monitoring/signals.js";
+import { runStep } from "../quorum/run-step.js";
 import { withoutDependency } from "../step.js";
 import { changes } from "../summary.js";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-let hook: pulumi.ResourceHook | undefined;
+let own: readonly pulumi.ResourceHook[] = [];
 /** The new inputs, by container name. */
 const described = new Map<string, object>();
 
 /**
- * Reports the containers that an update creates, replaces or removes to the summary. The values of a container's
+ * Reports the containers that an update creates, replaces or removes to the summary, and announces each replacement to
+ * monitoring. The values of a container's
  * settings are never reported, because they may be secrets.
  */
 export function reportContainers(plan: Plan, previous: readonly StoredResource[]): void {
@@ -38,17 +43,31 @@ export function reportContainers(plan: Plan, previous: readonly StoredResource[]
       .map(async ([field, value]) => [field, await withoutDependency(pulumi.output(value))]);
     changes.restarted.set(name, changedSettings(before, Object.fromEntries(await Promise.all(fields))));
   };
-  hook = new pulumi.ResourceHook("summary", report, { onDryRun: true });
+  const announce = async ({ name }: pulumi.ResourceHookArgs) => {
+    const service = plan.services.find(({ container }) => container === name);
+    if (!service || !stored.has(name) || service.phase === monitoringPhase) return;
+    const spec = {
+      stack: plan.stack,
+      server: serverOf(plan, service),
+      services: affectedBy(service),
+      work: "maintenance",
+    };
+    await runStep({ step: "announce-work", spec });
+  };
+  own = [
+    ...(plan.monitoring ? [new pulumi.ResourceHook("announce-work", announce)] : []),
+    new pulumi.ResourceHook("summary", report, { onDryRun: true }),
+  ];
 }
 
-/** Adds the hook of {@link reportContainers} to a container's hooks. It runs last, so a refused change is not reported. */
+/** Adds the hooks of {@link reportContainers} to a container's hooks. They run last, so a refused change is not reported. */
 export function withReport(
   container: string,
   args: object,
   hooks: pulumi.ResourceHookBinding,
 ): pulumi.ResourceHookBinding {
   described.set(container, args);
-  return { ...hooks, beforeCreate: [...(hooks.beforeCreate ?? []), ...(hook ? [hook] : [])] };
+  return { ...hooks, beforeCreate: [...(hooks.beforeCreate ?? []), ...own] };
 }
 
 /** Returns the name of an entry, for the fields whose entries are separate settings. */

@@ -1,6 +1,7 @@
 /**
  * Benchmarks Fabric deployments on 1, 4, 6 and 13 lab hosts, and a FISCO BCOS deployment on 4. Requires `npm run setup`.
  */
+
 import { readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, cpus, totalmem } from "node:os";
 import { resolve } from "node:path";
@@ -20,6 +21,7 @@ import {
   removeBenchEnvironment,
 } from "./environment.js";
 import { lineOf, measure } from "./measure.js";
+import { benchMonitoring } from "./monitoring.js";
 import type { ContenderOperations } from "./operation.js";
 import { parseContenders, parseRuns, parseServerCount, parseSizes } from "./options.js";
 import { plotOf } from "./plot.js";
@@ -217,6 +219,14 @@ program
   .description("compare the backup and the restore of a 2 GiB volume with plain restic")
   .option("--runs <number>", "number of runs", parseRuns, 3)
   .action(({ runs }: { runs: number }) => record("backup", "Backup and restore", () => benchBackup(runs)));
+
+program
+  .command("monitoring")
+  .description("measure the memory of monitoring, and the time to open a block at heights 10 and 2,000")
+  .option("--runs <number>", "how often each block is opened", parseRuns, 9)
+  .action(({ runs }: { runs: number }) =>
+    record("monitoring", "Monitoring and dashboard", () => benchMonitoring(runs)),
+  );
 
 program.parseAsync().catch((error: unknown) => {
   console.error(`bench: ${error instanceof Error ? error.message : String(error)}`);

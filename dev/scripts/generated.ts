@@ -60,7 +60,11 @@ function commandReference(): string {
 }
 
 function alarmTable(): string {
-  const rows = Object.entries(alarms).map(([name, { cause, action }]) => [code(name), cause, action]);
+  const rows = Object.entries(alarms).map(([name, { cause, action }]) => [
+    `<a id="${name}"></a>${code(name)}`,
+    cause,
+    action,
+  ]);
   return markdownTable(["Alarm", "Cause", "Action"], rows).trimEnd();
 }
 

@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -15,4 +16,10 @@ export function cachePath(...parts: string[]): string {
 /** Returns a path in the checkout. */
 export function checkoutPath(...parts: string[]): string {
   return join(root, ...parts);
+}
+
+/** Returns a file that runs elsewhere, such as the exporter. A checkout has it from `npm run setup`, a package from its build. */
+export function readBundled(name: string): string {
+  const setUp = cachePath("bundle", name);
+  return readFileSync(existsSync(setUp) ? setUp : checkoutPath("dist", name), "utf8");
 }

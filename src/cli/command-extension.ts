@@ -1,10 +1,12 @@
 /** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block`, `tx` and `certs`. See `networks.ts`. */
+
 import type { Command, Option } from "commander";
 import type { CaRotation } from "../config/ca-rotation.js";
 import type { NetworkKey } from "../config/networks.js";
 import type { RotationRefusal } from "../topology/ca-rotation.js";
 import type { CertificateSummary } from "../topology/certificate-summary.js";
-import type { DescribedBlock } from "../topology/model/ledger.js";
+import type { BlockRange, BlockSummary, DescribedBlock } from "../topology/model/ledger.js";
+import type { Plan } from "../topology/model/plan.js";
 import type { CommonAnswers } from "../topology/starter/answers.js";
 import type { Starter } from "../topology/starter/text.js";
 import { UsageError } from "./cli-command.js";
@@ -80,10 +82,14 @@ export interface Verifier<Options = never> extends CommandExtension {
   prepare(place: StackRef, options: CommonVerifyOptions & Options): Promise<PreparedVerification>;
 }
 
-/** A network type's part of `block` and `tx`. Both methods return undefined if the ledger has no such block. */
+/** A network type's part of `block`, `tx` and `dashboard`. A method returns undefined if the ledger has no such block. */
 export interface LedgerReader<Options = never> extends CommandExtension {
   /** @param number undefined for the latest block @throws UsageError */
   block(place: StackRef, number: number | undefined, options: Options): Promise<DescribedBlock | undefined>;
+  /** Returns the stack's ledgers, each with the options that select it. */
+  ledgersOf(plan: Plan): { readonly name: string; readonly options: object }[];
+  /** Lists blocks over one connection, newest first. @throws UsageError */
+  summaries(place: StackRef, range: BlockRange, options: Options): Promise<BlockSummary[]>;
   /** Like {@link block}, for a ledger as named in the heights. A node can still have a ledger that the stack no longer manages. @throws UsageError */
   blockIn(
     place: StackRef,

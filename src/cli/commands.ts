@@ -2,6 +2,7 @@ import type { AnyCommand } from "./command.js";
 import { backup } from "./commands/backup.js";
 import { certs } from "./commands/certs.js";
 import { check } from "./commands/check.js";
+import { dashboard } from "./commands/dashboard.js";
 import { drift } from "./commands/drift.js";
 import { events } from "./commands/events.js";
 import { exec } from "./commands/exec.js";
@@ -13,6 +14,7 @@ import { images } from "./commands/images.js";
 import { init } from "./commands/init.js";
 import { block, tx } from "./commands/ledger.js";
 import { logs } from "./commands/logs.js";
+import { monitoring } from "./commands/monitoring.js";
 import { plan } from "./commands/plan.js";
 import { ps } from "./commands/ps.js";
 import { purge } from "./commands/purge.js";
@@ -34,7 +36,7 @@ import { authoringCommands, clientCommands, networkChangeCommands } from "./netw
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, ...authoringCommands, certs, validate, check, plan, firewall],
-  Inspect: [status, ps, logs, stats, images, drift, events],
+  Inspect: [status, dashboard, ps, logs, stats, images, drift, events, monitoring],
   Connect: [verify, block, tx, ...clientCommands, sdk, exec],
   Operate: [restart, stop, start, hibernate, wake, backup],
   "Migrate and recover": [...networkChangeCommands, repair, replace, restore],

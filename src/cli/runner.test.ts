@@ -192,7 +192,7 @@ const commands = new Map(
 
 /** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
-  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
+  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,dashboard,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
     ",",
   );
 
@@ -332,6 +332,11 @@ const mutating: Record<string, Example> = {
   },
   "images pin": { args: "", shows: "The stack pulls no images" },
   "images export": { args: "$FOLDER/images", shows: "images/fabric-peer.tar" },
+  "monitoring export": {
+    args: "$FOLDER/monitoring",
+    shows: "monitoring/rules.yml",
+    given: () => writeStack({ ...referenceStack(), monitoring: { server: "p1", externalPrometheus: true } }),
+  },
   verify: { args: "--write", shows: "submit query of mycc on mychannel" },
   "chaincode invoke": { args: "mycc pay 1", shows: "submit pay to mycc on mychannel, as Shop of Org1" },
   shell: { args: "Org1", shows: "as Admin of Org1, with peer0.org1.example.com and orderer0.example.com" },

@@ -3,6 +3,7 @@ import { backup } from "./backup-schema.js";
 import { cluster } from "./cluster-schema.js";
 import { dataPolicy, tier } from "./enums.js";
 import { images } from "./images-schema.js";
+import { monitoring } from "./monitoring-schema.js";
 import { networkSchemas } from "./networks.js";
 import { overrides } from "./overrides.js";
 import {
@@ -62,6 +63,10 @@ export const stackSchema = z.strictObject({
   backup: backup.optional().meta({
     description:
       "Settings of `npx consortium backup` and `restore`. They deliver the image `restic` to the servers.",
+  }),
+  monitoring: monitoring.optional().meta({
+    description:
+      "Deploys exporters, and Prometheus with Alertmanager or the objects for your own. No ledger node restarts.",
   }),
   accept: z.array(z.string().min(1)).default([]).meta({
     description: "Rule IDs of warnings to suppress. Errors cannot be suppressed.",

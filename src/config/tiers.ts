@@ -28,11 +28,30 @@ const registry: TierRows = {
   },
 };
 
+/** The same in every tier, except Prometheus. An exporter reserves no CPU, so that it fits beside any node. */
+const monitoringRows = (cpus: number, memoryMiB: number, diskMiB: number): Rows => ({
+  exporter: { cpus: 0, memoryMiB: 96, diskMiB: 0, source: "twice the measured memory" },
+  "node-exporter": { cpus: 0, memoryMiB: 32, diskMiB: 0, source: "twice the measured memory" },
+  prometheus: {
+    cpus,
+    memoryMiB,
+    diskMiB,
+    source: "estimate: 2 bytes per sample, 1,000 series per node",
+  },
+  alertmanager: { cpus: 0, memoryMiB: 64, diskMiB: 16, source: "twice the measured memory" },
+});
+
+const monitoring: TierRows = {
+  trial: monitoringRows(0, 256, GiB),
+  economy: monitoringRows(0.1, 512, 5 * GiB),
+  production: monitoringRows(0.25, 2 * GiB, 20 * GiB),
+};
+
 /** Returns the resource limits of a tier, by role. */
 function rowsOf(tier: Tier): Rows {
   return Object.assign(
     {},
-    ...[registry, ...networkTiers].flatMap((rows) => [rows[commonTier(tier)], rows[tier]]),
+    ...[registry, ...networkTiers, monitoring].flatMap((rows) => [rows[commonTier(tier)], rows[tier]]),
   );
 }
 

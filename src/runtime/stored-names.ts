@@ -46,6 +46,8 @@ export function storedPaths(stack: string, root = "") {
     volumeMarkers: `${directory}/filled`,
     /** The markers that `drift` compares. */
     driftMarkers: `${directory}/stamps`,
+    /** The signals for monitoring. It is the only part that the exporter mounts, which also creates it. */
+    signals: `${directory}/signals`,
     /** Returns the path of a network-wide JSON record. */
     record: (name: string) => `${directory}/${name}.json`,
   } as const;

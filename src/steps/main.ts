@@ -38,6 +38,8 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "data-kept": async () => (await import("./gates/data-loss.js")).dataLossCheck,
   "restic-image": async () => (await import("./backup.js")).checkResticImage,
   "await-restore": async () => (await import("./backup.js")).awaitRestore,
+  "announce-work": async () => (await import("./monitoring.js")).announceWork,
+  "alertmanager-config": async () => (await import("./monitoring.js")).checkAlertmanager,
   "cluster-preflight": async () => (await import("./kubernetes/preflight/run.js")).clusterPreflight,
   "claim-namespace": async () => (await import("./kubernetes/namespace.js")).claimNamespace,
   "label-records": async () => (await import("./kubernetes/namespace.js")).labelRecords,

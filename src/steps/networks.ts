@@ -3,7 +3,6 @@ import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
 import { fabricSteps } from "./fabric/index.js";
 import { fiscoSteps } from "./fisco/index.js";
-import type { QuorumProbe } from "./gates/observe-members.js";
 import type { NetworkSteps } from "./network-type.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";
@@ -16,23 +15,11 @@ const kinds: readonly NetworkSteps[] = [fabricSteps, fiscoSteps, wefeSteps];
 /** The steps of all network types, by name. */
 export const networkSteps: NetworkSteps["steps"] = Object.assign({}, ...kinds.map(({ steps }) => steps));
 
-const quorumProbes: NonNullable<NetworkSteps["quorums"]> = Object.assign(
-  {},
-  ...kinds.map(({ quorums }) => quorums),
-);
 const checks: NonNullable<NetworkSteps["checks"]> = Object.assign({}, ...kinds.map((kind) => kind.checks));
 
 /** Runs the preflight checks of all network types for a server. */
 export function runNetworkPreflights(spec: PreflightSpec, facts: Facts): PreflightRow[] {
   return kinds.flatMap((kind) => kind.preflight?.(spec, facts) ?? []);
-}
-
-/** Loads the probe for a quorum type. @throws Error for an unknown type */
-export function loadQuorumProbe(kind: string): Promise<QuorumProbe> {
-  const load = quorumProbes[kind];
-  if (!load)
-    throw new Error(`unknown quorum type "${kind}"; one of: ${Object.keys(quorumProbes).join(", ")}`);
-  return load();
 }
 
 /** Returns the readiness checks of a service that is not a quorum member, or undefined if it has none. */

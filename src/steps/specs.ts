@@ -30,6 +30,8 @@ export interface GateMember {
   readonly authority?: string;
   /** The client certificate for that port. It is never part of a spec; the step adds it from its secrets. */
   readonly client?: TlsClient;
+  /** Set for a continuous probe. It omits the connection without TLS, for which a node logs an error. */
+  readonly quiet?: true;
   /** The physical names of the volumes whose data the member must not lose. */
   readonly volumes: readonly string[];
 }

@@ -33,7 +33,9 @@ export function planFlows(services: readonly PlannedService[], servers: readonly
         known.set(key, callers);
         return {
           to: service.server,
-          from: callers.servers.filter((name) => name !== service.server),
+          from: [...callers.servers, ...(port.callingServers ?? [])].filter(
+            (name) => name !== service.server,
+          ),
           ...(callers.clients ? { clients: true } : {}),
           port: port.port,
           service: `${service.name} ${port.name}`,

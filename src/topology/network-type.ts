@@ -14,6 +14,7 @@ import type { RoleTraits } from "./model/role-traits.js";
 import type { PlannedBridge } from "./model/server.js";
 import type { Limits, PlannedService } from "./model/service.js";
 import type { StoredResource } from "./model/stored-resource.js";
+import type { TlsFiles } from "./monitoring/types.js";
 import type { Override } from "./overrides.js";
 import type { PackageSecrets } from "./package-secrets.js";
 import type { QuorumRules } from "./quorum/rules.js";
@@ -119,6 +120,8 @@ export interface NetworkType {
   /** Returns the supported Docker Engine versions. Default: all tested versions. */
   engines?(plan: Plan): EngineRange | undefined;
   readonly status?: NetworkStatusRules;
+  /** Returns the material of the client certificate with which monitoring probes a member, if it needs one. */
+  probeClient?(networks: Networks, member: PlannedService): TlsFiles | undefined;
   /** Known exit causes whose log messages are misleading. */
   readonly reasons?: readonly KnownReason[];
   /** Returns the stack output name of the certificate in a material. Undefined for another network's certificate. */

@@ -5,6 +5,7 @@ import { registryPhase, registryRole, registryTraits } from "./images/registry-r
 import { defaultLifetime, type Lifetime } from "./model/lifetime.js";
 import type { Plan } from "./model/plan.js";
 import type { RoleTraits } from "./model/role-traits.js";
+import { monitoringPhase, monitoringRoles } from "./monitoring/roles.js";
 import type { NetworkType } from "./network-type.js";
 import type { QuorumRules } from "./quorum/rules.js";
 import { wefeNetworkType } from "./wefe/network-type.js";
@@ -13,11 +14,16 @@ import { wefeNetworkType } from "./wefe/network-type.js";
 export const networkTypes: readonly NetworkType[] = [fabricNetworkType, fiscoNetworkType, wefeNetworkType];
 
 /** The start phases of the first `pulumi up`. A phase starts when all services of the previous phase are ready. */
-export const phases: readonly string[] = [registryPhase, ...networkTypes.flatMap((kind) => kind.phases)];
+export const phases: readonly string[] = [
+  registryPhase,
+  ...networkTypes.flatMap((kind) => kind.phases),
+  monitoringPhase,
+];
 
 const traits = new Map<string, RoleTraits>([
   [registryRole, registryTraits],
   ...networkTypes.flatMap(({ roles }) => Object.entries(roles)),
+  ...Object.entries(monitoringRoles),
 ]);
 
 /** Every role that a service of a plan may have. */

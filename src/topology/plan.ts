@@ -11,6 +11,7 @@ import { planRegistry } from "./images/registry.js";
 import type { Networks, Plan } from "./model/plan.js";
 import type { PlannedServer } from "./model/server.js";
 import type { PlannedService } from "./model/service.js";
+import { openToExporter, planMonitoring } from "./monitoring/plan.js";
 import { byName, sortedEntries } from "./names.js";
 import { needsOf, sumOfRows } from "./needs.js";
 import type { NetworkPart } from "./network-type.js";
@@ -146,7 +147,12 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
   const networks = planNetworks(context);
   const { bridges, own, secrets, entries } = networks;
   const overridesFor = (service: PlannedService) => overridesOf(settings, service, entries.get(service.name));
-  const planned = [...(registry ? [finished(registry, context)] : []), ...networks.services];
+  const monitored = planMonitoring(context, networks);
+  const planned = [
+    ...(registry ? [finished(registry, context)] : []),
+    ...networks.services,
+    ...(monitored?.services ?? []).map((service) => finished(service, context)),
+  ];
   // The service names of a network whose package was not read are unknown.
   const complete = networkKeys.every((key) => settings[key] === undefined || key in own);
   const findings = [
@@ -157,7 +163,10 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
     ),
   ];
   const rejected = findings.map(({ path }) => path);
-  const overridden = (service: PlannedService) => withOverrides(service, overridesFor(service), rejected);
+  const overridden = (service: PlannedService) => {
+    const changed = withOverrides(service, overridesFor(service), rejected);
+    return cluster && monitored ? openToExporter(changed, networks.quorums) : changed;
+  };
   const services = planned
     .map(overridden)
     .sort((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || byName(a.name, b.name));
@@ -176,6 +185,7 @@ export function planStack(settings: StackSettings, { stack, packages = {} }: Pla
       sortedEntries(settings.servers ?? {}).map(([name]) => name),
     ),
     ...(settings.backup ? { backup: { maxAgeMs: settings.backup.maxAge } } : {}),
+    ...(monitored && { monitoring: monitored.monitoring }),
     networks: own,
   };
   return { plan, secrets, findings };

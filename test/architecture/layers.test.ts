@@ -85,14 +85,9 @@ describe("the layers", () => {
 
 describe("network types", () => {
   const kindOf = (path: string) => /(?:^|\/)(fabric|fisco|wefe)\//.exec(path)?.[1];
-  const registries = [
-    "src/config",
-    "src/topology",
-    "src/artifacts",
-    "src/steps",
-    "components",
-    "src/cli",
-  ].map((layer) => `${layer}/networks.ts`);
+  const registries = ["src/config", "src/topology", "src/artifacts", "src/steps", "components", "src/cli"]
+    .map((layer) => `${layer}/networks.ts`)
+    .concat("src/steps/probes.ts");
   const toKind = arrows.filter(({ from, to }) => product(from) && kindOf(to) !== undefined);
 
   test("are imported through one registry per layer", () => {

@@ -3,13 +3,16 @@
  * change and destroy. The node and console are lab stubs that validate their configuration. The tests depend on each
  * other and run in order.
  */
+
 import { beforeAll, describe, expect, test } from "vitest";
 import { up as labUp } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab } from "../../dev/lab/lab.js";
 import { parseCapacityOption } from "../../dev/lab/simulated-capacity.js";
 import type { ChainHealth } from "../../src/topology/fisco/health/evaluate.js";
+import type { DescribedBlock } from "../../src/topology/model/ledger.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
+import { findTransaction, hasChromium, withDashboard } from "../support/browser.js";
 import {
   changedContainers,
   containers,
@@ -62,6 +65,16 @@ describe("the first up", () => {
       summary: expect.stringMatching(/^call 0x0+[0-9a-f]{4}$/),
     });
   });
+
+  test.skipIf(!hasChromium)("the dashboard shows the sealers' tolerance, and finds that transaction", () =>
+    withDashboard(stack, async (page) => {
+      const { number, transactions } = await stack.consortium<DescribedBlock>("block");
+      await page.getByText("Tolerates 1 failure").waitFor();
+      expect(await findTransaction(page, `0x${transactions[0]?.id}`)).toContain(`${number} of 1`);
+      await page.getByRole("navigation").getByRole("link", { name: "1", exact: true }).click();
+      await page.getByRole("cell").getByRole("link", { name: "0", exact: true }).waitFor();
+    }),
+  );
 
   test("a second up and a preview change nothing and open no SSH connection", async () => {
     const before = await countLogins(hosts);

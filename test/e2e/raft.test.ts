@@ -2,6 +2,7 @@
  * The demo network, Fabric on Raft on four lab hosts: deploy with one `pulumi up`, use, recover from losing the leader
  * and then a leader's disk, and destroy. No two hosts are alike. The tests depend on each other and run in order.
  */
+
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -12,10 +13,12 @@ import { up as labUp } from "../../dev/lab/hosts.js";
 import { ensureImages } from "../../dev/lab/images/build.js";
 import { currentLab, labFolder } from "../../dev/lab/lab.js";
 import { privateAddressOf } from "../../dev/lab/subnet.js";
+import { cachePath } from "../../src/cli/checkout.js";
 import type { ReplaceReport } from "../../src/cli/commands/replace.js";
 import type { RaftStatus } from "../../src/topology/fabric/status/raft.js";
 import type { StatusReport } from "../../src/topology/status/report.js";
 import { mychannelOf, organizationOf } from "../faults/edits.js";
+import { findTransaction, hasChromium, hostilePayload, withDashboard } from "../support/browser.js";
 import daemon from "./daemon-defaults.json" with { type: "json" };
 import {
   changedContainers,
@@ -188,6 +191,37 @@ describe("the first up", () => {
     expect(await stack.consortium("drift")).toMatchObject({ drift: [] });
   });
 });
+
+test.skipIf(!hasChromium)(
+  "the dashboard finds a transaction, shows its payload as text, and shows a node go down",
+  () =>
+    withDashboard(stack, async (page) => {
+      const transient = join(stack.temporary, "note.json");
+      const write = ["notes", "write", hostilePayload, "--transient", transient, "--user", "Writer"];
+      const { transactionId, block } = await stack.consortium<{ transactionId: string; block: number }>(
+        "chaincode",
+        "invoke",
+        ...write,
+      );
+      await page.getByText("Tolerates 1 failure").waitFor();
+      expect(await findTransaction(page, transactionId)).toContain(hostilePayload);
+      expect(await page.locator("main img, main script").count()).toBe(0);
+      await page.screenshot({ path: cachePath("dashboard-transaction.png") });
+      await page.getByRole("navigation").getByRole("link", { name: "mychannel" }).click();
+      await page.getByRole("link", { name: String(block), exact: true }).click();
+      await page.getByRole("cell", { name: "notes write" }).waitFor();
+
+      await page.getByRole("link", { name: "Overview" }).click();
+      const follower = leader === "orderer1.example.com" ? "orderer2.example.com" : "orderer1.example.com";
+      const { host = "", id } = (await containers(stack.name, hosts))[follower] ?? {};
+      await onHost(host, `docker kill ${id}`);
+      await page.getByText("No fault tolerance").waitFor();
+      await page.getByRole("region", { name: "Alarms" }).getByText(follower).first().waitFor();
+      await page.screenshot({ path: cachePath("dashboard.png"), fullPage: true });
+      await stack.consortium("start", follower, "--yes");
+      await page.getByText("Tolerates 1 failure").waitFor();
+    }),
+);
 
 describe("the leader's container is removed", () => {
   test("the remaining orderers elect a new leader, and status reports the missing orderer", async () => {

@@ -42,6 +42,8 @@ import { clusterChanged, imagesChanged, kafkaInPods, podsRolled } from "./scenar
 import { nodeLost, podsDeleted, volumesLost } from "./scenarios/kubernetes/lost.js";
 import { podQuorumLost, podsProtected } from "./scenarios/kubernetes/protected.js";
 import { kafkaMigrated } from "./scenarios/migrated.js";
+import { monitoringScenarios } from "./scenarios/monitoring.js";
+import { kubernetesMonitored } from "./scenarios/monitoring-kubernetes.js";
 import { ownKeys } from "./scenarios/own-keys.js";
 import { ownRoot } from "./scenarios/own-root.js";
 import { persistence } from "./scenarios/persistence.js";
@@ -136,4 +138,6 @@ export const scenarios: readonly Scenario[] = [
   fiscoServerLost,
   ...backupScenarios,
   wefeBackup,
+  ...monitoringScenarios,
+  kubernetesMonitored,
 ];

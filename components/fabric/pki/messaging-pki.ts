@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { TlsClient } from "../../../src/steps/tls-over.js";
 import { material } from "../../../src/topology/fabric/material.js";
-import { operator } from "../../../src/topology/fabric/ordering/kafka/messaging.js";
+import { exporter, operator } from "../../../src/topology/fabric/ordering/kafka/messaging.js";
 import type { MessagingCluster, PlannedCertificate } from "../../../src/topology/fabric/types.js";
 import type { Lifetime } from "../../../src/topology/model/lifetime.js";
 import { CertificateAuthority, profiles } from "../../pki/certificate-authority.js";
@@ -44,6 +44,7 @@ export class MessagingPki extends pulumi.ComponentResource {
         const issued = authority.issue(`${name}-${cluster}-${holder}`, {
           commonName: holder,
           organization: domain,
+          ...(holder === exporter && { disposable: true }),
           profile: use === "member" ? profiles.tls : profiles.tlsClient,
           ...(dnsNames.length > 0 ? { dnsNames } : {}),
           ...(ipAddresses.length > 0 ? { ipAddresses } : {}),

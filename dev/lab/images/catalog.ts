@@ -10,6 +10,7 @@ import { fiscoConsole } from "./fisco-console/image.js";
 import type { LabImage } from "./image.js";
 import { mariadb } from "./mariadb/image.js";
 import { mongo } from "./mongo/image.js";
+import { monitoringImages } from "./monitoring/image.js";
 import { mycc } from "./mycc/image.js";
 import { nginx } from "./nginx/image.js";
 import { pause } from "./pause/image.js";
@@ -38,6 +39,8 @@ export const imageGroups = {
   wefe: [registry, mariadb, mongo, redis, nginx, wefeStub, fiscoBcos, fiscoConsole],
   /** The image of `backup` and `restore`. */
   backup: [restic],
+  /** The images of `consortium:monitoring`. */
+  monitoring: monitoringImages,
   /** The pod sandbox, which is all that the lab's Kubernetes nodes need to start. */
   sandbox: [pause],
   /** Images preloaded on the lab's Kubernetes nodes, if they have been built: Fabric and the pod sandbox. */

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
-import { relative } from "node:path";
+import { join, relative } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { z } from "zod";
 import { cachePath, checkoutPath, root } from "../../../src/cli/checkout.js";
@@ -65,7 +65,23 @@ export async function bundlePrograms(
     plugins: [besideSources(outdir), messagesOnly],
     metafile: true,
   });
-  return Object.keys(metafile.inputs);
+  // One small file, because the state holds a copy for each server.
+  const exporter = await build({
+    ...nodeBundle,
+    absWorkingDir: root,
+    entryPoints: ["src/steps/exporter/main.ts"],
+    outfile: join(outdir, "exporter.mjs"),
+    minify: true,
+    metafile: true,
+  });
+  const page = await build({
+    ...{ bundle: true, minify: true, format: "esm", metafile: true, absWorkingDir: root, outdir },
+    entryPoints: ["main.tsx", "style.css"].map((file) => ({
+      in: `src/cli/dashboard/page/${file}`,
+      out: "dashboard",
+    })),
+  });
+  return Object.keys({ ...metafile.inputs, ...exporter.metafile.inputs, ...page.metafile.inputs });
 }
 
 /** Builds the checkout's bundle in `.cache/bundle/`, unless it is current. */

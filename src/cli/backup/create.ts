@@ -10,6 +10,8 @@ import { requireLease } from "../../steps/gates/lease.js";
 import { observe } from "../../steps/gates/observe.js";
 import { refuseMigrating } from "../../steps/gates/ready.js";
 import { readStoredState, refuseHibernated } from "../../steps/gates/stored-state.js";
+import { openRecordStore } from "../../steps/records/open.js";
+import { recordLocationOf } from "../../steps/records/record-store.js";
 import {
   type BackupStage,
   backupStages,
@@ -22,6 +24,7 @@ import {
 import type { HeightsByService } from "../../topology/heights.js";
 import { restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { signalName } from "../../topology/monitoring/signals.js";
 import { networkTypes } from "../../topology/networks.js";
 import { highest } from "../../topology/quorum/heights.js";
 import { restartOrder } from "../../topology/quorum/restart-order.js";
@@ -237,7 +240,13 @@ export async function createBackup(
     await store
       .repository(stackRepository)
       .run(["backup", ...snapshotOptions(about), "--tag", `bytes:${bytes}`, "."], { cwd: staging });
-    await writeRecord(context, latestBackup, { timeMs: started.getTime() }).catch((error: unknown) =>
+    await Promise.all([
+      writeRecord(context, latestBackup, { timeMs: started.getTime() }),
+      plan.monitoring &&
+        openRecordStore(recordLocationOf(plan), context.connections).signal({
+          [signalName.backup]: started.getTime(),
+        }),
+    ]).catch((error: unknown) =>
       logProgress(`warning: status may not know about this backup: ${messageOf(error)}`),
     );
     return { ...manifest, addedBytes };

@@ -1,4 +1,4 @@
-import type { DescribedBlock } from "../../topology/model/ledger.js";
+import { type DescribedBlock, numbersIn } from "../../topology/model/ledger.js";
 import type { LedgerReader } from "../command-extension.js";
 import {
   asCaller,
@@ -24,6 +24,20 @@ Without --channel, tx searches all channels.`,
     const operations = await readOperations(place);
     const channel = onlyChannel(selectChannels(operations, options));
     return fetchBlock(selectCaller(operations, channel, options), "GetBlockByNumber", number);
+  },
+  ledgersOf: ({ networks }) =>
+    (networks.fabric?.channels ?? []).map(({ name }) => ({ name, options: { channel: name } })),
+  async summaries(place, range, options) {
+    const operations = await readOperations(place);
+    const caller = selectCaller(operations, onlyChannel(selectChannels(operations, options)), options);
+    const blocks = await fetchBlocks(caller, "GetBlockByNumber", async (latest) =>
+      numbersIn(range, await latest()),
+    );
+    return blocks.map(({ number, hash, transactions }) => {
+      // A block has no time, so this is the time that the client of its first transaction gave.
+      const time = transactions[0]?.details.time;
+      return { number, hash, ...(typeof time === "string" && { time }), transactions: transactions.length };
+    });
   },
   async blockIn(place, ledger, number) {
     const operations = await readOperations(place);
@@ -52,17 +66,26 @@ async function fetchBlock(
   query: string,
   key: number | string | undefined,
 ): Promise<DescribedBlock | undefined> {
+  return (await fetchBlocks(caller, query, async (latest) => [key ?? (await latest())]))[0];
+}
+
+/** Reads blocks from one peer, and omits those that it lacks. @param select returns their numbers or transaction IDs */
+async function fetchBlocks(
+  caller: Caller,
+  query: string,
+  select: (latest: () => Promise<number>) => Promise<readonly (number | string)[]>,
+): Promise<DescribedBlock[]> {
   // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
   const { describeBlock } = await import("../../topology/fabric/blocks/describe.js");
   const { payloadOf, queryPeerHeight, systemCall } = await import("../../steps/fabric/peers.js");
   const channel = caller.channel.name;
   return asCaller(caller, async (client, target) => {
-    const wanted = key ?? ((await queryPeerHeight(client, target, channel)) ?? 1) - 1;
-    const response = await client.query(
-      target,
-      systemCall("qscc", query, [channel, String(wanted)], channel),
-    );
-    if ("failure" in response && notFound.test(response.reason)) return undefined;
-    return describeBlock(payloadOf(client, target, query, response));
+    const blocks: DescribedBlock[] = [];
+    for (const key of await select(async () => ((await queryPeerHeight(client, target, channel)) ?? 1) - 1)) {
+      const response = await client.query(target, systemCall("qscc", query, [channel, String(key)], channel));
+      if (!("failure" in response && notFound.test(response.reason)))
+        blocks.push(describeBlock(payloadOf(client, target, query, response)));
+    }
+    return blocks;
   });
 }

@@ -3,7 +3,7 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import type { NodeRpc } from "../../topology/fisco/health/rpc.js";
-import type { DescribedBlock, DescribedTransaction } from "../../topology/model/ledger.js";
+import { type DescribedBlock, type DescribedTransaction, numbersIn } from "../../topology/model/ledger.js";
 import { UsageError } from "../cli-command.js";
 import type { LedgerReader } from "../command-extension.js";
 import type { StackRef } from "../operations/stack-ref.js";
@@ -21,21 +21,33 @@ needs no Pulumi secrets.`,
   examples: [],
   options: [],
   block: (place, number) =>
-    withHighestNode(place, async (rpc, height) =>
-      (number ?? 0) > height ? undefined : describe(rpc, number ?? height, () => true),
+    withHighestNode(place, async (node) =>
+      (number ?? 0) > node.height ? undefined : describe(node, number ?? node.height, () => true),
+    ),
+  ledgersOf: ({ networks: { fisco } }) => (fisco ? [{ name: String(fisco.groupId), options: {} }] : []),
+  summaries: (place, range) =>
+    withHighestNode(place, ({ rpc, height }) =>
+      inParallel(concurrentRequests, numbersIn(range, height), async (number) => {
+        const { hash, timestamp, transactions } = await rpc.block(number);
+        return { number, hash, time: new Date(timestamp).toISOString(), transactions: transactions.length };
+      }),
     ),
   blockIn: (place, _ledger, number) => fiscoLedgerReader.block(place, number, {}),
   blockOf: (place, id) =>
-    withHighestNode(place, async (rpc) => {
-      const receipt = await rpc.receipt(`0x${id}`);
-      return receipt && describe(rpc, receipt.block, (hash) => hash === id);
+    withHighestNode(place, async (node) => {
+      const receipt = await node.rpc.receipt(`0x${id}`);
+      return receipt && describe(node, receipt.block, (hash) => hash === id);
     }),
 };
 
-async function withHighestNode(
-  place: StackRef,
-  read: (rpc: NodeRpc, height: number) => Promise<Omit<DescribedBlock, "ledger"> | undefined>,
-): Promise<DescribedBlock | undefined> {
+/** A node that responds, with the number of its last block. */
+interface LedgerNode {
+  readonly ledger: string;
+  readonly rpc: NodeRpc;
+  readonly height: number;
+}
+
+async function withHighestNode<T>(place: StackRef, read: (node: LedgerNode) => Promise<T>): Promise<T> {
   const { plan, chain } = await loadChain(place);
   return withRuntime(async (runtime) => {
     const problems: string[] = [];
@@ -50,21 +62,24 @@ async function withHighestNode(
     });
     const [highest] = (await Promise.all(states)).flat().sort((a, b) => b.height - a.height);
     if (!highest) throw new UsageError(listText("no node responds:", problems));
-    const block = await read(highest.rpc, highest.height).catch((error: unknown) =>
+    return read({ ledger: String(chain.groupId), ...highest }).catch((error: unknown) =>
       Promise.reject(new UsageError(shortReason(error))),
     );
-    return block && { ledger: String(chain.groupId), ...block };
   }, interactiveDialPolicy);
 }
 
-/** Receipts that are requested at the same time. */
-const concurrentReceipts = 8;
+/** Blocks or receipts that are requested at the same time. */
+const concurrentRequests = 8;
 
 /** Reads a block, with the receipts of the selected transactions. */
-async function describe(rpc: NodeRpc, number: number, isSelected: (hash: string) => boolean) {
+async function describe(
+  { ledger, rpc }: LedgerNode,
+  number: number,
+  isSelected: (hash: string) => boolean,
+): Promise<DescribedBlock> {
   const { transactions: hashes, timestamp, ...header } = await rpc.block(number);
   const transactions = await inParallel(
-    concurrentReceipts,
+    concurrentRequests,
     hashes.filter(isSelected),
     async (id): Promise<DescribedTransaction> => {
       const receipt = await rpc.receipt(`0x${id}`);
@@ -74,5 +89,5 @@ async function describe(rpc: NodeRpc, number: number, isSelected: (hash: string)
       return { id, status: String(status), summary, details: { ...call, ...result } };
     },
   );
-  return { number, ...header, time: new Date(timestamp).toISOString(), transactions };
+  return { ledger, number, ...header, time: new Date(timestamp).toISOString(), transactions };
 }

@@ -5,10 +5,12 @@ import { withClient } from "../../steps/gates/client-port.js";
 import { runContainerAction } from "../../steps/gates/container-action.js";
 import { createCommandLease, withLease } from "../../steps/gates/lease.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
+import { type AnnouncementSpec, announce } from "../../steps/monitoring.js";
 import type { WatchedQuorum } from "../../steps/specs.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { affectedBy } from "../../topology/monitoring/signals.js";
 import type { Wave } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
@@ -56,12 +58,24 @@ export function withQuorumLock<T>(
   );
 }
 
+/** Silences a service's alerts for a limited time, if the stack has monitoring. */
+export async function announceWork(
+  work: AnnouncementSpec["work"],
+  service: PlannedService,
+  { plan, connections }: CommandContext,
+): Promise<void> {
+  const spec = { stack: plan.stack, server: serverOf(plan, service), services: affectedBy(service), work };
+  if (plan.monitoring) await announce(spec, connections);
+}
+
 /** Starts, stops or restarts a service's container. Returns the elapsed seconds. @throws Error when Docker fails */
 export async function runServiceAction(
   action: Action,
   service: PlannedService,
-  { plan, runtime }: CommandContext,
+  context: CommandContext,
 ): Promise<number> {
+  const { plan, runtime } = context;
+  await announceWork("maintenance", service, context);
   const begun = Date.now();
   await runContainerAction(action, { ...service, server: serverOf(plan, service) }, runtime);
   return secondsSince(begun);

@@ -9,6 +9,7 @@ import type { Wave } from "../../topology/waves.js";
 import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import {
+  announceWork,
   type CommandContext,
   queryContainerStates,
   quorumWithClient,
@@ -57,6 +58,7 @@ export async function stopWaves(
 }
 
 async function stopOne(service: PlannedService, context: CommandContext): Promise<ServiceResult> {
+  await announceWork("outage", service, context);
   const seconds = await runServiceAction("stop", service, context);
   const stoppedService = await context.runtime.to({ ...service, server: serverOf(context.plan, service) });
   const { exitCode } = await stoppedService.state();

@@ -39,6 +39,7 @@ const report: StatusReport = {
     underReplicated: ["mychannel-0"],
     belowMinInSync: [],
   },
+  quorums: [],
   heights: {
     mychannel: { "orderer0.example.com": 9, "peer0.org1.example.com": 8 },
     system: { "orderer0.example.com": 2 },
@@ -91,6 +92,7 @@ test("a healthy report for selected services omits the empty sections", () => {
     ...rest,
     good: true,
     services: [service],
+    quorums: [],
     heights: {},
     certificates: [],
     disks: [],
@@ -122,6 +124,7 @@ test("the report of a hibernated network shows the time, the user and the wake c
         image: "fabric-kafka 0123456789ab",
       },
     ],
+    quorums: [],
     heights: {},
     certificates: [],
     disks: [],

@@ -14,6 +14,8 @@ export const resources = {
   PodDisruptionBudget: ["policy/v1", "poddisruptionbudgets"],
   Gateway: ["gateway.networking.k8s.io/v1", "gateways"],
   TLSRoute: ["gateway.networking.k8s.io/v1", "tlsroutes"],
+  PodMonitor: ["monitoring.coreos.com/v1", "podmonitors"],
+  PrometheusRule: ["monitoring.coreos.com/v1", "prometheusrules"],
 } as const;
 
 export type ObjectKind = keyof typeof resources;

@@ -29,14 +29,6 @@ export const fabricSteps: NetworkSteps = {
     "start-check": async () => (await import("./start-check.js")).startCheck,
     smoke: async () => (await import("./smoke.js")).smoke,
   },
-  quorums: {
-    zookeeper: async () => (await import("./zookeeper.js")).zookeeperProbe,
-    kafka: async () => (await import("./kafka.js")).kafkaProbe,
-    orderer: async () => (await import("./ledger.js")).ordererProbe,
-    etcdraft: async () => (await import("./raft.js")).raftProbe,
-    BFT: async () => (await import("./bft.js")).bftProbe,
-    peer: async () => (await import("./ledger.js")).peerProbe,
-  },
   async checkStart(plan, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);
     if (starting.length === 0 || !hasFabric(plan)) return;

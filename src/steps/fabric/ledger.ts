@@ -55,7 +55,7 @@ export async function queryFabricNode<Read>(
     throw new Error(`${member.name} has no operations endpoint, which its gate requires`);
   const { host, port } = member.operations;
   try {
-    (await service.dial(member.server.address, member.port)).destroy();
+    if (!member.quiet) (await service.dial(member.server.address, member.port)).destroy();
     const { status, body } = await httpGet(await service.dial(host, port), host, "/metrics");
     if (status !== 200) throw new Error(`/metrics returned ${status}; is the metrics provider prometheus?`);
     return { serves: true, heights: readHeights(body), ...(await read(body)) };

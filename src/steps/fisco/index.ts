@@ -22,5 +22,4 @@ export const fiscoSteps: NetworkSteps = {
     const { prepareStart } = await import("./start-check.js");
     await prepareStart({ chain, quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack }, recorded });
   },
-  quorums: { sealer: async () => (await import("./sealer.js")).sealerProbe },
 };

@@ -4,15 +4,18 @@ import type { ServiceHandle } from "../../runtime/runtime.js";
 import { outputOf } from "../../runtime/shell.js";
 import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
 import { type NodeRpc, rpc29, rpcAir } from "../../topology/fisco/health/rpc.js";
-import { nodeDirectory } from "../../topology/fisco/node.js";
 import type { SealerResponse } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
+import { nodeDirectory } from "../../topology/fisco/release.js";
 import type { MemberResponse, QuorumProbe } from "../gates/observe-members.js";
 import type { GateMember } from "../specs.js";
 import { type TlsClient, tlsOver } from "../tls-over.js";
 
-/** Each node's first response after it started or became reachable. Progress is measured against this baseline. */
-const baselines = new Map<string, { readonly state: FiscoNodeState; readonly at: number }>();
+/** Each node's earlier responses since it started or became reachable. Progress is measured against the first. */
+const baselines = new Map<string, readonly { readonly state: FiscoNodeState; readonly at: number }[]>();
+
+/** A baseline is one to two such periods old, so that a long-running probe notices a later stall. */
+const baselineMs = 60_000;
 
 /** Each 3.x node's TLS files, which are cached because gates poll several times a second. */
 const credentials = new Map<string, Promise<Required<TlsClient>>>();
@@ -28,8 +31,11 @@ async function querySealer(
   try {
     const last = await rpcOf(service, member).state();
     const known = baselines.get(keyOf(member));
-    const first = known && !wasRestarted(known.state, last) ? known : { state: last, at: Date.now() };
-    baselines.set(keyOf(member), first);
+    const now = { state: last, at: Date.now() };
+    const earlier = known?.[0] && !wasRestarted(known[0].state, last) ? known : [];
+    const kept = now.at - (earlier.at(-1)?.at ?? 0) > baselineMs ? [...earlier.slice(-1), now] : earlier;
+    const [first = now] = kept;
+    baselines.set(keyOf(member), kept);
     return {
       heights: { [`group ${last.group}`]: last.height },
       readings: { first: first.state, last, seconds: (Date.now() - first.at) / 1000 },
@@ -60,7 +66,7 @@ export function rpcOf(service: ServiceHandle, member: GateMember): NodeRpc {
   const { name, id, operations } = member;
   if (!operations) throw new Error(`${name}: the health check requires an RPC port`);
   const transport = async (request: string) => {
-    const client = id === undefined ? await credentialsOf(service, member) : undefined;
+    const client = id === undefined ? (member.client ?? (await credentialsOf(service, member))) : undefined;
     const socket = await service.dial(operations.host, operations.port);
     const stream = client ? await tlsOver(socket, name, client) : socket;
     const { status, body } = await httpPost(stream, operations.host, "/", request);

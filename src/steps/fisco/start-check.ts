@@ -9,15 +9,10 @@ import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
 import { genesisSealers } from "../../topology/fisco/material.js";
-import {
-  genesisPath,
-  type NodeChain,
-  networkFiles,
-  nodeDirectory,
-  nodeProgram,
-} from "../../topology/fisco/node.js";
+import { genesisPath, type NodeChain, networkFiles, nodeProgram } from "../../topology/fisco/node.js";
 import { consensusOf, hasQuorum, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
+import { nodeDirectory } from "../../topology/fisco/release.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { volumeState } from "../gates/bootstrap-marker.js";

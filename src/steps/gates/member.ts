@@ -1,7 +1,7 @@
 import type { Host } from "../../runtime/host.js";
 import type { HostOrPod } from "../../runtime/pod.js";
 import type { Plan } from "../../topology/model/plan.js";
-import type { PlannedQuorum } from "../../topology/model/quorum.js";
+import { memberPortsOf, type PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedServer } from "../../topology/model/server.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { persistentVolumes } from "../../topology/rules/data-volume.js";
@@ -12,11 +12,7 @@ export const deadlineSeconds = 300;
 
 /** Converts a planned service to a gate member, with its client port and any operations or RPC endpoint. */
 export function gateMember(service: PlannedService, server: HostOrPod): GateMember {
-  const portNamed = (...names: string[]) => service.ports.find(({ name }) => names.includes(name));
-  const client = portNamed("client", "grpc", "channel") ?? portNamed("rpc");
-  if (!client)
-    throw new Error(`${service.name}: a member of a quorum needs a client, grpc, channel or rpc port`);
-  const operations = portNamed("operations", "rpc");
+  const { client, operations } = memberPortsOf(service);
   return {
     name: service.name,
     container: service.container,

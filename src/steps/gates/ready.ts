@@ -3,7 +3,7 @@ import type { Runtime } from "../../runtime/runtime.js";
 import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder, startingLast } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
-import { loadQuorumProbe } from "../networks.js";
+import { loadQuorumProbe } from "../probes.js";
 import type { StoredStateByServer } from "../records/record-store.js";
 import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
 import type { Step } from "../step.js";

@@ -52,11 +52,14 @@ export const labelRecords: Step<NamespaceSpec> = {
   },
 };
 
+/** A stack that does not use these kinds may not have permission to list them. */
+const customKinds: readonly ObjectKind[] = ["TLSRoute", "PodMonitor", "PrometheusRule"];
+
 /** Managed kinds, in deletion order. Includes kinds that Pulumi deletes, to clean up after an interrupted update. */
 const managedKinds: readonly ObjectKind[] = [
   "Deployment",
   "StatefulSet",
-  "TLSRoute",
+  ...customKinds,
   "Service",
   "NetworkPolicy",
   "PodDisruptionBudget",
@@ -74,8 +77,7 @@ export const leaveNamespace: Step<NamespaceSpec> = {
       const listed = api.list<KubernetesObject>(pathOf(cluster.namespace, kind), {
         [labelKey.network]: network,
       });
-      // A stack without TLSRoutes may not have permission to list them.
-      const found = (await (kind === "TLSRoute" ? listed.catch(ignoring(403)) : listed)) ?? [];
+      const found = (await (customKinds.includes(kind) ? listed.catch(ignoring(403)) : listed)) ?? [];
       await Promise.all(
         found.map(({ metadata }) => deleteAndWait(api, pathOf(cluster.namespace, kind, metadata?.name))),
       );

@@ -31,6 +31,10 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
       provisional: true,
     }),
     writeBootstrapMarker: (quorum, marker) => writeMarkerInCluster(quorum, marker, cluster),
+    signal: (values) =>
+      changeRecords(cluster, () =>
+        Object.fromEntries(Object.entries(values).map(([key, one]) => [key, String(one)])),
+      ),
     replicas: ({ name }) => [keyReplica(name, cluster)],
   };
 }

@@ -134,6 +134,7 @@ export const clusterChecks = {
     passes: "no other NetworkPolicy restricts the pods' egress, or `cluster.restrictEgress` is set",
     warns: "other policies may allow enough egress, or an injected container has none",
   },
+  monitoring: { passes: "if the stack has monitoring, the cluster has the CRDs of the Prometheus Operator" },
   gateway: {
     passes:
       "if the stack uses `TLSRoute`, the Gateway has a TLS passthrough listener for the stack's namespace",

@@ -1,7 +1,7 @@
 import { type ConnectionPool, distinctServers } from "../../runtime/connection-pool.js";
 import { clusterOf } from "../../runtime/pod.js";
 import { namespaceRecordStore } from "../kubernetes/record-store.js";
-import type { GateQuorum } from "../specs.js";
+import type { GateMember } from "../specs.js";
 import type { RecordLocation, RecordStore } from "./record-store.js";
 import { serverRecordStore } from "./servers.js";
 
@@ -15,7 +15,7 @@ export function openRecordStore(
 
 /** Returns the record store for the servers or the namespace of these quorum members. */
 export function recordStoreOf(
-  { stack, members }: Pick<GateQuorum, "stack" | "members">,
+  { stack, members }: { readonly stack: string; readonly members: readonly Pick<GateMember, "server">[] },
   connections: ConnectionPool,
 ): RecordStore {
   const cluster = clusterOf(members);

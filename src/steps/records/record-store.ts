@@ -24,6 +24,8 @@ export interface RecordStore {
   readQuorumState(quorum: GateQuorum): Promise<StoredStateByServer>;
   /** @throws Error unless the bootstrap marker was written for every member */
   writeBootstrapMarker(quorum: GateQuorum, marker: BootstrapMarker): Promise<void>;
+  /** Writes signals for monitoring, on each server that has an exporter. @throws Error if a server is unreachable */
+  signal(values: Readonly<Record<string, number>>): Promise<unknown>;
   /** Returns the replicas of a network-wide record: one for each server, in order, or one for the namespace. */
   replicas<Value>(record: RecordType): RecordReplica<Value>[];
 }

@@ -45,6 +45,20 @@ export function serverRecordStore(
         releaseScript(lease, names, lease.holder),
       );
     },
+    signal(values) {
+      const writes = Object.entries(values).map(
+        ([name, value]) => `echo ${value} >.$$ && mv .$$ ${quote(name)}`,
+      );
+      const script = [
+        "set -eu",
+        `cd ${quote(storedPaths(stack).signals)} 2>/dev/null || exit 0`,
+        ...writes,
+        "",
+      ];
+      return Promise.all(
+        servers.map((one) => connections.runAsRoot(one, "writing a signal", script.join("\n"))),
+      );
+    },
     readEvents() {
       const file = quote(storedPaths(stack).events);
       return connections.runOnEach(servers, ({ ssh }) =>

@@ -11,6 +11,7 @@ import { channelIdentities, channelRenames, fabricIdentities, storedOrganization
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { brokerRules } from "./ordering/kafka/broker-rules.js";
+import { exporterClient } from "./ordering/kafka/messaging.js";
 import { zookeeperRules } from "./ordering/kafka/zookeeper-rules.js";
 import { raftRules } from "./ordering/raft/quorum-rules.js";
 import { everyOrderer, everyOrganization } from "./organizations.js";
@@ -90,6 +91,7 @@ export const fabricNetworkType: NetworkType = {
     fabric && { minimum: oldestEngine, reason: `Fabric ${fabric.version}, chaincode as a service` },
   lifetime: ({ networks: { fabric } }) => fabric?.certificates,
   status: fabricStatus,
+  probeClient: (_networks, member) => exporterClient(member),
   reasons: [...couchdbReasons, ...chaincodeReasons],
   renewal: (certificate) =>
     certificate.endsWith(" intermediate")

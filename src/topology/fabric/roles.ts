@@ -42,6 +42,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     hostOnly: ["admin", "operations"],
     // /healthz is unsuitable: on Kafka each call writes to the topic, and on Raft it checks nothing.
     health: { port: "operations", path: "/version" },
+    metrics: { port: "operations", path: "/metrics" },
     dataPaths: ({ env }) => [env.ORDERER_FILELEDGER_LOCATION ?? "/var/hyperledger/production/orderer"],
     reservedEnv: ordererEnv,
     tunableEnv: /^ORDERER_KAFKA_RETRY_/,
@@ -65,6 +66,7 @@ export const fabricRoles: Readonly<Record<string, RoleTraits>> = {
     callers: { grpc: ["peer", "clients"] },
     hostOnly: ["chaincode", "operations"],
     health: { port: "operations", path: "/healthz" },
+    metrics: { port: "operations", path: "/metrics" },
     // Without these variables, /healthz checks for a Docker engine and never passes. Fabric 2.5.0 ignores the empty
     // CORE_VM_ENDPOINT, but in that version any value of CORE_VM overrides the whole `vm` section of core.yaml.
     podEnv: { CORE_VM: "none", CORE_VM_ENDPOINT: "" },

@@ -76,6 +76,10 @@ export const fiscoNetworkType: NetworkType = {
   genesis: fiscoGenesisSettings,
   identities: (_settings, plan) => fiscoIdentities(plan),
   status: fiscoStatus,
+  probeClient: ({ fisco }, { name }) => {
+    const agency = fisco && isAir(fisco) && fisco.nodes.find((node) => node.name === name)?.agency;
+    return fisco?.sdks.find((sdk) => sdk.agency === agency)?.material;
+  },
   reasons: [
     {
       said: /The Genesis Data is inconsistent/,

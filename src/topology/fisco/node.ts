@@ -5,15 +5,12 @@ import { certificateId } from "./certificates/planned.js";
 import { iniText } from "./ini.js";
 import { fiscoMaterial } from "./material.js";
 import { nodeConfigFile } from "./node-config.js";
-import { isAir } from "./release.js";
+import { isAir, nodeDirectory } from "./release.js";
 import { nodeKind } from "./roles.js";
 import type { FiscoContext, FiscoNode, FiscoPlan } from "./types.js";
 
 /** Name of the quorum of a chain's nodes. */
 export const sealerQuorum = "fisco";
-
-/** The node's directory in its container, as with `build_chain.sh -d`. */
-export const nodeDirectory = "/data";
 
 /** The image's own entrypoint (FISCO-BCOS tools/ci/Dockerfile). */
 export const nodeBinary = "/usr/local/bin/fisco-bcos";

@@ -24,3 +24,6 @@ export function publishedImage({ version }: { readonly version: string }): Publi
     ...(isAir({ version }) ? { architectures: ["amd64"] } : {}),
   };
 }
+
+/** The node's directory in its container, as with `build_chain.sh -d`. */
+export const nodeDirectory = "/data";

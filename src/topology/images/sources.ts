@@ -2,6 +2,7 @@ import type { Path } from "../../config/findings.js";
 import type { LockedImage } from "../../config/image-lock.js";
 import type { LoadedSettings } from "../../config/load.js";
 import { resticImage } from "../backup.js";
+import { monitoringImages } from "../monitoring/roles.js";
 import { byName } from "../names.js";
 import { networkTypes } from "../networks.js";
 import { type RequiredImage, referenced } from "../rules/rule.js";
@@ -30,6 +31,7 @@ export function requiredImages(settings: LoadedSettings): RequiredImage[] {
   return [
     ...(settings.images.registry ? [referenced("registry", { image: "library/registry:3.0.0" })] : []),
     ...(settings.backup ? [referenced(resticImage.name, resticImage.published)] : []),
+    ...monitoringImages(settings),
     ...networkTypes.flatMap((kind) => kind.images(settings)),
   ];
 }

@@ -7,6 +7,7 @@ import {
 } from "../../runtime/kubernetes/names.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import type { PlannedFile, PlannedService, PlannedVolume } from "../model/service.js";
+import { signalsDirectory } from "../monitoring/signals.js";
 import { sortedEntries } from "../names.js";
 import { traitsOf } from "../networks.js";
 import { persistentVolumes } from "../rules/data-volume.js";
@@ -50,7 +51,7 @@ function resourcesOf({ limits: { cpus, cpuLimit, memoryMiB } }: PlannedService) 
 
 /** Returns the container spec of a service. */
 export function containerOf(service: PlannedService, image: PodImage) {
-  const { writes = [], podEnv } = traitsOf(service.role);
+  const { writes = [], podEnv, readsSignals } = traitsOf(service.role);
   return {
     ...common(service, image),
     name: service.container,
@@ -75,6 +76,7 @@ export function containerOf(service: PlannedService, image: PodImage) {
         mountPath: path,
         subPath: service.container + path,
       })),
+      ...(readsSignals ? [{ name: "records", mountPath: signalsDirectory, readOnly: true }] : []),
       // subPath mounts keep their content until the container exits, even if the Secret changes.
       ...service.files
         .filter((file) => !isWritten(service, file))

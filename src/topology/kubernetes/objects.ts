@@ -3,6 +3,7 @@ import { type ObjectHead, resources } from "../../runtime/kubernetes/paths.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { ClusterPlan } from "../model/plan.js";
 import type { PlannedService } from "../model/service.js";
+import { monitorName, monitorSpecs } from "./monitors.js";
 import { labelValue, merged, type PlannedPod, podsOf } from "./pods.js";
 import { exposureOf, policySpec, serviceSpec } from "./traffic.js";
 import {
@@ -116,6 +117,10 @@ export function objectsOf(plan: ClusterPlan, images: PodImages, network: string 
     }),
     ...(images.login ? [object("Secret", metadataOf(plan, loginSecret), login)] : []),
     ...podsOf(plan).flatMap(ofPod),
+    ...(plan.monitoring ? [object("Secret", metadataOf(plan, monitorName))] : []),
+    ...monitorSpecs(plan).map(({ kind, spec }) =>
+      object(kind, metadataOf(plan, monitorName, plan.monitoring?.labels), { spec }),
+    ),
     ...plan.quorums
       .filter(({ members }) => members.length > 1)
       .map((one) => budget(one.name, budgetSpec(one))),

@@ -91,7 +91,7 @@ export function policySpec({ restrictEgress }: Pick<PlannedCluster, "restrictEgr
     ingress: dialledPorts(pod).flatMap((port) => {
       const ports = [{ port: port.port, protocol: "TCP" }];
       const callers = callersOf(pod.main.role, port);
-      if (callers.includes("clients")) return [{ ports }];
+      if (callers.includes("clients") || callers.includes("everyone")) return [{ ports }];
       const from = served ? [pods(labelKey.pod, served)] : callers.map((role) => pods(labelKey.role, role));
       // An empty list would allow all sources.
       return from.length === 0 ? [] : [{ ports, from }];

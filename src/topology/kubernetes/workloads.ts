@@ -1,10 +1,11 @@
 import type { V1Toleration } from "@kubernetes/client-node";
-import { objectName, specAnnotation } from "../../runtime/kubernetes/names.js";
+import { objectName, recordsName, specAnnotation } from "../../runtime/kubernetes/names.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import type { ClusterPlan, PlannedCluster } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
 import { sortedEntries } from "../names.js";
+import { traitsOf } from "../networks.js";
 import { containerOf, initContainerFor, mountName, type PodImage } from "./containers.js";
 import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
 import { sizeQuantity } from "./quantity.js";
@@ -59,6 +60,9 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
     containers: [containerOf(pod.main, images.of(pod.main))],
     volumes: [
       { name: "scratch", emptyDir: {} },
+      ...(traitsOf(pod.main.role).readsSignals
+        ? [{ name: "records", configMap: { name: recordsName } }]
+        : []),
       ...(all.some(({ files }) => files.length > 0)
         ? [{ name: "files", secret: { secretName: pod.name, defaultMode: 0o440 } }]
         : []),

@@ -23,3 +23,21 @@ export interface DescribedTransaction {
   /** The network type's own fields, as JSON values. */
   readonly details: Readonly<Record<string, unknown>>;
 }
+
+/** A block in a list. */
+export interface BlockSummary extends Pick<DescribedBlock, "number" | "hash" | "time"> {
+  /** The number of its transactions. */
+  readonly transactions: number;
+}
+
+/** The blocks up to `last`, which defaults to the latest one. */
+export interface BlockRange {
+  readonly last: number | undefined;
+  readonly count: number;
+}
+
+/** Returns the numbers of the existing blocks in a range, newest first. */
+export function numbersIn({ last, count }: BlockRange, latest: number): number[] {
+  const first = Math.min(last ?? latest, latest);
+  return Array.from({ length: Math.min(count, first + 1) }, (_, index) => first - index);
+}

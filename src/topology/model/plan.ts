@@ -6,6 +6,7 @@
 import type { ClusterSettings } from "../../config/cluster-schema.js";
 import type { Tier } from "../../config/enums.js";
 import type { ClusterTarget, Pod } from "../../runtime/pod.js";
+import type { PlannedMonitoring } from "../monitoring/types.js";
 import type { PlannedQuorum } from "./quorum.js";
 import type { Flow, PlannedBridge, PlannedServer } from "./server.js";
 import type { PlannedService } from "./service.js";
@@ -35,6 +36,8 @@ export interface Plan {
   readonly flows: readonly Flow[];
   /** Absent if the stack has no backup settings. */
   readonly backup?: { readonly maxAgeMs: number };
+  /** Absent if the stack has no monitoring. Its services are among `services`. */
+  readonly monitoring?: PlannedMonitoring;
   /** The type-specific parts, by network key. */
   readonly networks: Networks;
 }

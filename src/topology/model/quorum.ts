@@ -1,4 +1,4 @@
-import type { PlannedService } from "./service.js";
+import type { PlannedPort, PlannedService } from "./service.js";
 
 /** Members of one quorum, in the order in which they are replaced. */
 export interface PlannedQuorum {
@@ -9,4 +9,15 @@ export interface PlannedQuorum {
   readonly members: readonly PlannedService[];
   /** Kafka: minimum number of in-sync replicas per partition. */
   readonly minInSync?: number;
+}
+
+/** Returns a member's client port, and its operations or RPC port. @throws Error if it has no client port */
+export function memberPortsOf({ name, ports }: PlannedService): {
+  readonly client: PlannedPort;
+  readonly operations: PlannedPort | undefined;
+} {
+  const portNamed = (...names: string[]) => ports.find((port) => names.includes(port.name));
+  const client = portNamed("client", "grpc", "channel") ?? portNamed("rpc");
+  if (!client) throw new Error(`${name}: a member of a quorum needs a client, grpc, channel or rpc port`);
+  return { client, operations: portNamed("operations", "rpc") };
 }

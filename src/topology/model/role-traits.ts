@@ -80,6 +80,12 @@ export interface RoleTraits {
   readonly reservedEnv?: readonly ReservedEnv[];
   /** Matches the names of variables that the plan sets only as defaults. */
   readonly tunableEnv?: RegExp;
+  /** The Prometheus endpoint that monitoring scrapes, by port name and path. */
+  readonly metrics?: { readonly port: string; readonly path: string };
+  /** Set if the service reads the signals that commands write for monitoring. A pod then mounts the records. */
+  readonly readsSignals?: true;
+  /** Set if the role's volumes hold no data of the network, so `data: keep` does not protect them. */
+  readonly disposable?: true;
   /** HTTP health endpoint, by port name and path. Default: a TCP check on its first port. */
   readonly health?: { readonly port: string; readonly path: string };
 }

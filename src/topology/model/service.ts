@@ -14,6 +14,8 @@ export interface PlannedPort {
   readonly target?: number;
   /** Roles that connect to this port in this network, in addition to the default callers of the service's role. */
   readonly callers?: readonly string[];
+  /** Servers that connect to this port, regardless of their services' roles. */
+  readonly callingServers?: readonly string[];
   /** The service cluster whose CA must have signed the client certificate. Absent if the port requires none. */
   readonly authority?: string;
 }

@@ -1,4 +1,4 @@
-import type { Health, Member, Quorum, UnmetCondition } from "./rules.js";
+import type { Health, Member, Quorum, Tolerance, UnmetCondition } from "./rules.js";
 
 /** Checks whether a member currently participates in its quorum. */
 export function isUp(member: Member, health: Health): boolean {
@@ -45,4 +45,10 @@ export function downMembers(quorum: Quorum, health: Health): UnmetCondition[] {
   return quorum.members
     .filter((member) => !isUp(member, health))
     .map((member) => ({ member: member.name, condition: whyDown(member, health) }));
+}
+
+/** Returns the tolerance of a quorum that works while `needed` members are up. */
+export function toleranceAbove(needed: number, quorum: Quorum, health: Health): Tolerance {
+  const up = quorum.members.filter((member) => isUp(member, health)).length;
+  return { failures: up - needed, reason: `${up} of ${quorum.members.length} are up, and ${needed} must be` };
 }

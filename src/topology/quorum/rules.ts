@@ -59,6 +59,19 @@ export interface Loss {
   readonly warnings: readonly string[];
 }
 
+/** The remaining fault tolerance of a quorum. */
+export interface Tolerance {
+  /** How many more members may fail, whichever they are. Negative if the quorum is lost. */
+  readonly failures: number;
+  /** The counts behind that, e.g. `2 of 3 orderers are active in channel mychannel`. */
+  readonly reason: string;
+}
+
+/** Returns the lowest tolerance, or the first of those that are equal. */
+export function lowest(first: Tolerance, ...others: readonly Tolerance[]): Tolerance {
+  return others.reduce((low, one) => (one.failures < low.failures ? one : low), first);
+}
+
 /** One step of a simulated rolling restart. */
 export interface RestartSimulation<A extends MemberProbeResult = MemberProbeResult> {
   readonly quorum: Quorum;
@@ -125,6 +138,10 @@ export interface QuorumRules<A extends MemberProbeResult = MemberProbeResult> {
   idle?(quorum: Quorum, health: Health<A>): ReadonlyMap<string, string>;
   /** Returns the live members that are missing from at least one of their channels or partitions. */
   degraded?(quorum: Quorum, health: Health<A>): readonly string[];
+  /** Returns how many more members may fail. Absent if the members do not need each other. */
+  tolerance?(quorum: Quorum, health: Health<A>): Tolerance;
+  /** Checks whether a live member should receive the new blocks of a ledger that it has. Default: true. */
+  receivesBlocks?(member: Member, ledger: string, quorum: Quorum, health: Health<A>): boolean;
   /** Returns the impact of stopping these live members. */
   lossWithout(unreachable: readonly string[], simulation: RestartSimulation<A>): Loss;
   /**

@@ -29,6 +29,7 @@ import {
   referenceUnused,
   registryUnused,
 } from "./images.js";
+import { monitoringSettings } from "./monitoring.js";
 import { nameTwice, networkMissing, serviceTwice } from "./names.js";
 import { overrideRules } from "./overrides.js";
 import { portExposure, portOwn, portTwice } from "./ports.js";
@@ -45,6 +46,7 @@ const stackRules: readonly Rule<LoadedSettings>[] = [
   proxySecret,
   networkMissing,
   backupCredentials,
+  monitoringSettings,
 ];
 
 /** Placement and image rules for all network types. */

@@ -161,11 +161,13 @@ export const unknownServer: Rule<LoadedSettings> = {
   },
 };
 
-/** Returns all server references in the settings, including the registry's. */
+/** Returns all server references in the settings, including those of the registry and of monitoring. */
 export function serverReferences(settings: LoadedSettings): ServerReference[] {
   const { registry } = settings.images;
+  const monitoring = settings.monitoring?.server;
   return [
     ...networkTypes.flatMap((kind) => kind.servers(settings)),
     ...(registry ? [{ server: registry.server, path: ["images", "registry", "server"] }] : []),
+    ...(monitoring === undefined ? [] : [{ server: monitoring, path: ["monitoring", "server"] }]),
   ];
 }

@@ -9,6 +9,15 @@ export type Alarms = Readonly<Record<string, AlarmText>>;
 
 /** Alarms common to all networks. Most follow the Huawei BCS user guide, table 2-9 and section 3.1.1. */
 export const commonAlarms = {
+  "quorum-lost": {
+    cause: "too many members are down, or cannot reach each other; no transaction is committed",
+    action:
+      "run npx consortium status, and start the members that are down. If their data is lost, follow docs/guides/recover-quorum.md",
+  },
+  "no-fault-tolerance": {
+    cause: "the quorum works, but has no spare member, because some are down or out of sync",
+    action: "run npx consortium status, and repair these members before you restart any other",
+  },
   unreachable: {
     cause:
       "the server or cluster API is down or unreachable, or authentication failed; the network may still be working",
@@ -30,6 +39,10 @@ export const commonAlarms = {
   "node-memory": {
     cause: "memory usage exceeds 80 %; above 90 % the kernel may start killing processes",
     action: "check the stack's usage with npx consortium stats; move other workloads or add memory",
+  },
+  "node-cpu": {
+    cause: "the CPUs have been more than 90 % busy for 30 minutes, which delays blocks and health checks",
+    action: "check the stack's usage with npx consortium stats; move other workloads or add CPUs",
   },
   "disk-full": {
     cause: "the disk is almost full, usually because of ledger growth; services stop when no space is left",
@@ -86,6 +99,24 @@ export const commonAlarms = {
   "backup-overdue": {
     cause: "the scheduled backup failed or did not run, or the network was restored and not backed up since",
     action: "run npx consortium backup create, and check the schedule",
+  },
+  "certificate-expiry": {
+    cause: "a certificate expires soon, or has expired; nodes and clients then refuse the connection",
+    action: "run pulumi up. For a CA or a FISCO BCOS certificate, follow docs/guides/certificates.md",
+  },
+  "ledger-behind": {
+    cause: "the node is catching up, or is not receiving blocks",
+    action:
+      "check the status again; if the node's block height does not increase, run npx consortium restart SERVICE",
+  },
+  "monitoring-down": {
+    cause:
+      "the exporter on the monitoring server is down, Prometheus cannot reach it, or the network is hibernated; no other alert can fire",
+    action: "run npx consortium status 'role:exporter', and check the target's error in Prometheus",
+  },
+  watchdog: {
+    cause: "this alert always fires, to show that alerting works",
+    action: "route it to a service that notifies you when it stops arriving",
   },
   "outside-address": {
     cause:

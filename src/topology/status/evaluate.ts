@@ -18,7 +18,7 @@ import type {
 import { serviceStatus, settledSeconds } from "./services.js";
 
 /** Disk usage thresholds in percent: `warn` needs attention, and at `bad` the service is about to stop. */
-const diskPercent = { warn: 85, bad: 95 } as const;
+export const diskPercent = { warn: 85, bad: 95 } as const;
 
 const dayMs = 24 * 3600 * 1000;
 
@@ -49,6 +49,7 @@ export function statusOf(
     ),
     ...enginesDown(observed),
     ...unhealthyServiceFindings(statuses, observed),
+    ...quorums.flatMap(toleranceFindings),
     ...quorumFindings(quorums, statuses),
     ...networkStatusRules
       .flatMap((kind) => kind.findings(plan, awake, badServices(statuses)))
@@ -65,6 +66,11 @@ export function statusOf(
     ...(hibernated ? { hibernated } : {}),
     services: statuses,
     ...Object.assign({}, ...networkStatusRules.map((kind) => kind.parts(plan, awake))),
+    quorums: quorums.flatMap(({ name, quorum, health }) => {
+      const { failures } = health.rules.tolerance?.(quorum, health) ?? {};
+      const members = quorum.members.map((member) => member.name);
+      return failures === undefined ? [] : [{ name, members, tolerates: failures }];
+    }),
     heights: heightsByLedger(quorums),
     certificates,
     disks,
@@ -119,6 +125,23 @@ function quorumFindings(
   );
 }
 
+/** Returns the finding for a quorum that is lost, or that faults have left without tolerance. */
+function toleranceFindings({ name: subject, quorum, health }: ObservedQuorum): StatusFinding[] {
+  const { failures = 1, reason } = health.rules.tolerance?.(quorum, health) ?? {};
+  if (failures < 0)
+    return [{ level: "bad", subject, says: `${reason}: the quorum is lost`, alarm: "quorum-lost" }];
+  // A quorum that is too small to tolerate a failure is reported by `validate`.
+  if (failures > 0 || unmetQuorumConditions(quorum, health).length === 0) return [];
+  return [
+    {
+      level: "warn",
+      subject,
+      says: `${reason}: one more failure stops the quorum`,
+      alarm: "no-fault-tolerance",
+    },
+  ];
+}
+
 /** Returns the services that already have a `bad` finding. */
 function badServices(statuses: readonly ServiceStatus[]): ReadonlySet<string> {
   return new Set(statuses.filter(({ level }) => level === "bad").map(({ service }) => service));
@@ -168,7 +191,12 @@ function expiryFindings(certificates: readonly CertificateStatus[]): StatusFindi
   return certificates.flatMap(({ name, notAfter, daysLeft, level }) => {
     if (level === "good") return [];
     const expiry = level === "bad" ? "expired" : `expires in ${daysLeft} days,`;
-    return finding(level, `certificate ${name}`, `${expiry} ${notAfter}; ${renewalOf(name)}`);
+    return finding(
+      level,
+      `certificate ${name}`,
+      `${expiry} ${notAfter}; ${renewalOf(name)}`,
+      "certificate-expiry",
+    );
   });
 }
 
@@ -198,7 +226,7 @@ function notShown(observed: Observation): string[] {
 }
 
 /** Memory usage thresholds in percent. Source: Huawei BCS user guide, table 2-9. */
-const memoryLevels = { warn: 80, bad: 90 } as const;
+export const memoryLevels = { warn: 80, bad: 90 } as const;
 
 /** Reports servers and nodes that are low on memory or recently restarted. Each node is reported once. */
 export function machinesAtRisk({ servers }: Pick<Observation, "servers">): StatusFinding[] {

@@ -1,4 +1,5 @@
-import type { Plan } from "../model/plan.js";
+import type { Networks, Plan } from "../model/plan.js";
+import type { AlertRule, Panel } from "../monitoring/types.js";
 import type { Alarms } from "./alarms.js";
 import type { Observation } from "./observed.js";
 import type { StatusFinding } from "./report.js";
@@ -18,6 +19,16 @@ export interface NetworkStatusRules {
   lines(parts: Readonly<Record<string, unknown>>): readonly string[];
   /** Returns the network's findings. @param alreadyReported the services that already have a `bad` finding */
   findings(plan: Plan, observed: Observation, alreadyReported: ReadonlySet<string>): readonly StatusFinding[];
+  /**
+   * Returns the rules and panels for the metrics of the network's own software.
+   * @param own the PromQL selector of the stack
+   * @param unlessPlanned a PromQL clause that drops the services under maintenance
+   */
+  monitoring?(
+    networks: Networks,
+    own: string,
+    unlessPlanned: string,
+  ): { readonly alerts: readonly AlertRule[]; readonly panels: readonly Panel[] } | undefined;
   /** Reports lagging ledgers. On a network under load, a second probe may show that the ledgers have caught up. */
   behind?(plan: Plan, observed: ObservedQuorums): readonly StatusFinding[];
 }

@@ -52,6 +52,12 @@ export interface StatusReport extends Readonly<Record<string, unknown>> {
   /** When the network was hibernated, and by which user. Absent if the network is not hibernated. */
   readonly hibernated?: ObservedHibernation;
   readonly services: readonly ServiceStatus[];
+  /** The consensus quorums, each with the number of further failures that it tolerates. Negative if it is lost. */
+  readonly quorums: readonly {
+    readonly name: string;
+    readonly members: readonly string[];
+    readonly tolerates: number;
+  }[];
   /** Block heights by ledger, then by member. */
   readonly heights: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** Ordered by expiry, earliest first. */

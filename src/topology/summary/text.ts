@@ -1,6 +1,7 @@
 import type { Plan } from "../model/plan.js";
 import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
+import { monitoringRoles } from "../monitoring/roles.js";
 import { quorumRulesOf } from "../networks.js";
 import { unavoidableOutage } from "../quorum/may-restart.js";
 
@@ -146,7 +147,9 @@ function ledgerLines(ledger: Changes["ledger"]): string[] {
 }
 
 function outageText(plan: Plan, restarted: Changes["restarted"]): string {
-  const services = plan.services.filter(({ name, role }) => restarted.has(name) && role !== "registry");
+  const services = plan.services.filter(
+    ({ name, role }) => restarted.has(name) && role !== "registry" && !(role in monitoringRoles),
+  );
   // A member cannot serve without the services that belong to it.
   const quorums = services.map(({ name, belongsTo }) => ({
     name,

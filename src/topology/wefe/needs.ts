@@ -45,7 +45,7 @@ export function wefeNeedsOf(
       ...overridden(sides, servicesOn(services, server)),
       ...(union ? excessOverUnionSizing(union, services) : []),
     ],
-    covers: union ? rolesInUnionSizing : [],
+    covers: [...(union ? rolesInUnionSizing : []), "exporter", "node-exporter"],
     dataRoot: wefeDataRoot,
   };
 }

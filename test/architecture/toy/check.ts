@@ -1,7 +1,8 @@
 /** Runs in a copy of the checkout with the toy network type added. Prints each layer's output for a toy stack. */
 
 import { loadStack } from "../../../src/config/load.js";
-import { loadQuorumProbe, networkSteps } from "../../../src/steps/networks.js";
+import { networkSteps } from "../../../src/steps/networks.js";
+import { loadQuorumProbe } from "../../../src/steps/probes.js";
 import { checkStack } from "../../../src/topology/check.js";
 import { flowsOutput } from "../../../src/topology/flows.js";
 import { quorumRulesOf } from "../../../src/topology/networks.js";

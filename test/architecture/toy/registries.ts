@@ -1,7 +1,7 @@
 /** An edit to a registry: a string that occurs exactly once, and its replacement. */
 export type Edit = readonly [find: string, put: string];
 
-/** The only changes that the toy network type needs outside its own modules: a few lines in four registries. */
+/** The only changes that the toy network type needs outside its own modules: a few lines in five registries. */
 export const edits: Readonly<Record<string, readonly Edit[]>> = {
   "src/config/networks.ts": [
     [
@@ -24,6 +24,12 @@ export const edits: Readonly<Record<string, readonly Edit[]>> = {
       'import { wefeSteps } from "./wefe/index.js";\nimport { toySteps } from "./toy/index.js";\n',
     ],
     ["fiscoSteps, wefeSteps]", "fiscoSteps, wefeSteps, toySteps]"],
+  ],
+  "src/steps/probes.ts": [
+    [
+      "  ...fabricProbes,\n",
+      '  ...fabricProbes,\n  toy: async () => (await import("./toy/index.js")).toyProbe,\n',
+    ],
   ],
   "components/networks.ts": [
     [

@@ -39,11 +39,12 @@ beforeAll(() => {
 
 afterAll(() => rmSync(copy, { recursive: true }));
 
-test("a new network type needs only its own modules and a few lines in four registries", () => {
+test("a new network type needs only its own modules and a few lines in five registries", () => {
   expect(changed).toEqual({
     "src/config/networks.ts": 4,
     "src/topology/networks.ts": 2,
     "src/steps/networks.ts": 2,
+    "src/steps/probes.ts": 1,
     "components/networks.ts": 2,
   });
 });

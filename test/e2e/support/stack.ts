@@ -22,6 +22,7 @@ export interface Configuration {
   "consortium:data"?: StackInput["data"];
   "consortium:accept"?: StackInput["accept"];
   "consortium:backup"?: Readonly<Record<string, unknown>>;
+  "consortium:monitoring"?: Readonly<Record<string, unknown>>;
   "consortium:cluster"?: StackInput["cluster"];
   "consortium:inventory"?: string;
   "consortium:jumpHosts"?: StackInput["jumpHosts"];

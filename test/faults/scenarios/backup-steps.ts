@@ -43,7 +43,7 @@ export async function withResticArchive(archives: string): Promise<string> {
 }
 
 /** Returns this machine's address on the network of the hosts or of the cluster. */
-async function ownAddress({ onCluster, lab }: TestEnvironment): Promise<string> {
+export async function ownAddress({ onCluster, lab }: TestEnvironment): Promise<string> {
   const [machine] = await (onCluster ? clusterStatus() : status(lab));
   return machine?.address?.replace(/\d+$/, onCluster ? "2" : "1") ?? "";
 }

@@ -7,6 +7,7 @@ import { serverOf } from "../../../src/steps/gates/member.js";
 import type { TlsClient } from "../../../src/steps/tls-over.js";
 import { certificatesIn, fingerprintOf } from "../../../src/topology/certificate-summary.js";
 import { peerAdded } from "../changes.js";
+import { organizationOf } from "../edits.js";
 import { interruptUp } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText, type TestEnvironment } from "../test-environment.js";
@@ -128,10 +129,14 @@ async function rotateCas(stage: ScenarioContext, killAt?: RegExp): Promise<void>
     findings.expect(!isTrusted, `clients still trust the old TLS certificate of ${name}`);
   }
 
-  const { revoked, caRotations } = (await testEnv.plan()).networks.fabric ?? {};
+  const { networks, servers } = await testEnv.plan();
+  const { revoked, caRotations } = networks.fabric ?? {};
   await testEnv.configurePermanently((config) => {
     Object.assign(config["consortium:fabric"], { revoked, caRotations });
     peerAdded.edit(config);
+    // The Kafka environment has other servers, one of which is unused.
+    if (servers.every(({ name }) => name !== "s1"))
+      Object.assign(organizationOf(config, "Org1").peers ?? {}, { peer1: { server: "b5" } });
   });
   await testEnv.up();
   await testEnv.stack.consortium("verify");

@@ -3,6 +3,7 @@ import { labelKey } from "../../../runtime/stored-names.js";
 import { fail, type PreflightRow, pass, warn, withSubject } from "../../preflight/report.js";
 import type { ClusterFacts } from "./facts.js";
 import type { ClusterCheckSpec } from "./spec.js";
+import { usesMonitors } from "./spec.js";
 
 /** The oldest supported and the tested minor version. Sidecars need 1.29; closing stdin over WebSockets needs 1.30. */
 const minors = { oldest: 30, run: 34 };
@@ -87,6 +88,18 @@ export function checkPullSecrets(
         : otherwise("pull secret", found, desired, remedy),
     );
   });
+}
+
+/** Checks that the cluster has the CRDs of the Prometheus Operator. Returns no row for a stack without monitoring. */
+export function checkMonitors(spec: ClusterCheckSpec, { hasMonitors }: ClusterFacts): PreflightRow[] {
+  if (!usesMonitors(spec)) return [];
+  const desired = "PodMonitor and PrometheusRule";
+  const remedy = "install the Prometheus Operator, or remove consortium:monitoring";
+  return [
+    hasMonitors
+      ? pass("monitoring", "present", desired)
+      : fail("monitoring", "the cluster has no monitoring.coreos.com/v1", desired, remedy),
+  ];
 }
 
 /** Checks that the gateway accepts the stack's routes. Returns no row for a stack without routes. */

@@ -6,6 +6,7 @@ import { type Records, readRecords } from "../../../runtime/kubernetes/records.j
 import type { Manifest } from "../../../topology/kubernetes/objects.js";
 import { type DryRun, dryRun, withLive } from "./dry-run.js";
 import type { ClusterCheckSpec } from "./spec.js";
+import { usesMonitors } from "./spec.js";
 
 /** The part of a Gateway that preflight reads. */
 interface Gateway {
@@ -27,6 +28,8 @@ export interface ClusterFacts {
   readonly drivers: readonly k8s.V1CSIDriver[] | "hidden";
   readonly gateway: Gateway | undefined | "hidden";
   readonly hasRoutes: boolean;
+  /** Whether the stack needs the API of the Prometheus Operator, and the cluster has it. */
+  readonly hasMonitors?: boolean;
   /** Operations that the operator is not permitted to perform. */
   readonly denied: readonly string[];
   readonly records: Records | undefined;
@@ -72,6 +75,7 @@ export async function clusterFacts(spec: ClusterCheckSpec): Promise<ClusterFacts
     drivers: await observed(api.list<k8s.V1CSIDriver>("/apis/storage.k8s.io/v1/csidrivers")),
     gateway:
       gateway && (await observed(api.get<Gateway>(pathOf(gateway.namespace, "Gateway", gateway.name)))),
+    hasMonitors: usesMonitors(spec) && (await api.get(`/apis/${resources.PodMonitor[0]}`)) !== undefined,
     hasRoutes: served?.resources.some(({ kind }) => kind === "TLSRoute") ?? false,
     records: await readRecords(target).catch(ignoring(403)),
     quotas: await inside("ResourceQuota"),
@@ -116,8 +120,8 @@ interface RbacRule {
 const read = ["get", "list", "watch"];
 const write = [...read, "create", "update", "patch", "delete"];
 
-/** Returns the RBAC rules that the operator needs in the namespace. The `edit` role covers all except TLSRoutes. */
-function requiredRbacRules({ outside }: Pick<ClusterCheckSpec, "outside">): RbacRule[] {
+/** Returns the RBAC rules that the operator needs in the namespace. The `edit` role covers all except custom resources. */
+function requiredRbacRules({ outside, ...spec }: Pick<ClusterCheckSpec, "outside" | "objects">): RbacRule[] {
   const routes: RbacRule = {
     apiGroups: ["gateway.networking.k8s.io"],
     resources: ["tlsroutes"],
@@ -136,5 +140,14 @@ function requiredRbacRules({ outside }: Pick<ClusterCheckSpec, "outside">): Rbac
     { apiGroups: ["networking.k8s.io"], resources: ["networkpolicies"], verbs: write },
     { apiGroups: ["policy"], resources: ["poddisruptionbudgets"], verbs: write },
     ...(outside?.type === "TLSRoute" ? [routes] : []),
+    ...(usesMonitors(spec)
+      ? [
+          {
+            apiGroups: ["monitoring.coreos.com"] as const,
+            resources: ["podmonitors", "prometheusrules"],
+            verbs: write,
+          },
+        ]
+      : []),
   ];
 }

@@ -17,6 +17,7 @@ import {
 import type { Step } from "../../step.js";
 import {
   checkGateway,
+  checkMonitors,
   checkNamespace,
   checkPermissions,
   checkPullSecrets,
@@ -41,6 +42,7 @@ export function evaluateCluster(spec: ClusterCheckSpec, facts: ClusterFacts): Pr
     ...checkPullSecrets(spec, facts),
     ...checkEgress(spec, facts),
     ...checkGateway(spec, facts),
+    ...checkMonitors(spec, facts),
   ];
   return [...rows, ...checkAdmission(facts, rows)];
 }

@@ -42,3 +42,8 @@ export function clusterCheckSpec(
     objects: objectsOf(plan, images, network),
   };
 }
+
+/** Checks whether the stack creates objects for the Prometheus Operator. */
+export function usesMonitors({ objects }: Pick<ClusterCheckSpec, "objects">): boolean {
+  return objects.some(({ kind }) => kind === "PodMonitor");
+}

@@ -24,7 +24,16 @@ export interface ConsenterResponse<View extends ChannelView> extends LedgerRespo
 export function consenterRules<View extends ChannelView>(
   own: Pick<
     QuorumRules<ConsenterResponse<View>>,
-    "kind" | "backWhen" | "refill" | "afterLoss" | "lossWithout" | "idle" | "degraded" | "recovery" | "backup"
+    | "kind"
+    | "backWhen"
+    | "refill"
+    | "afterLoss"
+    | "lossWithout"
+    | "idle"
+    | "degraded"
+    | "recovery"
+    | "backup"
+    | "tolerance"
   >,
   apart: (channel: string, views: ReadonlyMap<string, View>, down: number) => readonly UnmetCondition[],
 ): QuorumRules<ConsenterResponse<View>> {
@@ -39,6 +48,7 @@ export function consenterRules<View extends ChannelView>(
     serves: ({ name }, { members }) => members[name]?.serves ?? false,
     leader: leaderOfMost,
     leaderLast: true,
+    receivesBlocks: ({ name }, channel, _quorum, { members }) => channel in (members[name]?.consents ?? {}),
     voteless({ name }, { members }) {
       const own = members[name]?.consents ?? {};
       const all = Object.values(members).flatMap(({ consents = {} }) => Object.keys(consents));

@@ -65,6 +65,11 @@ export const ordererRules: QuorumRules<OrdererResponse> = {
     const { serves = false, starting = [] } = members[name] ?? {};
     return serves ? `is running but has not posted to Kafka yet for ${starting.join(", ")}` : undefined;
   },
+  // An orderer that is connecting to Kafka counts, because its metrics show the connection up to a minute late.
+  tolerance({ members }, health) {
+    const up = members.filter(({ name }) => health.members[name]?.serves).length;
+    return { failures: up - 1, reason: `${up} of ${members.length} are up` };
+  },
   ...anyServes("orderer"),
   unmetMemberConditions: (_quorum, { name }, health, target) =>
     laggingLedgers(health, name, heightsOf(health, name), target),

@@ -1,9 +1,8 @@
 import { byName } from "../../names.js";
-import { downMembers, isUp } from "../../quorum/health.js";
+import { isUp } from "../../quorum/health.js";
 import type { Health } from "../../quorum/rules.js";
 import type { ObservedQuorum } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
-import { raftQuorum } from "../ordering/quorum-size.js";
 import { type RaftResponse, raftRules } from "../ordering/raft/quorum-rules.js";
 
 /** A channel's status as reported by its leader. */
@@ -45,24 +44,6 @@ export function raftOf(quorums: readonly ObservedQuorum[]): RaftStatus | undefin
 
 function orderersIn(quorums: readonly ObservedQuorum[]): ObservedQuorum | undefined {
   return quorums.find(({ health }) => health.rules.kind === raftRules.kind);
-}
-
-/** Reports channels without a leader, and channels that one more orderer failure would stop. */
-export function channelsAtRisk(quorums: readonly ObservedQuorum[]): StatusFinding[] {
-  const observed = orderersIn(quorums);
-  // While all orderers are up, the quorum rules already report a channel without a leader.
-  const someDown = observed !== undefined && downMembers(observed.quorum, observed.health).length > 0;
-  return Object.entries(raftOf(quorums)?.channels ?? {}).flatMap(
-    ([channel, { leader, active, size }]): StatusFinding[] => {
-      const subject = `channel ${channel}`;
-      if (leader === undefined)
-        return someDown ? [{ level: "bad", subject, says: "has no leader, so nothing is ordered" }] : [];
-      // One or two orderers never tolerate a failure, which `validate` already reports.
-      if (size < 3 || active > raftQuorum(size)) return [];
-      const says = `${active} of ${size} orderers are active: one more failure stops ordering`;
-      return [{ level: "warn", subject, says }];
-    },
-  );
 }
 
 /** Reports running orderers that are not consenters of a channel, e.g. after an interrupted update. */

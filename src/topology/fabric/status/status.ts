@@ -20,7 +20,8 @@ import {
   zookeeperLine,
   zookeeperOf,
 } from "./messaging.js";
-import { channelsAtRisk, orderersWithoutVote, type RaftStatus, raftLine, raftOf } from "./raft.js";
+import { fabricMonitoring } from "./monitoring.js";
+import { orderersWithoutVote, type RaftStatus, raftLine, raftOf } from "./raft.js";
 
 const withLedgers = [ordererRules, raftRules, bftRules, peerRules].map(({ kind }) => kind);
 
@@ -78,11 +79,10 @@ const fabricAlarms = {
     action:
       "run npx consortium restart 'couchdb-PEER'; if the state database is corrupt, run npx consortium restart PEER --rebuild-state",
   },
-  "ledger-behind": {
-    cause:
-      "the node is catching up, or is not receiving blocks from the orderers (peers do not use gossip to distribute blocks)",
+  "chaincode-failures": {
+    cause: "the peer could not connect to a chaincode, or a call of it timed out",
     action:
-      "check the status again; if the node's block height does not increase, run npx consortium restart SERVICE",
+      "run npx consortium status 'role:chaincode', and npx consortium logs for the chaincode and its peer",
   },
 } as const satisfies Alarms;
 
@@ -119,17 +119,15 @@ export const fabricStatus: NetworkStatusRules = {
   },
   findings(plan, observed) {
     const kafka = kafkaOf(observed.quorums);
-    const bft = bftOf(observed.quorums);
     return [
       ...migrationFindings(plan, observed),
       ...(kafka ? partitionsAtRisk(kafka) : []),
-      ...channelsAtRisk(observed.quorums),
       ...orderersWithoutVote(observed.quorums),
-      ...(bft ? orderersAtRisk(bft) : []),
       ...ledgersBehind(plan, observed),
     ];
   },
   alarms: fabricAlarms,
+  monitoring: ({ fabric }, own, unlessPlanned) => fabric && fabricMonitoring(own, unlessPlanned),
   behind: ledgersBehind,
 };
 
@@ -163,16 +161,6 @@ function bftOf(quorums: readonly ObservedQuorum[]): BftStatus | undefined {
       ),
     ),
   };
-}
-
-/** Reports when the number of running orderers is at or below the quorum. */
-function orderersAtRisk({ orderers, planned, needed }: BftStatus): StatusFinding[] {
-  const subject = "orderers";
-  const says = `${orderers} of ${planned} are up, and ${needed} must sign each block`;
-  if (orderers < needed) return [{ level: "bad", subject, says: `${says}: nothing is ordered` }];
-  // Fewer than 4 orderers never tolerate a failure, which `validate` already reports.
-  if (orderers > needed || orderers === planned) return [];
-  return [{ level: "warn", subject, says: `${says}: one more failure stops ordering` }];
 }
 
 /** Formats the BFT status as one line. */

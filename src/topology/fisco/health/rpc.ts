@@ -1,4 +1,5 @@
-import { z } from "zod";
+// A namespace import lets the bundler drop the unused parts from the exporter.
+import * as z from "zod";
 import type { FiscoNodeState } from "./readings.js";
 
 /** Sends one JSON-RPC request to a node and returns the body of the response. */

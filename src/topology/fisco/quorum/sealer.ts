@@ -47,6 +47,25 @@ export const sealerRules: QuorumRules<SealerResponse> = {
     const node = consensusOf(quorum, health).responding.find((one) => one.name === name);
     return node ? standingText(node) : "serving";
   },
+  receivesBlocks: ({ name }, _ledger, quorum, health) =>
+    consensusOf(quorum, health).responding.some((node) => node.name === name && node.role !== "free"),
+  tolerance(quorum, health) {
+    const { active, chain, tolerance, responding } = consensusOf(quorum, health);
+    const window = progressWindowSeconds(tolerance.sealers);
+    const stalled = responding
+      .filter(
+        (node) => isStalled(node, health) && (health.members[node.name]?.readings?.seconds ?? 0) >= window,
+      )
+      .map(({ state }) => state.nodeId);
+    const weights = [...active].filter((id) => !stalled.includes(id)).map((id) => chain.sealers[id] ?? 0);
+    // The heaviest sealers may fail first.
+    const heaviest = weights.toSorted((a, b) => b - a);
+    const failures = heaviest.findLastIndex((_, lost) => sum(heaviest.slice(lost)) >= tolerance.needed);
+    return {
+      failures,
+      reason: `a weight of ${sum(weights)} of ${tolerance.weight} is active, and ${tolerance.needed} must be`,
+    };
+  },
   lossWithout(unreachable, simulation) {
     const { chain, tolerance, responding, external, missing } = consensusOf(
       simulation.quorum,

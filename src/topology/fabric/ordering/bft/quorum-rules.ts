@@ -1,6 +1,6 @@
-import { isBroken } from "../../../quorum/health.js";
+import { isBroken, toleranceAbove } from "../../../quorum/health.js";
 import { lossBelow } from "../../../quorum/majority.js";
-import type { Health, Quorum } from "../../../quorum/rules.js";
+import { type Health, lowest, type Quorum } from "../../../quorum/rules.js";
 import {
   type ChannelView,
   type ConsenterResponse,
@@ -34,7 +34,7 @@ function progress(quorum: Quorum, health: Health<BftResponse>) {
     const active = [...views].filter(
       ([name, { view }]) => view >= current && heightOf(name) >= height - toleratedLag,
     );
-    return { views, active: active.map(([name]) => name) };
+    return { channel, views, active: active.map(([name]) => name) };
   });
 }
 
@@ -47,6 +47,14 @@ export const bftRules = consenterRules<BftView>(
       "a consenter that lost its record of signed blocks may sign a conflicting block. Remove the orderer from the stack, run pulumi up, and add an orderer with another name.",
     afterLoss: "never starts empty",
     ...participationRules(progress, "is behind the other consenters"),
+    tolerance(quorum, health) {
+      const [size, needed] = [quorum.members.length, bftQuorum(quorum.members.length)];
+      const byChannel = progress(quorum, health).map(({ channel, active }) => ({
+        failures: active.length - needed,
+        reason: `${active.length} of ${size} are active in channel ${channel}, and ${needed} must be`,
+      }));
+      return lowest(toleranceAbove(needed, quorum, health), ...byChannel);
+    },
     lossWithout(unreachable, walk) {
       const { quorum, health } = walk;
       const needed = bftQuorum(quorum.members.length);

@@ -1,7 +1,8 @@
-import { isBroken, isUp, leaderOf } from "../../../quorum/health.js";
+import { isBroken, isUp, leaderOf, toleranceAbove } from "../../../quorum/health.js";
 import {
   type Health,
   type Loss,
+  lowest,
   type Member,
   type MemberProbeResult,
   type Quorum,
@@ -78,6 +79,17 @@ export const brokerRules: QuorumRules<KafkaResponse> = {
         ({ replicas, isr }) => replicas.includes(id) && !others.some((one) => isr.includes(one.id ?? -1)),
       )
       .map(({ topic, partition }) => `partition ${topic}-${partition}`);
+  },
+  tolerance(quorum, health) {
+    const { members, minInSync = 1 } = quorum;
+    // A broker that has just failed is still listed as in sync.
+    const up = members.filter((member) => isUp(member, health));
+    const byPartition = agreedPartitions(quorum, health).map(({ topic, partition, isr }) => {
+      const live = up.filter(({ id = -1 }) => isr.includes(id)).length;
+      const reason = `${topic}-${partition} has ${live} in-sync replicas, and needs ${minInSync}`;
+      return { failures: live - minInSync, reason };
+    });
+    return lowest(toleranceAbove(minInSync, quorum, health), ...byPartition);
   },
   lossWithout(unreachable, walk) {
     const size = walk.quorum.members.length;

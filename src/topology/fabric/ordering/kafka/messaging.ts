@@ -129,6 +129,33 @@ export function ordererPart(name: string, directory: string, logLevel: string): 
  */
 export const operator = "operator";
 
+/** The client identity of monitoring. Unlike the operator, it is no super user. */
+export const exporter = "exporter";
+
+/** The certificates that monitoring adds. */
+export const exporterCertificates = (["zookeeper", "kafka"] as const).map(
+  (cluster): PlannedCertificate => ({
+    cluster,
+    holder: exporter,
+    dnsNames: [],
+    ipAddresses: [],
+    use: "client",
+  }),
+);
+
+/** Returns the material with which monitoring connects to a broker or ZooKeeper server that uses TLS. */
+export function exporterClient({ ports }: PlannedService) {
+  const { cluster } =
+    exporterCertificates.find((one) => ports.some(({ authority }) => authority === one.cluster)) ?? {};
+  return (
+    cluster && {
+      ca: material.clusterCa(cluster),
+      certificate: material.clusterCertificate(cluster, exporter),
+      key: material.clusterKey(cluster, exporter),
+    }
+  );
+}
+
 /** Plans all certificates of the two clusters. Members act as both server and client. */
 export function planCertificates(
   placement: Placement,

@@ -1,3 +1,4 @@
+import { toleranceAbove } from "../../../quorum/health.js";
 import { majorityLoss } from "../../../quorum/majority.js";
 import type {
   Health,
@@ -26,6 +27,7 @@ export const zookeeperRules: QuorumRules<ZooKeeperResponse> = {
   },
   leader: ({ members }, health) => members.find(({ name }) => health.members[name]?.mode === "leader")?.name,
   part: ({ name }, _quorum, { members }) => members[name]?.mode ?? "",
+  tolerance: (quorum, health) => toleranceAbove(Math.floor(quorum.members.length / 2) + 1, quorum, health),
   lossWithout: (unreachable, walk) => majorityLoss(unreachable, walk, zookeeperRules.members),
   unmetMemberConditions: (quorum, _member, health) => leadership(quorum, health),
   unmetSyncConditions: leadership,

@@ -1,8 +1,9 @@
-import { downMembers, isBroken } from "../../../quorum/health.js";
+import { downMembers, isBroken, toleranceAbove } from "../../../quorum/health.js";
 import { majorityLoss } from "../../../quorum/majority.js";
 import {
   type Health,
   type Loss,
+  lowest,
   type Quorum,
   type RestartSimulation,
   refusal,
@@ -14,6 +15,7 @@ import {
   consenterRules,
   participationRules,
 } from "../consenter-rules.js";
+import { raftQuorum } from "../quorum-size.js";
 
 /** A channel's state as reported by one consenter. */
 export interface ConsenterView extends ChannelView {
@@ -92,6 +94,25 @@ export const raftRules = consenterRules<ConsenterView>(
     backup: "one member",
     recovery: (survivor) => `npx consortium recover-quorum --from ${survivor}`,
     ...participationRules(connections, "has no connection to a Raft leader"),
+    tolerance(quorum, health) {
+      const down = downMembers(quorum, health).length;
+      const [first, ...others] = connections(quorum, health).map(
+        ({ channel, views, size, majority, active }) => {
+          const leader = leadersView([...views.values()], down);
+          // A new leader reports 0 active consenters for some seconds.
+          const voting = Math.min(
+            leader?.active || size,
+            active.length + Math.max(0, size - quorum.members.length),
+          );
+          return leader
+            ? { failures: voting - majority, reason: `${voting} of ${size} are active in channel ${channel}` }
+            : { failures: -1, reason: `channel ${channel} has no leader` };
+        },
+      );
+      return first
+        ? lowest(first, ...others)
+        : toleranceAbove(raftQuorum(quorum.members.length), quorum, health);
+    },
     lossWithout(unreachable, walk) {
       const loss = majorityLoss(unreachable, walk, "orderers");
       return loss.refused === undefined ? (withoutMajority(unreachable, walk) ?? loss) : loss;

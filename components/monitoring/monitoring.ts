@@ -1,0 +1,122 @@
+import { isIP } from "node:net";
+import * as pulumi from "@pulumi/pulumi";
+import { readBundled } from "../../src/cli/checkout.js";
+import { localAddress } from "../../src/runtime/host.js";
+import { warningDays } from "../../src/topology/drift/certificates.js";
+import type { Plan } from "../../src/topology/model/plan.js";
+import { withAlertmanagerDefaults } from "../../src/topology/monitoring/alertmanager.js";
+import { monitoringMaterial } from "../../src/topology/monitoring/plan.js";
+import { monitoringPhase } from "../../src/topology/monitoring/roles.js";
+import type { MonitoredCertificate, TlsFiles } from "../../src/topology/monitoring/types.js";
+import { leafLifetime } from "../../src/topology/networks.js";
+import { sha256 } from "../../src/topology/sha256.js";
+import type { DeploymentTarget } from "../deployment-target.js";
+import { CertificateAuthority, type LeafArgs, profiles } from "../pki/certificate-authority.js";
+import type { Material } from "../service/material.js";
+import { serviceReady } from "../service/ready.js";
+import { step } from "../step.js";
+
+export interface MonitoringArgs {
+  readonly plan: Plan;
+  readonly target: DeploymentTarget;
+  /** The networks' material, which has the client certificates of the probes. */
+  readonly material: Material;
+  /** The networks' certificates: expiry by name, ISO 8601. */
+  readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
+  /** The user's `alertmanager.yml`. Secret. */
+  readonly alertmanagerConfig: string | undefined;
+  /** The networks. Monitoring changes after them, so it never expects a node that does not run yet. */
+  readonly after: readonly pulumi.Resource[];
+}
+
+/** The exporters with their own CA, and Prometheus with Alertmanager or the objects for the Prometheus Operator. */
+export class Monitoring extends pulumi.ComponentResource {
+  /** The certificate and key with which Prometheus scrapes the exporters, as PEM. Secret. */
+  readonly client: pulumi.Output<TlsFiles>;
+  /** Expiry by name of the networks' certificates and of its own. */
+  readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
+
+  constructor(name: string, args: MonitoringArgs, opts?: pulumi.ComponentResourceOptions) {
+    super("consortium:monitoring:Monitoring", name, {}, opts);
+    const { plan, target, alertmanagerConfig } = args;
+    const own = { parent: this };
+    const lifetime = leafLifetime(plan);
+    const services = plan.services.filter(({ phase }) => phase === monitoringPhase);
+    const material = new Map(args.material);
+    const expiry: Record<string, pulumi.Output<string>> = {};
+    const ca = new CertificateAuthority(
+      `${name}-ca`,
+      { commonName: "monitoring ca", organization: "consortium", protect: false, lifetime },
+      own,
+    );
+    const issue = (holder: string, leaf: Pick<LeafArgs, "profile" | "dnsNames" | "ipAddresses">) => {
+      const pair = ca.issue(`${name}-${holder}`, { commonName: holder, organization: "consortium", ...leaf });
+      const names = monitoringMaterial.tls(holder);
+      material
+        .set(names.ca, ca.certificatePem)
+        .set(names.certificate, pair.certificatePem)
+        .set(names.key, pair.keyPem);
+      expiry[`${name} ${holder}`] = pair.notAfter;
+      return pair;
+    };
+    const client = issue("client", { profile: profiles.tlsClient });
+    for (const { name: holder, ports } of services.filter(({ role }) => role === "exporter")) {
+      const addresses = [...new Set(ports.flatMap((port) => [port.address, localAddress(port)]))];
+      // Without client authentication, so that one organisation's server cannot query another's.
+      issue(holder, {
+        profile: profiles.tlsServer,
+        dnsNames: [holder, ...addresses.filter((address) => !isIP(address))],
+        ipAddresses: addresses.filter((address) => isIP(address)),
+      });
+    }
+    this.client = pulumi.secret({
+      ca: ca.certificatePem,
+      certificate: client.certificatePem,
+      key: client.keyPem,
+    });
+    this.certificates = pulumi
+      .all([args.certificates, pulumi.output(expiry)])
+      .apply(([a, b]) => ({ ...a, ...b }));
+
+    const monitored = (entry: readonly [string, string]): MonitoredCertificate => {
+      const expiresMs = Date.parse(entry[1]);
+      return { name: entry[0], expiresMs, warnsMs: expiresMs - warningDays(entry[0], lifetime) * 86_400_000 };
+    };
+    material.set(monitoringMaterial.script, pulumi.output(readBundled("exporter.mjs")));
+    material.set(
+      monitoringMaterial.certificates,
+      this.certificates.apply((known) => JSON.stringify(Object.entries(known).sort().map(monitored))),
+    );
+    // The container's public hash covers the file. The comment salts it, because a password may be guessable.
+    const config = pulumi.secret(
+      client.keyPem.apply((key) =>
+        alertmanagerConfig ? `# ${sha256(key)}\n${withAlertmanagerDefaults(alertmanagerConfig)}\n` : "",
+      ),
+    );
+    material.set(monitoringMaterial.alertmanager, config);
+
+    // One resource holds the long list of dependencies.
+    const networksReady = new pulumi.Stash(
+      `${name}-start`,
+      { input: true },
+      { ...own, dependsOn: [...args.after] },
+    );
+    for (const service of services) {
+      const server = target.server(service.server);
+      const after: pulumi.Resource[] = [networksReady];
+      if (service.role === "alertmanager") {
+        const spec = { server: server.forSteps, image: target.imageOf(service) };
+        after.push(
+          step(
+            `${name}-alertmanager-config`,
+            { step: "alertmanager-config", spec, secrets: { config } },
+            own,
+          ),
+        );
+      }
+      serviceReady(service, server, target.service(service, { material, after, ...own }), own);
+    }
+    target.monitor?.(this.client, { ...own, dependsOn: [networksReady] });
+    this.registerOutputs({});
+  }
+}

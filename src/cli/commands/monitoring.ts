@@ -1,0 +1,85 @@
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { alertSubjectOf, grafanaDashboard, ruleGroupsOf } from "../../topology/monitoring/alerts.js";
+import { scrapeConfig } from "../../topology/monitoring/plan.js";
+import type { TlsFiles } from "../../topology/monitoring/types.js";
+import { UsageError } from "../cli-command.js";
+import type { CliCommand, ParentCommand } from "../command.js";
+import { loadPlan, readOutput } from "../operations/stack-ref.js";
+import { listText } from "../output/output.js";
+
+const exportFiles: CliCommand<{ readonly withKey?: true }> = {
+  name: "export",
+  summary: "Write the scrape configuration, the alerting rules and a Grafana dashboard",
+  details: `
+Writes these files, and replaces earlier ones. Export them again after you add, move or remove a node.
+
+  scrape.yml       an entry for scrape_configs
+  rules.yml        a file for rule_files
+  dashboard.json   a dashboard to import into Grafana
+
+With --with-key, it also writes ca.crt, client.crt and client.key, which scrape.yml expects in
+/etc/prometheus/consortium-STACK. Export them again after pulumi up has renewed the certificate.
+
+Examples:
+  npx consortium monitoring export monitoring --stack prod
+  npx consortium monitoring export monitoring --stack prod --with-key
+
+Exit status:
+  0  success
+  2  the stack has no monitoring, or its outputs could not be read`,
+  needs: "stack",
+  configure: (command) =>
+    command
+      .argument("<directory>", "the directory to write to")
+      .option("--with-key", "also write the client certificate and its private key"),
+  dryRun: "list the files without writing them",
+  json: "print the result as JSON {stack, files}",
+  async run({ place, options, show }, directory: string) {
+    const plan = await loadPlan(place);
+    if (!plan.monitoring)
+      throw new UsageError(`${place.file} has no consortium:monitoring; see docs/guides/monitoring.md`);
+    const subject = alertSubjectOf(plan);
+    const at = (file: string) => `/etc/prometheus/consortium-${plan.stack}/${file}`;
+    const tls = { ca: at("ca.crt"), certificate: at("client.crt"), key: at("client.key") };
+    const client = options.withKey && (await readOutput<TlsFiles>(place, "monitoringClient"));
+    const files = Object.entries({
+      "scrape.yml": stringify({ scrape_configs: [scrapeConfig(plan.stack, plan.monitoring.targets, tls)] }),
+      "rules.yml": stringify(ruleGroupsOf(subject), { lineWidth: 0 }),
+      "dashboard.json": `${JSON.stringify(grafanaDashboard(subject), null, 2)}\n`,
+      ...(client && {
+        ".gitignore": "/client.key\n",
+        "ca.crt": client.ca,
+        "client.crt": client.certificate,
+        "client.key": client.key,
+      }),
+    }).map(([name, content]) => ({ path: join(directory, name), content }));
+    const paths = files.map(({ path }) => path);
+    const report = { stack: place.stack, files: paths };
+    show(`${listText(`stack ${place.stack}: write these files`, paths)}\n`);
+    const apply = async () => {
+      await mkdir(directory, { recursive: true });
+      for (const { path, content } of files) {
+        // An existing file would keep its mode.
+        await rm(path, { force: true });
+        await writeFile(path, content, { mode: path.endsWith(".key") ? 0o600 : 0o644 });
+      }
+      return { report };
+    };
+    return { report, change: { confirm: false, audit: client ? { withKey: true } : false, apply } };
+  },
+};
+
+export const monitoring: ParentCommand = {
+  name: "monitoring",
+  summary: "Export files for your own Prometheus and Grafana",
+  details: `
+Monitoring needs consortium:monitoring in the stack file. See docs/guides/monitoring.md.
+
+Examples:
+  npx consortium monitoring export monitoring --stack prod
+
+Exit status: see each subcommand.`,
+  subcommands: [exportFiles],
+};

@@ -1,0 +1,85 @@
+import { UsageError } from "../cli-command.js";
+import { ledgerReaders } from "../networks.js";
+import { collectStatus } from "../operations/collect-status.js";
+import { loadPlan, type StackRef, withSharedState } from "../operations/stack-ref.js";
+import { pageSize } from "./api.js";
+import type { DashboardSource } from "./server.js";
+
+/** Reuses a result until it is `ms` old, so that several pages cause one query. A failure is not reused. */
+function reused<T>(ms: number, read: () => Promise<T>): () => Promise<T> {
+  let last: Promise<T> | undefined;
+  const forget = () => {
+    last = undefined;
+  };
+  return () => {
+    if (last) return last;
+    last = read();
+    last.then(() => setTimeout(forget, ms).unref(), forget);
+    return last;
+  };
+}
+
+function blockNumber(text: string | undefined): number {
+  if (!/^\d{1,15}$/.test(text ?? "")) throw new UsageError("expected a block number, such as 0 or 12");
+  return Number(text);
+}
+
+/** Returns the data of `status`, `block` and `tx` for a stack. */
+export function stackSource(stack: StackRef): DashboardSource {
+  // Reading the state starts Pulumi, and it changes only in an update.
+  const load = reused(60_000, async () => {
+    const place = withSharedState(stack);
+    const plan = await loadPlan(place);
+    const ledgers = ledgerReaders.flatMap((reader) =>
+      reader
+        .ledgersOf(plan)
+        .map(({ name, options }) => ({ id: `${reader.key}/${name}`, reader, options: options as never })),
+    );
+    return { place, plan, ledgers };
+  });
+  const open = async (id: string | undefined) => {
+    const { place, ledgers } = await load();
+    const found = ledgers.find((one) => one.id === id);
+    if (!found) throw new UsageError(`the stack has no ledger ${id}`);
+    return { place, ...found };
+  };
+  return {
+    async network() {
+      const { plan, ledgers } = await load();
+      const owners = plan.services.flatMap(({ name, owner }) => (owner === undefined ? [] : [[name, owner]]));
+      return { stack: stack.stack, owners: Object.fromEntries(owners), ledgers: ledgers.map(({ id }) => id) };
+    },
+    status: reused(3000, async () => {
+      const { place, plan } = await load();
+      return { ...(await collectStatus(place, plan, plan.services)), checkedAt: new Date().toISOString() };
+    }),
+    async blocks({ ledger, last }) {
+      const { place, reader, options } = await open(ledger);
+      return reader.summaries(
+        place,
+        { last: last === undefined ? last : blockNumber(last), count: pageSize },
+        options,
+      );
+    },
+    async block({ ledger, number }) {
+      const { place, reader, options } = await open(ledger);
+      return reader.block(place, blockNumber(number), options);
+    },
+    async tx({ id: written = "" }) {
+      const id = /^(?:0x)?([0-9a-f]{64})$/.exec(written.toLowerCase())?.[1];
+      if (id === undefined) throw new UsageError("a transaction ID has 64 hexadecimal digits");
+      const { place, ledgers } = await load();
+      const errors: unknown[] = [];
+      for (const { id: ledger, reader, options } of ledgers) {
+        const block = await reader
+          .blockOf(place, id, options)
+          .catch((error: unknown) => void errors.push(error));
+        const found = block?.transactions.find((one) => one.id === id);
+        if (block && found) return { ...found, ledger, block: block.number };
+      }
+      // It may be in a ledger that could not be read.
+      if (errors.length > 0) throw errors[0];
+      return undefined;
+    },
+  };
+}

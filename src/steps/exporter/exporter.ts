@@ -1,0 +1,190 @@
+/** Probes one server's services and serves their metrics under mutual TLS. It has no access to Docker and changes nothing. */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { readdir, readFile } from "node:fs/promises";
+import { createServer, type Server } from "node:https";
+import { connect, type Socket } from "node:net";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { httpGet, shortReason } from "../../runtime/exchange.js";
+import { limits } from "../../runtime/limits.js";
+import type { ServiceHandle } from "../../runtime/runtime.js";
+import { networkMetrics } from "../../topology/monitoring/metrics.js";
+import { signalPrefix } from "../../topology/monitoring/signals.js";
+import type {
+  ExporterConfig,
+  ExporterReport,
+  MonitoredNetwork,
+  ProbedService,
+  TlsFiles,
+} from "../../topology/monitoring/types.js";
+import { runReadyCheck } from "../gates/ready-check.js";
+import { loadQuorumProbe } from "../probes.js";
+import type { GateMember } from "../specs.js";
+import { tlsOver } from "../tls-over.js";
+
+const intervalMs = 5000;
+
+/** How long an exporter's last report stays valid, so that replacing exporters does not look like a lost quorum. */
+const reportValidMs = 30_000;
+
+/** Starts an exporter. Its probes end when the returned server is closed. */
+export async function startExporter(config: ExporterConfig): Promise<Server> {
+  const { ca, certificate: cert, key } = readTls(config.tls);
+  const server = createServer({ ca, cert, key, requestCert: true, rejectUnauthorized: true });
+  const closed = new AbortController();
+  server.on("close", () => closed.abort());
+  const repeat = async (work: () => Promise<void>) => {
+    await work();
+    void (async () => {
+      while (await sleep(intervalMs, true, { signal: closed.signal }).catch(() => false)) await work();
+    })();
+  };
+
+  const services: Record<string, ExporterReport["services"][string]> = {};
+  await Promise.all(
+    config.services.map((service) =>
+      repeat(async () => {
+        services[service.name] = await probe(service, config.server);
+      }),
+    ),
+  );
+  const report = async (): Promise<ExporterReport> => ({
+    services,
+    signals: await readSignals(config.signals),
+  });
+  const routes = new Map<string, () => Promise<string>>([
+    ["/report", async () => JSON.stringify(await report())],
+  ]);
+  for (const { name, metrics } of config.services)
+    if (metrics)
+      routes.set(`/metrics/${name}`, async () => get(await dial(metrics.host, metrics.port), metrics));
+  if (config.network) routes.set("/metrics", await evaluator(config.network, config.server, report, repeat));
+
+  server.on("request", async ({ method, url = "" }, response) => {
+    const route = method === "GET" ? routes.get(url) : undefined;
+    const [status, body] = await (route?.().then(
+      (text) => [200, text] as const,
+      (error: unknown) => [503, `${shortReason(error)}\n`] as const,
+    ) ?? ([404, "not found\n"] as const));
+    response.writeHead(status, { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" }).end(body);
+  });
+  await once(server.listen(config.listen), "listening");
+  return server;
+}
+
+function readTls({ ca, certificate, key }: TlsFiles): TlsFiles {
+  const read = (path: string) => readFileSync(path, "utf8");
+  return { ca: read(ca), certificate: read(certificate), key: read(key) };
+}
+
+async function dial(host: string, port: number): Promise<Socket> {
+  const socket = connect(port, host).on("error", () => {});
+  await once(socket, "connect", { signal: AbortSignal.timeout(limits.answerSeconds * 1000) }).catch(
+    (error: unknown) => {
+      socket.destroy();
+      throw error;
+    },
+  );
+  return socket;
+}
+
+async function get(
+  socket: Socket,
+  { host, path }: Readonly<Record<"host" | "path", string>>,
+): Promise<string> {
+  const { status, body } = await httpGet(socket, host, path);
+  if (status !== 200) throw new Error(`${path} returned ${status}`);
+  return body;
+}
+
+/** The part of a service's handle that the probes need, without a container runtime. */
+const direct = {
+  dial,
+  searchLog: async () => "",
+  auxiliaryContainers: async () => [],
+} satisfies Partial<ServiceHandle> as unknown as ServiceHandle;
+
+async function probe({ name, checks, member }: ProbedService, server: string) {
+  const failures = await Promise.all(checks.map((check) => runReadyCheck(direct, check)));
+  const passes = failures.every((failure) => failure === undefined);
+  if (!member) return { passes };
+  const { kind, address, client, ...ports } = member;
+  const probed: GateMember = {
+    ...{ ...ports, name, host: name, container: name, volumes: [], quiet: true },
+    server: { name: server, address } as GateMember["server"],
+    ...(client && { client: readTls(client) }),
+  };
+  return { passes, member: await (await loadQuorumProbe(kind)).query(direct, probed) };
+}
+
+async function readSignals(directory: string): Promise<Record<string, number>> {
+  const names = (await readdir(directory).catch(() => [])).filter((name) => name.startsWith(signalPrefix));
+  const read = async (name: string) => [
+    name,
+    Number(await readFile(join(directory, name), "utf8").catch(() => 0)),
+  ];
+  return Object.fromEntries(await Promise.all(names.map(read)));
+}
+
+/** Collects the reports of all exporters. @returns the function that renders the network's metrics */
+async function evaluator(
+  network: MonitoredNetwork,
+  own: string,
+  ownReport: () => Promise<ExporterReport>,
+  repeat: (work: () => Promise<void>) => Promise<void>,
+): Promise<() => Promise<string>> {
+  const startedMs = Date.now();
+  const client = network.client && readTls(network.client);
+  const certificates = JSON.parse(readFileSync(network.certificates, "utf8"));
+  const kinds = new Map(
+    await Promise.all(network.quorums.map(async ({ kind }) => [kind, await loadQuorumProbe(kind)] as const)),
+  );
+  const render = (reports: ReadonlyMap<string, ExporterReport>) =>
+    networkMetrics(network, { reports, kinds, certificates, startedMs, nowMs: Date.now() });
+  const latest = new Map<string, { readonly report: ExporterReport; readonly atMs: number }>();
+  const problems = new Map<string, string>();
+  for (const { server, host, port } of network.exporters) {
+    const fetchReport = async (): Promise<ExporterReport> => {
+      if (server === own || !client) return ownReport();
+      const socket = await tlsOver(await dial(host, port), host, client);
+      const report = JSON.parse(await get(socket, { host, path: "/report" }));
+      // A malformed report must cost only its own server's metrics.
+      networkMetrics(ofServer(network, server), {
+        reports: new Map([[server, report]]),
+        kinds,
+        certificates: [],
+        startedMs,
+        nowMs: 0,
+      });
+      return report;
+    };
+    void repeat(async () => {
+      const problem = await fetchReport().then(
+        (report) => void latest.set(server, { report, atMs: Date.now() }),
+        shortReason,
+      );
+      if (problem !== problems.get(server))
+        console.log(`${server}: ${JSON.stringify(problem ?? "responds")}`);
+      if (problem === undefined) problems.delete(server);
+      else problems.set(server, problem);
+    });
+  }
+  return async () => {
+    const recent = [...latest].filter(([, { atMs }]) => Date.now() - atMs < reportValidMs);
+    if (recent.length < network.exporters.length && Date.now() - startedMs < reportValidMs)
+      throw new Error("waiting for the other exporters");
+    return render(new Map(recent.map(([server, { report }]) => [server, report])));
+  };
+}
+
+/** Returns the network with only one server's exporter and quorums. */
+function ofServer({ exporters, quorums, ...network }: MonitoredNetwork, server: string): MonitoredNetwork {
+  const own = exporters.filter((one) => one.server === server);
+  const names = own.flatMap(({ services }) => services.map(({ service }) => service));
+  return {
+    ...network,
+    exporters: own,
+    quorums: quorums.filter(({ members }) => members.some(({ name }) => names.includes(name))),
+  };
+}

@@ -1,0 +1,59 @@
+/** Validates and completes the user's Alertmanager configuration. Messages never quote a value that may be a secret. */
+import { parseDocument } from "yaml";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** The integrations of a receiver, each followed by `_configs` (Alertmanager 0.28, configuration.md). */
+const integrations =
+  "discord email jira msteams msteamsv2 opsgenie pagerduty pushover rocketchat slack sns telegram victorops webex webhook wechat".split(
+    " ",
+  );
+
+const listOf = (value: unknown): Fields[] => (Array.isArray(value) ? value.map((one) => Object(one)) : []);
+
+/** Returns the mistakes that can be found without Alertmanager. `amtool` checks the rest before Alertmanager restarts. */
+export function alertmanagerProblems(text: string): string[] {
+  const document = parseDocument(text);
+  const [error] = document.errors;
+  if (error) return [`line ${error.linePos?.[0].line} is not valid YAML (${error.code})`];
+  const { route, receivers, templates } = Object(document.toJS()) as Fields;
+  const names = listOf(receivers).map(({ name }) => name);
+  const routes = (one: Fields): Fields[] => [one, ...listOf(one.routes).flatMap(routes)];
+  return [
+    ...(Object(route).receiver === undefined ? ["route.receiver is missing"] : []),
+    ...routes(Object(route))
+      .filter(({ receiver }) => receiver !== undefined && !names.includes(receiver))
+      .map(({ receiver }) => `a route names the receiver ${receiver}, which is not in receivers`),
+    ...listOf(receivers).flatMap(({ name, ...rest }) => [
+      ...Object.keys(rest)
+        .filter((key) => !integrations.some((one) => key === `${one}_configs`))
+        .map((key) => `receiver ${name} has the unknown integration ${key}`),
+      ...(listOf(rest.webhook_configs).every(({ url }) => /^https?:\/\/[^\s/]/.test(String(url)))
+        ? []
+        : [`a webhook of receiver ${name} has no http or https url`]),
+    ]),
+    ...(templates !== undefined || /^[\s-]*\w+_file:/m.test(text)
+      ? ["it refers to files, which the container does not have"]
+      : []),
+  ];
+}
+
+/**
+ * Adds the defaults to a valid configuration. Without `group_by`, a new alert would wait for the `group_interval` of
+ * all earlier ones. The watchdog is discarded unless a route matches it.
+ */
+export function withAlertmanagerDefaults(text: string): string {
+  const { route, receivers, ...rest } = Object(parseDocument(text).toJS()) as Fields;
+  const discarded = "consortium-discarded";
+  return JSON.stringify({
+    ...rest,
+    route: {
+      group_by: ["alertname", "quorum"],
+      group_wait: "10s",
+      group_interval: "1m",
+      ...Object(route),
+      routes: [...listOf(Object(route).routes), { matchers: ['alertname="watchdog"'], receiver: discarded }],
+    },
+    receivers: [...listOf(receivers), { name: discarded }],
+  });
+}

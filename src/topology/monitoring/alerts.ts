@@ -1,0 +1,247 @@
+/** The alerting rules and the dashboard of a stack. */
+import type { Plan } from "../model/plan.js";
+import { alarms, diskPercent, memoryLevels, networkStatusRules } from "../status/evaluate.js";
+import type { AlertRule, Panel } from "./types.js";
+
+/** What the rules and panels depend on. */
+export interface AlertSubject extends Pick<Plan, "stack" | "backup" | "networks"> {
+  readonly runbookUrl: string;
+  /** Set on a cluster, whose kubelets report the volumes, and whose own rules cover its nodes. */
+  readonly namespace?: string | undefined;
+}
+
+/** Returns the subject of a plan's rules. */
+export function alertSubjectOf({ stack, backup, networks, cluster, monitoring }: Plan): AlertSubject {
+  const runbookUrl = monitoring?.runbookUrl ?? "";
+  return { stack, ...(backup && { backup }), networks, runbookUrl, namespace: cluster?.target.namespace };
+}
+
+/** Returns the PromQL expressions that rules and panels share. */
+function expressionsOf({ stack, namespace }: AlertSubject) {
+  const own = `{stack="${stack}"}`;
+  const volumes = `{namespace="${namespace}"}`;
+  const [used, free] = namespace
+    ? [`kubelet_volume_stats_used_bytes${volumes}`, `kubelet_volume_stats_available_bytes${volumes}`]
+    : [
+        `(node_filesystem_size_bytes${own} - node_filesystem_free_bytes${own})`,
+        `node_filesystem_avail_bytes${own}`,
+      ];
+  return {
+    own,
+    free,
+    // As in `df`, blocks that are reserved for root count neither as used nor as free.
+    disk: `${used} / (${used} + ${free})`,
+    diskName: namespace ? ["persistentvolumeclaim"] : ["server", "mountpoint"],
+    memory: `1 - node_memory_MemAvailable_bytes${own} / node_memory_MemTotal_bytes${own}`,
+    cpu: `1 - avg by (stack, server) (rate(node_cpu_seconds_total{stack="${stack}",mode="idle"}[5m]))`,
+    unlessPlanned: `unless on (stack, service) consortium_service_maintenance${own} == 1`,
+  };
+}
+
+/** Returns a stack's alerting rules. */
+export function alertRules(subject: AlertSubject): AlertRule[] {
+  const { own, free, disk, diskName, memory, cpu, unlessPlanned } = expressionsOf(subject);
+  const rule = (
+    alarm: string,
+    severity: AlertRule["severity"],
+    wait: string,
+    summary: string,
+    expr: string,
+  ) => ({
+    alarm,
+    severity,
+    for: wait,
+    summary,
+    expr,
+  });
+  const percent = "{{ $value | humanizePercentage }}";
+  const diskText = diskName.map((label) => `{{ $labels.${label} }}`).join(" ");
+  const [tolerance, height] = [`consortium_quorum_tolerance${own}`, `consortium_ledger_height${own}`];
+  const expiry = `consortium_certificate_expiry_timestamp_seconds${own}`;
+  return [
+    // A leader election takes up to 10 s with Raft's defaults.
+    rule(
+      "quorum-lost",
+      "critical",
+      "20s",
+      "{{ $labels.quorum }} has no quorum",
+      `${tolerance} < 0 unless on (stack, quorum) consortium_quorum_planned_outage${own} == 1`,
+    ),
+    rule(
+      "no-fault-tolerance",
+      "warning",
+      "1m",
+      "one more failure stops {{ $labels.quorum }}",
+      `${tolerance} == 0 and on (stack, quorum) consortium_quorum_unplanned_faults${own} > 0`,
+    ),
+    rule(
+      "unreachable",
+      "critical",
+      "1m",
+      "server {{ $labels.server }} or its exporter does not respond",
+      `consortium_server_up${own} == 0`,
+    ),
+    rule(
+      "unhealthy",
+      "warning",
+      "1m",
+      "{{ $labels.service }} on {{ $labels.server }} is down or not ready",
+      `consortium_service_up${own} == 0 ${unlessPlanned}`,
+    ),
+    // Under load the heights always differ, so a node is compared with the highest height of a minute ago.
+    rule(
+      "ledger-behind",
+      "warning",
+      "2m",
+      "{{ $labels.service }} lags in {{ $labels.ledger }}, at height {{ $value }}",
+      `(${height} < on (stack, ledger) group_left max by (stack, ledger) (${height} offset 1m)) ${unlessPlanned}`,
+    ),
+    rule(
+      "disk-full",
+      "critical",
+      "1m",
+      `${diskText} is ${percent} full`,
+      `${disk} >= ${diskPercent.bad / 100}`,
+    ),
+    rule(
+      "disk-full",
+      "warning",
+      "5m",
+      `${diskText} is ${percent} full`,
+      `${disk} >= ${diskPercent.warn / 100} < ${diskPercent.bad / 100}`,
+    ),
+    // The first hours of a new disk give no trend.
+    rule(
+      "disk-full",
+      "warning",
+      "1h",
+      `${diskText} is ${percent} full, and will be full within a day`,
+      `${disk} > 0.5 < ${diskPercent.warn / 100} and predict_linear(${free}[6h], 86400) < 0`,
+    ),
+    ...(subject.namespace
+      ? []
+      : [
+          rule(
+            "node-memory",
+            "warning",
+            "5m",
+            `{{ $labels.server }} uses ${percent} of its memory`,
+            `${memory} > ${memoryLevels.warn / 100}`,
+          ),
+          rule(
+            "node-cpu",
+            "warning",
+            "30m",
+            `{{ $labels.server }} uses ${percent} of its CPUs`,
+            `${cpu} > 0.9`,
+          ),
+        ]),
+    rule(
+      "certificate-expiry",
+      "critical",
+      "0s",
+      "certificate {{ $labels.certificate }} has expired",
+      `${expiry} <= time()`,
+    ),
+    rule(
+      "certificate-expiry",
+      "warning",
+      "0s",
+      "certificate {{ $labels.certificate }} expires in {{ $value | humanizeDuration }}",
+      `${expiry} - time() > 0 and consortium_certificate_warning_timestamp_seconds${own} < time()`,
+    ),
+    ...(subject.backup
+      ? [
+          rule(
+            "backup-overdue",
+            "warning",
+            "1m",
+            "no backup was created for {{ $value | humanizeDuration }}",
+            `time() - consortium_backup_timestamp_seconds${own} > ${subject.backup.maxAgeMs / 1000}`,
+          ),
+        ]
+      : []),
+    ...networkStatusRules.flatMap(
+      (kind) => kind.monitoring?.(subject.networks, own, unlessPlanned)?.alerts ?? [],
+    ),
+    rule(
+      "monitoring-down",
+      "critical",
+      "2m",
+      "Prometheus receives no health metrics",
+      `absent(consortium_server_up${own})`,
+    ),
+    rule("watchdog", "none", "0s", "alerting works", "vector(1)"),
+  ];
+}
+
+/** Returns the rule groups, as in a Prometheus rule file and in a PrometheusRule. */
+export function ruleGroupsOf(subject: AlertSubject) {
+  const { stack, runbookUrl } = subject;
+  const rules = alertRules(subject).map(({ alarm, expr, severity, summary, ...rule }) => ({
+    alert: alarm,
+    expr,
+    ...(rule.for === "0s" ? {} : { for: rule.for }),
+    labels: { severity, stack },
+    annotations: {
+      summary: `${stack}: ${summary}`,
+      description: `Cause: ${alarms[alarm]?.cause}. Action: ${alarms[alarm]?.action}.`,
+      runbook_url: `${runbookUrl}#${alarm}`,
+    },
+  }));
+  return { groups: [{ name: `consortium-${stack}`, interval: "5s", rules }] };
+}
+
+/** Returns the panels of a stack's dashboard. */
+function panelsOf(subject: AlertSubject): Panel[] {
+  const { own, disk, diskName, memory, cpu, unlessPlanned } = expressionsOf(subject);
+  const share = { unit: "percentunit", legend: "{{server}}" } as const;
+  return [
+    {
+      title: "Failures that each quorum tolerates",
+      expr: `consortium_quorum_tolerance${own}`,
+      legend: "{{quorum}}",
+    },
+    {
+      title: "Services that are up",
+      expr: `sum by (role) (consortium_service_up${own})`,
+      legend: "{{role}}",
+    },
+    { title: "Block height", expr: `consortium_ledger_height${own}`, legend: "{{ledger}} {{service}}" },
+    ...networkStatusRules.flatMap(
+      (kind) => kind.monitoring?.(subject.networks, own, unlessPlanned)?.panels ?? [],
+    ),
+    { ...share, title: "Disk usage", expr: disk, legend: diskName.map((label) => `{{${label}}}`).join(" ") },
+    ...(subject.namespace
+      ? []
+      : [
+          { ...share, title: "Memory usage", expr: memory },
+          { ...share, title: "CPU usage", expr: cpu },
+        ]),
+    {
+      title: "Time until certificates expire",
+      expr: `bottomk(5, consortium_certificate_expiry_timestamp_seconds${own}) - time()`,
+      legend: "{{certificate}}",
+      unit: "dtdurations",
+    },
+  ];
+}
+
+/** Returns a dashboard in Grafana's JSON model, with two panels in each row. */
+export function grafanaDashboard(subject: AlertSubject) {
+  const datasource = { type: "prometheus", uid: "${datasource}" };
+  return {
+    uid: `consortium-${subject.stack}`.slice(0, 40),
+    title: `consortium: ${subject.stack}`,
+    schemaVersion: 39,
+    refresh: "30s",
+    time: { from: "now-6h", to: "now" },
+    templating: { list: [{ name: "datasource", type: "datasource", query: "prometheus" }] },
+    panels: panelsOf(subject).map(({ title, expr, legend, unit = "none" }, index) => ({
+      ...{ id: index + 1, type: "timeseries", title, datasource },
+      gridPos: { x: 12 * (index % 2), y: 8 * Math.floor(index / 2), w: 12, h: 8 },
+      fieldConfig: { defaults: { unit }, overrides: [] },
+      targets: [{ refId: "A", datasource, expr, legendFormat: legend }],
+    })),
+  };
+}

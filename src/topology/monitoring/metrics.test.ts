@@ -1,0 +1,97 @@
+import { expect, test } from "vitest";
+import { raftRules } from "../fabric/ordering/raft/quorum-rules.js";
+import { networkMetrics } from "./metrics.js";
+import type { ExporterReport } from "./types.js";
+
+const names = ["a", "b", "c"];
+const nowMs = 1e12;
+const network = {
+  exporters: names.map((name) => ({
+    ...{ server: name, host: name, port: 1 },
+    services: [{ service: name, role: "orderer", server: name, organization: "" }],
+  })),
+  quorums: [{ name: "orderers", kind: "etcdraft", members: names.map((name) => ({ name })) }],
+  certificates: "",
+};
+const silent = { serves: false, heights: {} };
+
+/** Renders the metrics while `up` are connected consenters, and the first of them leads if they are a majority. */
+function metricsOf(
+  up: string,
+  signals: Readonly<Record<string, ExporterReport["signals"]>> = {},
+  ledger = "one",
+) {
+  const reports = names.map((name) => {
+    const view = {
+      leads: up[0] === name && up.length > 1,
+      hasSeenLeader: true,
+      active: up.length > 1 ? up.length : 0,
+      size: 3,
+    };
+    const member = up.includes(name)
+      ? { serves: true, heights: { [ledger]: 5 }, consents: { [ledger]: view } }
+      : silent;
+    return [
+      name,
+      { services: { [name]: { passes: up.includes(name), member } }, signals: signals[name] ?? {} },
+    ] as const;
+  });
+  const kinds = new Map([["etcdraft", { rules: raftRules, silent }]]);
+  return networkMetrics(network, { reports: new Map(reports), kinds, certificates: [], startedMs: 0, nowMs });
+}
+
+const signal = (work: string, name: string, inMs = 1000) => ({
+  [`monitoring.${work}.${name}`]: nowMs + inMs,
+});
+
+test.each([
+  { given: "all are up", up: "abc", signals: {}, values: [1, 0, 0] },
+  { given: "one is down", up: "ab", signals: {}, values: [0, 1, 0] },
+  { given: "all are down", up: "", signals: {}, values: [-2, 3, 0] },
+  { given: "one is being updated", up: "ab", signals: { c: signal("maintenance", "c") }, values: [0, 0, 0] },
+  {
+    given: "its announcement has expired",
+    up: "ab",
+    signals: { c: signal("maintenance", "c", -1) },
+    values: [0, 1, 0],
+  },
+  {
+    given: "its announcement lasts a day",
+    up: "ab",
+    signals: { c: signal("maintenance", "c", 864e5) },
+    values: [0, 1, 0],
+  },
+  {
+    given: "another server announces it",
+    up: "ab",
+    signals: { a: signal("maintenance", "c") },
+    values: [0, 1, 0],
+  },
+  {
+    given: "a rolling update has lost the quorum",
+    up: "a",
+    signals: { b: signal("maintenance", "b"), c: signal("maintenance", "c") },
+    values: [-1, 0, 0],
+  },
+  {
+    given: "two were stopped on purpose",
+    up: "a",
+    signals: { b: signal("outage", "b"), c: signal("outage", "c") },
+    values: [-1, 0, 1],
+  },
+  {
+    given: "one was stopped and another failed",
+    up: "a",
+    signals: { b: signal("outage", "b") },
+    values: [-1, 1, 0],
+  },
+])("if $given, tolerance, unplanned faults and planned outage are $values", ({ up, signals, values }) => {
+  const found = [...metricsOf(up, signals).matchAll(/^consortium_quorum_\w+\{quorum="orderers"\} (.*)/gm)];
+  expect(found.map(([, value]) => Number(value))).toEqual(values);
+});
+
+test("a server cannot add a sample through the name of a ledger", () => {
+  expect(metricsOf("abc", {}, 'x"} 1\nconsortium_server_up{server="z')).not.toMatch(
+    /^consortium_server_up\{server="z/m,
+  );
+});

@@ -1,0 +1,138 @@
+/** Evaluates the exporters' reports with the quorum rules of `status`, and renders the result for Prometheus. */
+import { isBroken, isUp } from "../quorum/health.js";
+import { unmetQuorumConditions } from "../quorum/in-sync.js";
+import type { Health, MemberProbeResult, Quorum, QuorumRules } from "../quorum/rules.js";
+import { maintenanceMs, signalName } from "./signals.js";
+import type { ExporterReport, MonitoredCertificate, MonitoredNetwork } from "./types.js";
+
+/** The metrics of the evaluating exporter, with their help texts. Each has the prefix `consortium_`. */
+const help = {
+  server_up: "Whether the server's exporter responds",
+  service_up: "Whether the service responds, and takes part in its quorum",
+  service_maintenance: "Whether a command has announced that it stops the service",
+  ledger_height: "Block height",
+  quorum_tolerance: "How many more members may fail; negative if the quorum is lost",
+  quorum_unplanned_faults: "Members that are down or out of sync without an announcement",
+  quorum_planned_outage: "Whether a command has stopped the quorum on purpose",
+  certificate_expiry_timestamp_seconds: "When the certificate expires",
+  certificate_warning_timestamp_seconds: "When the certificate should have been renewed",
+  backup_timestamp_seconds: "The start of the latest backup; if there is none, of the exporter",
+} as const;
+
+type Sample = readonly [
+  metric: keyof typeof help,
+  labels: Readonly<Record<string, string>>,
+  value: number | boolean,
+];
+
+/** The input of one evaluation. */
+export interface Readings {
+  /** The recent reports, by server. */
+  readonly reports: ReadonlyMap<string, ExporterReport>;
+  /** The rules of each quorum type, and the result for a member that does not respond. */
+  readonly kinds: ReadonlyMap<string, { readonly rules: QuorumRules; readonly silent: object }>;
+  readonly certificates: readonly MonitoredCertificate[];
+  readonly startedMs: number;
+  readonly nowMs: number;
+}
+
+/** The clock of the machine that wrote a signal may be ahead by this much. */
+const skewMs = 300_000;
+
+/** Returns the network's metrics in Prometheus's text format. */
+export function networkMetrics({ exporters, quorums }: MonitoredNetwork, readings: Readings): string {
+  const { reports, kinds, certificates, startedMs, nowMs } = readings;
+  // A server can report only its own services.
+  const services = new Map(
+    exporters.flatMap(({ server, services: own }) =>
+      own.map((labels) => [labels.service, { labels, report: reports.get(server) }] as const),
+    ),
+  );
+  const isAnnounced = (work: "maintenance" | "outage", name: string) => {
+    const until = Number(services.get(name)?.report?.signals[signalName[work](name)]);
+    return until > nowMs && until <= nowMs + maintenanceMs + skewMs;
+  };
+  const isPlanned = (name: string) => isAnnounced("maintenance", name) || isAnnounced("outage", name);
+  const samples: Sample[] = exporters.map(({ server }) => ["server_up", { server }, reports.has(server)]);
+  const broken = new Set<string>();
+
+  for (const quorum of quorums) {
+    const kind = kinds.get(quorum.kind);
+    if (!kind) continue;
+    const resultOf = (name: string): MemberProbeResult => {
+      const member = services.get(name)?.report?.services[name]?.member;
+      return {
+        ...kind.silent,
+        ...member,
+        container: { status: member ? "running" : "unknown", restarts: 0 },
+      };
+    };
+    const health = {
+      rules: kind.rules,
+      members: Object.fromEntries(quorum.members.map(({ name }) => [name, resultOf(name)])),
+    };
+    const names = quorum.members.map(({ name }) => name);
+    const down = names.filter((name) => isBroken(quorum, name, health));
+    for (const name of down) broken.add(name);
+    for (const [name, ledger, height] of heightsIn(quorum, health))
+      samples.push(["ledger_height", { ...services.get(name)?.labels, ledger }, height]);
+    const tolerance = kind.rules.tolerance?.(quorum, health);
+    if (!tolerance) continue;
+    const labels = { quorum: quorum.name };
+    const faulty = new Set([...down, ...unmetQuorumConditions(quorum, health).map(({ member }) => member)]);
+    const stopped = names.filter((name) => isAnnounced("outage", name));
+    const isOutage =
+      stopped.length > 0 && quorum.members.every((one) => isUp(one, health) || stopped.includes(one.name));
+    samples.push(
+      ["quorum_tolerance", labels, tolerance.failures],
+      ["quorum_unplanned_faults", labels, [...faulty].filter((name) => !isPlanned(name)).length],
+      ["quorum_planned_outage", labels, isOutage],
+    );
+  }
+
+  for (const [name, { labels, report }] of services)
+    if (report?.services[name])
+      samples.push(
+        ["service_up", labels, report.services[name].passes === true && !broken.has(name)],
+        ["service_maintenance", labels, isPlanned(name)],
+      );
+  for (const { name: certificate, expiresMs, warnsMs } of certificates)
+    samples.push(
+      ["certificate_expiry_timestamp_seconds", { certificate }, expiresMs / 1000],
+      ["certificate_warning_timestamp_seconds", { certificate }, warnsMs / 1000],
+    );
+  const backups = [...reports.values()]
+    .map(({ signals }) => Number(signals[signalName.backup]))
+    .filter((time) => time <= nowMs + skewMs);
+  samples.push([
+    "backup_timestamp_seconds",
+    {},
+    (backups.length > 0 ? Math.max(...backups) : startedMs) / 1000,
+  ]);
+  return exposition(samples);
+}
+
+function heightsIn(quorum: Quorum, health: Health) {
+  return quorum.members
+    .filter((member) => isUp(member, health))
+    .flatMap((member) =>
+      Object.entries(health.members[member.name]?.heights ?? {})
+        .filter(([ledger]) => health.rules.receivesBlocks?.(member, ledger, quorum, health) ?? true)
+        .map(([ledger, height]) => [member.name, ledger, height] as const),
+    );
+}
+
+function exposition(samples: readonly Sample[]): string {
+  const escaped = (text: string) => text.replace(/["\\\n]/g, (found) => `\\${found === "\n" ? "n" : found}`);
+  return Object.entries(help)
+    .flatMap(([metric, text]) => [
+      `# HELP consortium_${metric} ${text}\n# TYPE consortium_${metric} gauge\n`,
+      ...samples
+        .filter(([name]) => name === metric)
+        .map(([, labels, value]) => {
+          const pairs = Object.entries(labels).map(([key, one]) => `${key}="${escaped(one)}"`);
+          return `consortium_${metric}{${pairs.join(",")}} ${Number(value)}\n`;
+        }),
+    ])
+    .join("");
+}

@@ -1,0 +1,54 @@
+import type { RoleTraits } from "../model/role-traits.js";
+import { referenced } from "../rules/rule.js";
+
+/** Monitoring starts after all networks and stops before them, so it raises no alert in between. */
+export const monitoringPhase = "monitoring";
+
+/** The roles of the monitoring services. Each runs the image of the same name. */
+export const monitoringRoles = {
+  exporter: { title: "Exporters", readsSignals: true },
+  "node-exporter": {
+    title: "Node exporters",
+    hostOnly: ["metrics"],
+    metrics: { port: "metrics", path: "/metrics" },
+  },
+  prometheus: {
+    title: "Prometheus",
+    hostOnly: ["http"],
+    backup: "rebuilt",
+    dataPaths: () => ["/data"],
+    disposable: true,
+  },
+  alertmanager: {
+    title: "Alertmanager",
+    hostOnly: ["http"],
+    backup: "rebuilt",
+    dataPaths: () => ["/data"],
+    disposable: true,
+  },
+} as const satisfies Readonly<Record<string, RoleTraits>>;
+
+export type MonitoringRole = keyof typeof monitoringRoles;
+
+/** The published images. The exporter is a script that the stack uploads into Node.js's image. */
+const published: Readonly<Record<MonitoringRole, string>> = {
+  exporter: "library/node:22-alpine",
+  "node-exporter": "prom/node-exporter:v1.9.1",
+  prometheus: "prom/prometheus:v3.5.0",
+  alertmanager: "prom/alertmanager:v0.28.1",
+};
+
+/** Returns the images that monitoring needs. */
+export function monitoringImages({
+  monitoring,
+  cluster,
+}: {
+  readonly monitoring?: { readonly externalPrometheus: boolean } | undefined;
+  readonly cluster?: unknown;
+}) {
+  if (!monitoring) return [];
+  const roles: MonitoringRole[] = ["exporter"];
+  if (!cluster) roles.push("node-exporter");
+  if (!cluster && !monitoring.externalPrometheus) roles.push("prometheus", "alertmanager");
+  return roles.map((role) => referenced(role, { image: published[role] }));
+}

@@ -1,0 +1,39 @@
+/**
+ * Commands tell the exporters about planned work through files on the affected servers, or keys of the namespace's
+ * records. This needs no access to Alertmanager, so it also works with the user's own, and while it is down.
+ */
+
+/** How long planned work silences a service: the longest that a backup keeps it stopped. */
+export const maintenanceMs = 600_000;
+
+/** The prefix of each signal's file or key. */
+export const signalPrefix = "monitoring.";
+
+/** The names of the signals. Each holds a time in ms since 1970. */
+export const signalName = {
+  /** The start of the latest backup. */
+  backup: `${signalPrefix}backup`,
+  /** Until when a service may be down, while its quorum must keep working. */
+  maintenance: (service: string) => `${signalPrefix}maintenance.${service}`,
+  /** Until when a service may be down, even if that stops its quorum. */
+  outage: (service: string) => `${signalPrefix}outage.${service}`,
+} as const;
+
+/** Returns the signals that announce work on these services from now on. */
+export function announcing(work: "maintenance" | "outage", services: readonly string[], nowMs: number) {
+  return Object.fromEntries(services.map((name) => [signalName[work](name), nowMs + maintenanceMs]));
+}
+
+/** Where an exporter's container sees the signals. */
+export const signalsDirectory = "/signals";
+
+/** Returns the services whose alerts may fire while this one is down. */
+export function affectedBy({
+  name,
+  belongsTo,
+}: {
+  readonly name: string;
+  readonly belongsTo?: string;
+}): string[] {
+  return belongsTo === undefined ? [name] : [name, belongsTo];
+}

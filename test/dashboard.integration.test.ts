@@ -1,0 +1,110 @@
+/** Tests the dashboard's access control and page states with fixed data. test/e2e covers real networks. */
+import { once } from "node:events";
+import { request } from "node:http";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { cachePath } from "../src/cli/checkout.js";
+import { type DashboardSource, serveDashboard } from "../src/cli/dashboard/server.js";
+import type { ServiceStatus } from "../src/topology/status/report.js";
+import { findTransaction, hasChromium, hostilePayload, withPage } from "./support/browser.js";
+
+const id = "ab".repeat(32);
+const services = Array.from({ length: 50 }, (_, index): ServiceStatus[] => {
+  const [server, peer] = [`s${index + 1}`, `peer${index % 5}.org${Math.floor(index / 5)}.example.com`];
+  const health =
+    index === 17
+      ? ({ level: "bad", says: "its server does not respond" } as const)
+      : ({ level: "good", says: "serving" } as const);
+  const names = index < 5 ? [`orderer${index}.example.com`] : [peer, `couchdb-${peer}`];
+  return names.map((service) => ({
+    service,
+    server,
+    role: "peer",
+    state: "running",
+    image: "peer",
+    ...health,
+  }));
+}).flat();
+
+const source: DashboardSource = {
+  network: async () => ({
+    stack: "prod",
+    owners: Object.fromEntries(
+      services.map(({ service }) => [service, /org\d/.exec(service)?.[0] ?? "Orderers"]),
+    ),
+    ledgers: ["fabric/trade"],
+  }),
+  status: async () => ({
+    ...{ stack: "prod", good: false, checkedAt: "2026-01-01T00:00:00Z", services, heights: {}, notShown: [] },
+    ...{
+      certificates: [],
+      disks: [],
+      alarms: { unreachable: { cause: "down", action: "run npx consortium check" } },
+    },
+    quorums: [
+      { name: "orderers", members: services.slice(0, 5).map(({ service }) => service), tolerates: 2 },
+    ],
+    findings: [{ level: "bad", subject: "s18", says: hostilePayload, alarm: "unreachable" }],
+  }),
+  blocks: () => Promise.reject(new Error("no peer responds")),
+  block: async () => undefined,
+  tx: async () => ({
+    id,
+    ledger: "fabric/trade",
+    block: 3,
+    status: "VALID",
+    summary: "",
+    details: { args: [hostilePayload, "a\u202eb"] },
+  }),
+};
+
+let served: Awaited<ReturnType<typeof serveDashboard>>;
+beforeAll(async () => {
+  served = await serveDashboard(source, 0);
+});
+afterAll(() => void served.server.close());
+
+test.each([
+  { given: "the token", status: 200 },
+  { given: "no token", token: "", status: 401 },
+  { given: "a wrong token", token: "x", status: 401 },
+  { given: "another Host", host: "localhost.evil.example", status: 403 },
+  { given: "another Host for the page", host: "evil.example", path: "/", status: 403 },
+  { given: "a POST", method: "POST", status: 405 },
+  { given: "a property of every object as the path", path: "/api/constructor", status: 404 },
+])(
+  "with $given, the status is $status",
+  async ({ token, host = "localhost:1", path = "/api/status", method, status }) => {
+    const { hostname, port, hash } = new URL(served.url);
+    const headers = { host, authorization: `Bearer ${token ?? hash.replace("#token=", "")}` };
+    const [response] = await once(
+      request({ hostname, port, path, method, headers, agent: false }).end(),
+      "response",
+    );
+    expect(response.resume().statusCode).toBe(status);
+  },
+);
+
+describe.skipIf(!hasChromium)("the page", { timeout: 180_000 }, () => {
+  test("shows 50 servers, hostile text, and its empty and error states", () =>
+    withPage(served.url, async (page) => {
+      await page.getByText("Tolerates 2 failures").waitFor();
+      expect(page.url()).not.toContain("token");
+      expect(await page.getByRole("heading", { level: 4 }).count()).toBe(50);
+      expect(await page.getByRole("region", { name: "Alarms" }).getByRole("row").allInnerTexts()).toEqual([
+        expect.stringContaining("Remedy"),
+        expect.stringContaining(hostilePayload),
+      ]);
+      await page.screenshot({ path: cachePath("dashboard-50.png"), fullPage: true });
+
+      const text = await findTransaction(page, id);
+      expect(text).toContain(hostilePayload);
+      expect(text).toContain("a\\u{202e}b");
+      await page.getByRole("link", { name: "3 of trade" }).press("Enter");
+      await page.getByText("The ledger has no such block.").waitFor();
+      await page.getByRole("navigation").getByRole("link", { name: "trade" }).press("Enter");
+      await page.getByRole("alert").getByText("no peer responds").waitFor();
+    }));
+
+  test("says how to get a token", () =>
+    withPage(new URL(served.url).origin, (page) => page.getByText("Open the address that").waitFor()));
+});
