@@ -8,6 +8,7 @@ import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import { networkIdIn, storedSteps } from "../src/topology/model/state.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { isMonitoringOnly } from "../src/topology/monitoring/roles.js";
 import { sha256 } from "../src/topology/sha256.js";
 import { failRun, runStep } from "./quorum/run-step.js";
 import { runError } from "./run-error.js";
@@ -17,7 +18,8 @@ import { appliedSpec, setStateCheck, step, withoutDependency } from "./step.js";
 function storesOf(plan: Plan): RecordLocation {
   const members = plan.quorums.flatMap((quorum) => quorum.members);
   const preferred = members.flatMap(({ server }) => plan.servers.filter(({ name }) => name === server));
-  const servers = [...new Set([...preferred, ...plan.servers])].slice(0, 3).map(stepServer);
+  const others = plan.servers.filter(({ name }) => !isMonitoringOnly(plan, name));
+  const servers = [...new Set([...preferred, ...others])].slice(0, 3).map(stepServer);
   return { ...recordLocationOf(plan), servers };
 }
 

@@ -52,6 +52,10 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
     },
     { series: { ...lost, consortium_quorum_planned_outage: "1x130" }, fires: [] },
     {
+      series: { ...lost, 'consortium_quorum_planned_outage{instance="peer0"}': "1x130" },
+      fires: ["quorum-lost critical"],
+    },
+    {
       series: { consortium_quorum_tolerance: "0x130", consortium_quorum_unplanned_faults: "1x130" },
       fires: ["no-fault-tolerance warning"],
     },
@@ -112,10 +116,13 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
     expect(rules.filter(({ alarm }) => !(alarm in alarms))).toEqual([]);
   });
 
+  const withLabels = (name: string, labels: string) =>
+    name.includes("{") ? name.replace("{", `{${labels},`) : `${name}{${labels}}`;
+
   test.each(cases)("$series fires $fires", async ({ series, minute = 10, fires, namespace }) => {
     const own = namespace ? `stack="prod",namespace="${namespace}"` : 'stack="prod"';
     const inputs = Object.entries({ consortium_server_up: "1x130", ...series }).map(([name, values]) => ({
-      series: name.includes("{") ? name.replace("{", `{${own},`) : `${name}{${own}}`,
+      series: withLabels(name, name.includes("instance=") ? own : `${own},instance="network"`),
       values,
     }));
     const expected = [...fires, "watchdog none"].map((one) => one.split(" "));
@@ -161,7 +168,7 @@ test("an exporter serves only metrics and its report, and only to a client certi
   await issue("ca");
   await issue("server", ...signed, "extendedKeyUsage=serverAuth", "-addext", "subjectAltName=IP:127.0.0.1");
   await issue("client", ...signed, "extendedKeyUsage=clientAuth");
-  await issue("stranger");
+  await issue("unknown");
 
   const requested: string[] = [];
   const node = createServer(({ method, url }, response) => {
@@ -195,7 +202,7 @@ test("an exporter serves only metrics and its report, and only to a client certi
   expect(await call("client", "/metrics/up")).toBe("200 height 1\n");
   expect(await call("client", "/report")).toMatch(/"up":\{"passes":true\}/);
   expect(await call("client", "/report")).toMatch(/"down":\{"passes":false\}/);
-  for (const holder of [undefined, "stranger", "server"])
+  for (const holder of [undefined, "unknown", "server"])
     expect(await call(holder, "/metrics/up")).toBe("refused");
   for (const path of ["/logspec", "/metrics/up/../logspec", "/metrics/up?/logspec"])
     expect(await call("client", path)).toBe("404 not found\n");

@@ -49,8 +49,9 @@ describe("CPUs", () => {
   });
 
   test("every tier value is preserved exactly", () => {
+    // Docker has no limit of 0 CPUs.
     for (const tier of tiers.options)
-      for (const role of roles)
+      for (const role of roles.filter((one) => limitsFor(tier, one).cpus > 0))
         expect(readsBack(limitsFor(tier, role).cpus)).toBe(limitsFor(tier, role).cpus);
   });
 

@@ -20,6 +20,8 @@ const password = "random:index/randomPassword:RandomPassword";
 const searchedElsewhere: Readonly<Record<string, string>> = {
   "backup.password": "the backup scenarios",
   "backup.env.*": "the backup scenarios",
+  "backup.key": "the scenario restore-restarted",
+  "monitoring.alertmanagerConfig": "the monitoring scenarios",
   "fabric.intermediateCas.*.key": "the scenario own-root",
 };
 

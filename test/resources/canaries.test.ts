@@ -26,7 +26,7 @@ function withEverySecret(stack: ReferenceStack): Readonly<Record<string, unknown
     ...stack,
     accept: [],
     images,
-    backup: { repository: "s3:https://s3.bank.internal/ledger", env: { AWS_SECRET_ACCESS_KEY: "" } },
+    backup: { repository: "gs:bucket:/ledger", env: { GOOGLE_ACCESS_TOKEN: "" } },
     fabric: {
       ...fabric,
       ordering: { ...fabric.ordering, tls: true },
@@ -35,7 +35,14 @@ function withEverySecret(stack: ReferenceStack): Readonly<Record<string, unknown
   }).raw;
 }
 
-const stack = withEverySecret(referencedStack());
+const receiver = { name: "a", webhook_configs: [{ url: "https://pager.bank.internal/canary-webhook" }] };
+const stack: Readonly<Record<string, unknown>> = {
+  ...withEverySecret(referencedStack()),
+  monitoring: {
+    server: "p1",
+    alertmanagerConfig: JSON.stringify({ route: { receiver: "a" }, receivers: [receiver] }),
+  },
+};
 const outputs: Record<string, unknown> = {};
 let all: Registration[] = [];
 beforeAll(async () => {
@@ -58,8 +65,13 @@ describe("the list of secret inputs", () => {
 
   test("contains only entries that the lab run, this test, secret-env.test.ts or the scenario own-root covers", () => {
     const offline = secretInputs.filter(({ lab }) => typeof lab !== "string").map(({ id }) => id);
-    const planted = ["backup.password", "backup.env.*"];
-    const others = ["fabric.intermediateCas.*.key", "environment", "couchdb-password"];
+    const planted = ["backup.password", "backup.env.*", "backup.key"];
+    const others = [
+      "fabric.intermediateCas.*.key",
+      "monitoring.alertmanagerConfig",
+      "environment",
+      "couchdb-password",
+    ];
     expect(offline.sort()).toEqual([...planted, ...others].sort());
     expect(found(stack.backup)).toHaveLength(planted.length);
   });
@@ -85,6 +97,11 @@ describe("a secret is marked as secret when it is passed to a resource:", () => 
     {
       kind: "a broker's key in its container",
       text: "KEY of messaging-kafka-kafka1-key",
+      type: /container:Container$/,
+    },
+    {
+      kind: "a receiver's URL in Alertmanager's container",
+      text: "canary-webhook",
       type: /container:Container$/,
     },
     {

@@ -118,6 +118,24 @@ const concurrentJobs = 8;
 /** The arguments of an update during a restore. */
 export const up = ["up", "--yes", "--skip-preview"];
 
+/** Opens each service's repository from its machine. @param empty servers without restic's image @throws Error */
+export function probeRepositories(
+  { plan, store, saved, current }: Restore,
+  empty: readonly string[],
+): Promise<unknown> {
+  const state = networkOf(current) === undefined ? saved : current;
+  const services = savedServices(plan).filter(({ server }) => !empty.includes(server));
+  return ConnectionPool.during((connections) =>
+    // Without volumes, because some may be lost.
+    VolumeJob.during(
+      services.map((one) => ({ ...one, volumes: [] })),
+      "running",
+      { plan, connections, state, store },
+      (jobs) => inParallel(concurrentJobs, jobs, (job) => job.probe()),
+    ),
+  );
+}
+
 /** Removes the jobs of a killed command, which may still be writing. */
 export async function removeJobs(plan: Plan, services: readonly PlannedService[]): Promise<void> {
   const operations = await operationsOf(plan).backup();

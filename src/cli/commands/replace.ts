@@ -12,7 +12,11 @@ import { wavesOf } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import { commandHooks } from "../networks.js";
-import { type CommandContext, quorumWithClient } from "../operations/command-context.js";
+import {
+  type CommandContext,
+  quorumWithClient,
+  requireMonitoringServer,
+} from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { requireDeployedSources } from "../operations/pending-builds.js";
 import { streamPulumi } from "../operations/pulumi.js";
@@ -81,6 +85,7 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
     const quorum = quorumOf(service, context);
     await operationsOf(context.plan).requireDurableVolumes([service]);
     await requireDeployedSources(place);
+    await requireMonitoringServer(context);
     const found = await assessMember(service, quorum, context, place, options);
     const report: ReplaceReport = { stack: place.stack, ...found, done: false };
     process.stderr.write(intentText(place.stack, found));

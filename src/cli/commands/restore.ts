@@ -13,7 +13,13 @@ import {
 } from "../backup/catalog.js";
 import { describeLoss, survivingLedgers } from "../backup/ledgers.js";
 import { openStore } from "../backup/restic.js";
-import { type Restore, restoreNetwork, restoreRefusals, verifyRestore } from "../backup/restore.js";
+import {
+  probeRepositories,
+  type Restore,
+  restoreNetwork,
+  restoreRefusals,
+  verifyRestore,
+} from "../backup/restore.js";
 import {
   abandonRefusals,
   abandonRestore,
@@ -110,7 +116,7 @@ export const restore: CliCommand<RestoreOptions> = {
     const { snapshot, manifest } = await readBackup(
       store,
       plan.stack,
-      id === "latest" ? (marker?.backup ?? id) : id,
+      id === "latest" && !options.discardData ? (marker?.backup ?? id) : id,
     );
     const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
     const run: Restore = { place, store, manifest, saved, current, plan };
@@ -233,7 +239,7 @@ function stateChange({ place, saved, plan, manifest }: Restore, report: RestoreR
 interface PlannedRestore {
   readonly refused: string[];
   readonly intent: readonly string[];
-  /** Reads all data of the backup if the restore deletes a ledger. Returns the damage. */
+  /** If the restore deletes a ledger, checks the route to the backup and all its data. Returns the problems. */
   checkData?(): Promise<string[]>;
   perform(): Promise<void>;
 }
@@ -250,6 +256,8 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
   // No node has run on the volumes that an unfinished restore is still filling.
   const filling = marker && blocksUpdates(marker) ? marker.machines : [];
   const withLedgers = planned.filter(({ found, machine }) => found === "data" && !filling.includes(machine));
+  // The servers' ledgers may have revocations that a stale state lacks.
+  if (discardData && withLedgers.length > 0) await refuseStaleComparison(plan, current);
   const hasSurvivor = withLedgers.length > 0 && (discardData || !marker);
   return {
     refused: [
@@ -263,6 +271,11 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
             "warning: first delete the network's containers and volumes there, and a namespace that the stack created",
           ]
         : []),
+      ...(discardData && hasSurvivor && networkOf(current) === undefined
+        ? [
+            "warning: the stack has no state, so revocations that are in neither the backup nor the stack file are lost",
+          ]
+        : []),
       ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
       ...(cas.length > 0
         ? [
@@ -271,7 +284,12 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
         : []),
     ],
     checkData: async () => {
-      const problems = hasSurvivor ? await checkRepositories(store, repositoriesOf([manifest]), "data") : [];
+      if (!hasSurvivor) return [];
+      const empty = planned.filter(({ found }) => found === "nothing").map(({ name }) => name);
+      const problems = await probeRepositories(run, empty).then(
+        () => checkRepositories(store, repositoriesOf([manifest]), "data"),
+        (error: unknown) => [messageOf(error)],
+      );
       return problems.length > 0 ? [...problems, "To try this backup, restore it onto other servers"] : [];
     },
     perform: () =>

@@ -1,4 +1,5 @@
 import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
+import { monitoringPhase } from "../../topology/monitoring/roles.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import { withMembers } from "../../topology/sidecars.js";
 import { type Wave, wavesOf } from "../../topology/waves.js";
@@ -59,7 +60,11 @@ export const stop: CliCommand<{ readonly force?: true }> = {
   dryRun: "show which services would stop and the effect on each quorum",
   json: "print the impact and result as JSON; progress goes to stderr",
   async run({ place, context, options, show }, patterns: readonly string[]) {
-    const services = withMembers(selectServices(context.plan, patterns), context.plan.services);
+    // A server's exporter reports that its services were stopped on purpose, so `server:` leaves it running.
+    const named = selectServices(context.plan, patterns).filter(
+      ({ phase }) => phase !== monitoringPhase || patterns.some((one) => !one.startsWith("server:")),
+    );
+    const services = withMembers(named, context.plan.services);
     const { running } = await queryContainerStates(services, context);
     await operationsOf(context.plan).requireDurableVolumes(running);
     const waves = wavesOf(context.plan, running);

@@ -5,7 +5,7 @@ import { compareHeights, type HeightComparison } from "../../topology/heights.js
 import type { PlannedService } from "../../topology/model/service.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand, WithLease } from "../command.js";
-import { type CommandContext, queryContainerStates } from "../operations/command-context.js";
+import { type CommandContext, lostMonitoring, queryContainerStates } from "../operations/command-context.js";
 import { queryHeights, readHibernationState, writeHibernationRecord } from "../operations/hibernation.js";
 import { type ServiceResult, startWaves } from "../operations/power.js";
 import { joinLines, logProgress } from "../output/output.js";
@@ -75,8 +75,12 @@ export const wake: CliCommand<WakeOptions> = {
       const failed = `stack ${stack} is not hibernated: no server has a hibernation record. To start stopped services, run npx consortium start`;
       return { report: { ...baseReport, failed }, notice: `${failed}\n`, status: 1 };
     }
-    const { absent } = await queryContainerStates(context.plan.services, context);
-    const existing = context.plan.services.filter((service) => !absent.includes(service));
+    const lost = await lostMonitoring(context);
+    if (lost[0])
+      logProgress(`warning: the monitoring server ${lost[0].server} is unreachable, and is skipped`);
+    const reachable = context.plan.services.filter((service) => !lost.includes(service));
+    const { absent } = await queryContainerStates(reachable, context);
+    const existing = reachable.filter((service) => !absent.includes(service));
     if (absent.length > 0)
       logProgress(
         `cannot start missing containers: ${absent.map(({ name }) => name).join(", ")}. The other services will be started. Afterwards, run npx consortium wake --force ` +

@@ -5,6 +5,7 @@ import { hasFabric } from "../../topology/fabric/types.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
+import { requireMonitoringServer } from "../operations/command-context.js";
 import { requireDeployedSources } from "../operations/pending-builds.js";
 import { logProgress } from "../output/output.js";
 
@@ -78,6 +79,7 @@ export const recoverQuorum: CliCommand<Options> = {
         refused: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recover-quorum.md'],
       });
     await requireDeployedSources(place);
+    await requireMonitoringServer(context);
     const volumes = ledgerVolumes(plan);
     requireOneOf("--from", from, volumes.orderers);
     for (const peer of ignorePeer) requireOneOf("--ignore-peer", peer, volumes.peers);

@@ -10,6 +10,7 @@ import type { WatchedQuorum } from "../../steps/specs.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
 import { affectedBy } from "../../topology/monitoring/signals.js";
 import type { Wave } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
@@ -68,14 +69,31 @@ export async function announceWork(
   if (plan.monitoring) await announce(spec, connections);
 }
 
+/** Returns the services of a monitoring server that has no others, if it is unreachable. */
+export async function lostMonitoring(context: CommandContext): Promise<readonly PlannedService[]> {
+  const { plan } = context;
+  const own = plan.services.filter(({ server }) => isMonitoringOnly(plan, server));
+  return queryContainerStates(own.slice(0, 1), context).then(
+    () => [],
+    () => own,
+  );
+}
+
+/** A repair ends with `pulumi up`, which needs every server. @throws UsageError if the monitoring server is unreachable */
+export async function requireMonitoringServer(context: CommandContext): Promise<void> {
+  const [lost] = await lostMonitoring(context);
+  if (lost)
+    throw new UsageError(
+      `the monitoring server ${lost.server} is unreachable, so nothing was changed. Remove consortium:monitoring from the stack file, run npx consortium forget ${lost.server}, and repeat this command`,
+    );
+}
+
 /** Starts, stops or restarts a service's container. Returns the elapsed seconds. @throws Error when Docker fails */
 export async function runServiceAction(
   action: Action,
   service: PlannedService,
-  context: CommandContext,
+  { plan, runtime }: CommandContext,
 ): Promise<number> {
-  const { plan, runtime } = context;
-  await announceWork("maintenance", service, context);
   const begun = Date.now();
   await runContainerAction(action, { ...service, server: serverOf(plan, service) }, runtime);
   return secondsSince(begun);

@@ -96,6 +96,7 @@ export async function startWaves(
       await wait;
       const seconds = secondsSince(begun);
       for (const service of services.filter((one) => !running.has(one))) {
+        await announceWork("maintenance", service, context);
         reported({ service: service.name, server: service.server, seconds });
         logProgress(`${service.name} on ${service.server} is ready after ${seconds} s`);
       }

@@ -28,6 +28,9 @@ const intervalMs = 5000;
 /** How long an exporter's last report stays valid, so that replacing exporters does not look like a lost quorum. */
 const reportValidMs = 30_000;
 
+/** A broker with 1,000 channels reports about 80 KiB. */
+const reportBytes = 512 * 1024;
+
 /** Starts an exporter. Its probes end when the returned server is closed. */
 export async function startExporter(config: ExporterConfig): Promise<Server> {
   const { ca, certificate: cert, key } = readTls(config.tls);
@@ -148,16 +151,10 @@ async function evaluator(
     const fetchReport = async (): Promise<ExporterReport> => {
       if (server === own || !client) return ownReport();
       const socket = await tlsOver(await dial(host, port), host, client);
-      const report = JSON.parse(await get(socket, { host, path: "/report" }));
-      // A malformed report must cost only its own server's metrics.
-      networkMetrics(ofServer(network, server), {
-        reports: new Map([[server, report]]),
-        kinds,
-        certificates: [],
-        startedMs,
-        nowMs: 0,
-      });
-      return report;
+      const text = await get(socket, { host, path: "/report" });
+      if (text.length > reportBytes) throw new Error("the report is too large");
+      const { services, signals } = JSON.parse(text);
+      return { services: Object(services), signals: Object(signals) };
     };
     void repeat(async () => {
       const problem = await fetchReport().then(
@@ -175,16 +172,5 @@ async function evaluator(
     if (recent.length < network.exporters.length && Date.now() - startedMs < reportValidMs)
       throw new Error("waiting for the other exporters");
     return render(new Map(recent.map(([server, { report }]) => [server, report])));
-  };
-}
-
-/** Returns the network with only one server's exporter and quorums. */
-function ofServer({ exporters, quorums, ...network }: MonitoredNetwork, server: string): MonitoredNetwork {
-  const own = exporters.filter((one) => one.server === server);
-  const names = own.flatMap(({ services }) => services.map(({ service }) => service));
-  return {
-    ...network,
-    exporters: own,
-    quorums: quorums.filter(({ members }) => members.some(({ name }) => names.includes(name))),
   };
 }

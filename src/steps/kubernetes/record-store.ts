@@ -1,5 +1,9 @@
+import type { KubernetesObject } from "@kubernetes/client-node";
+import { connectApi } from "../../runtime/kubernetes/api.js";
+import { pathOf } from "../../runtime/kubernetes/paths.js";
 import { changeRecords, type Records, readRecords, recordIn } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
+import { labelKey } from "../../runtime/stored-names.js";
 import { type AcquireResult, type Holder, parseHolder, parseJsonFields } from "../gates/lease-scripts.js";
 import type { RecordReplica, RecordStore } from "../records/record-store.js";
 import { readStoredStateInCluster, writeMarkerInCluster } from "./stored-state.js";
@@ -31,10 +35,20 @@ export function namespaceRecordStore(cluster: ClusterTarget): RecordStore {
       provisional: true,
     }),
     writeBootstrapMarker: (quorum, marker) => writeMarkerInCluster(quorum, marker, cluster),
-    signal: (values) =>
-      changeRecords(cluster, () =>
+    async signal(values) {
+      const api = await connectApi(cluster);
+      const exporters = await api.list<KubernetesObject>(pathOf(cluster.namespace, "Pod"), {
+        [labelKey.role]: "exporter",
+      });
+      if (exporters.length === 0) return;
+      await changeRecords(cluster, () =>
         Object.fromEntries(Object.entries(values).map(([key, one]) => [key, String(one)])),
-      ),
+      );
+      // The kubelet refreshes a mounted ConfigMap about once a minute, and whenever the pod changes.
+      const metadata = { annotations: { "consortium.signalled": String(Date.now()) } };
+      for (const one of exporters)
+        await api.send("PATCH", pathOf(cluster.namespace, "Pod", one.metadata?.name), { metadata });
+    },
     replicas: ({ name }) => [keyReplica(name, cluster)],
   };
 }

@@ -3,6 +3,7 @@ import type { Host } from "../../runtime/host.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
 import type { SshError } from "../../runtime/ssh/index.js";
 import type { Plan } from "../../topology/model/plan.js";
+import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
 import type { BootstrapMarker, StoredQuorumState } from "../gates/bootstrap-marker.js";
 import type { AcquireResult, Holder } from "../gates/lease-scripts.js";
 import type { RecordFound, RecordName } from "../gates/server-record.js";
@@ -80,6 +81,11 @@ export interface RecordLocation {
 }
 
 /** Returns the location of a plan's records. */
-export function recordLocationOf({ stack, servers, cluster }: Plan): RecordLocation {
-  return { stack, servers, cluster: cluster?.target };
+export function recordLocationOf(plan: Plan): RecordLocation {
+  const { stack, cluster } = plan;
+  return {
+    stack,
+    servers: plan.servers.filter(({ name }) => !isMonitoringOnly(plan, name)),
+    cluster: cluster?.target,
+  };
 }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { monitoring } from "../../config/monitoring-schema.js";
 import { monitoringSettings } from "../rules/monitoring.js";
 import { pathsOf } from "../rules/testing/stack.js";
@@ -30,7 +31,7 @@ test.each([
 
 test("the user's settings and routes take precedence over the defaults", () => {
   const own = "route: {receiver: a, group_wait: 1m, routes: [{receiver: a}]}\nreceivers: [{name: a}]";
-  expect(JSON.parse(withAlertmanagerDefaults(own)).route).toMatchObject({
+  expect(parse(withAlertmanagerDefaults(own)).route).toMatchObject({
     ...{ group_wait: "1m", group_by: ["alertname", "quorum"] },
     routes: [{ receiver: "a" }, { receiver: "consortium-discarded" }],
   });
@@ -50,4 +51,9 @@ test.each([
 ])("with $given and the cluster $cluster, the errors are $errors", ({ given, cluster, errors }) => {
   const settings = { monitoring: monitoring.parse(given), cluster: cluster as undefined };
   expect(pathsOf(monitoringSettings, settings)).toEqual(errors);
+});
+
+test("values that look like numbers or booleans keep their text", () => {
+  const global = 'global:\n  smtp_auth_password: 0123456\n  smtp_require_tls: no\n  smtp_from: "1e3"\n';
+  expect(withAlertmanagerDefaults(global + valid)).toContain(global);
 });

@@ -1,5 +1,5 @@
 /** Validates and completes the user's Alertmanager configuration. Messages never quote a value that may be a secret. */
-import { parseDocument } from "yaml";
+import { isSeq, parseDocument } from "yaml";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -43,17 +43,17 @@ export function alertmanagerProblems(text: string): string[] {
  * all earlier ones. The watchdog is discarded unless a route matches it.
  */
 export function withAlertmanagerDefaults(text: string): string {
-  const { route, receivers, ...rest } = Object(parseDocument(text).toJS()) as Fields;
+  // This schema keeps the text of each scalar, such as a password that looks like a number.
+  const document = parseDocument(text, { schema: "failsafe" });
+  const defaults = { group_by: ["alertname", "quorum"], group_wait: "10s", group_interval: "1m" };
+  for (const [key, value] of Object.entries(defaults))
+    if (!document.hasIn(["route", key])) document.setIn(["route", key], document.createNode(value));
+  const append = (path: readonly string[], item: object) =>
+    isSeq(document.getIn(path))
+      ? document.addIn(path, document.createNode(item))
+      : document.setIn(path, document.createNode([item]));
   const discarded = "consortium-discarded";
-  return JSON.stringify({
-    ...rest,
-    route: {
-      group_by: ["alertname", "quorum"],
-      group_wait: "10s",
-      group_interval: "1m",
-      ...Object(route),
-      routes: [...listOf(Object(route).routes), { matchers: ['alertname="watchdog"'], receiver: discarded }],
-    },
-    receivers: [...listOf(receivers), { name: discarded }],
-  });
+  append(["route", "routes"], { matchers: ['alertname="watchdog"'], receiver: discarded });
+  append(["receivers"], { name: discarded });
+  return document.toString({ lineWidth: 0 });
 }

@@ -19,6 +19,8 @@ export function alertSubjectOf({ stack, backup, networks, cluster, monitoring }:
 /** Returns the PromQL expressions that rules and panels share. */
 function expressionsOf({ stack, namespace }: AlertSubject) {
   const own = `{stack="${stack}"}`;
+  // Any server could put metrics of these names into what its nodes serve, but cannot set the target's labels.
+  const health = `{stack="${stack}",instance="network"}`;
   const volumes = `{namespace="${namespace}"}`;
   const [used, free] = namespace
     ? [`kubelet_volume_stats_used_bytes${volumes}`, `kubelet_volume_stats_available_bytes${volumes}`]
@@ -28,19 +30,20 @@ function expressionsOf({ stack, namespace }: AlertSubject) {
       ];
   return {
     own,
+    health,
     free,
     // As in `df`, blocks that are reserved for root count neither as used nor as free.
     disk: `${used} / (${used} + ${free})`,
     diskName: namespace ? ["persistentvolumeclaim"] : ["server", "mountpoint"],
     memory: `1 - node_memory_MemAvailable_bytes${own} / node_memory_MemTotal_bytes${own}`,
     cpu: `1 - avg by (stack, server) (rate(node_cpu_seconds_total{stack="${stack}",mode="idle"}[5m]))`,
-    unlessPlanned: `unless on (stack, service) consortium_service_maintenance${own} == 1`,
+    unlessPlanned: `unless on (stack, service) consortium_service_maintenance${health} == 1`,
   };
 }
 
 /** Returns a stack's alerting rules. */
 export function alertRules(subject: AlertSubject): AlertRule[] {
-  const { own, free, disk, diskName, memory, cpu, unlessPlanned } = expressionsOf(subject);
+  const { own, health, free, disk, diskName, memory, cpu, unlessPlanned } = expressionsOf(subject);
   const rule = (
     alarm: string,
     severity: AlertRule["severity"],
@@ -56,8 +59,8 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
   });
   const percent = "{{ $value | humanizePercentage }}";
   const diskText = diskName.map((label) => `{{ $labels.${label} }}`).join(" ");
-  const [tolerance, height] = [`consortium_quorum_tolerance${own}`, `consortium_ledger_height${own}`];
-  const expiry = `consortium_certificate_expiry_timestamp_seconds${own}`;
+  const [tolerance, height] = [`consortium_quorum_tolerance${health}`, `consortium_ledger_height${health}`];
+  const expiry = `consortium_certificate_expiry_timestamp_seconds${health}`;
   return [
     // A leader election takes up to 10 s with Raft's defaults.
     rule(
@@ -65,28 +68,28 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       "critical",
       "20s",
       "{{ $labels.quorum }} has no quorum",
-      `${tolerance} < 0 unless on (stack, quorum) consortium_quorum_planned_outage${own} == 1`,
+      `${tolerance} < 0 unless on (stack, quorum) consortium_quorum_planned_outage${health} == 1`,
     ),
     rule(
       "no-fault-tolerance",
       "warning",
       "1m",
       "one more failure stops {{ $labels.quorum }}",
-      `${tolerance} == 0 and on (stack, quorum) consortium_quorum_unplanned_faults${own} > 0`,
+      `${tolerance} == 0 and on (stack, quorum) consortium_quorum_unplanned_faults${health} > 0`,
     ),
     rule(
       "unreachable",
       "critical",
       "1m",
       "server {{ $labels.server }} or its exporter does not respond",
-      `consortium_server_up${own} == 0`,
+      `consortium_server_up${health} == 0`,
     ),
     rule(
       "unhealthy",
       "warning",
       "1m",
       "{{ $labels.service }} on {{ $labels.server }} is down or not ready",
-      `consortium_service_up${own} == 0 ${unlessPlanned}`,
+      `consortium_service_up${health} == 0 ${unlessPlanned}`,
     ),
     // Under load the heights always differ, so a node is compared with the highest height of a minute ago.
     rule(
@@ -148,7 +151,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       "warning",
       "0s",
       "certificate {{ $labels.certificate }} expires in {{ $value | humanizeDuration }}",
-      `${expiry} - time() > 0 and consortium_certificate_warning_timestamp_seconds${own} < time()`,
+      `${expiry} - time() > 0 and consortium_certificate_warning_timestamp_seconds${health} < time()`,
     ),
     ...(subject.backup
       ? [
@@ -157,7 +160,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
             "warning",
             "1m",
             "no backup was created for {{ $value | humanizeDuration }}",
-            `time() - consortium_backup_timestamp_seconds${own} > ${subject.backup.maxAgeMs / 1000}`,
+            `time() - consortium_backup_timestamp_seconds${health} > ${subject.backup.maxAgeMs / 1000}`,
           ),
         ]
       : []),
@@ -169,7 +172,7 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       "critical",
       "2m",
       "Prometheus receives no health metrics",
-      `absent(consortium_server_up${own})`,
+      `absent(consortium_server_up${health})`,
     ),
     rule("watchdog", "none", "0s", "alerting works", "vector(1)"),
   ];
@@ -194,20 +197,20 @@ export function ruleGroupsOf(subject: AlertSubject) {
 
 /** Returns the panels of a stack's dashboard. */
 function panelsOf(subject: AlertSubject): Panel[] {
-  const { own, disk, diskName, memory, cpu, unlessPlanned } = expressionsOf(subject);
+  const { own, health, disk, diskName, memory, cpu, unlessPlanned } = expressionsOf(subject);
   const share = { unit: "percentunit", legend: "{{server}}" } as const;
   return [
     {
       title: "Failures that each quorum tolerates",
-      expr: `consortium_quorum_tolerance${own}`,
+      expr: `consortium_quorum_tolerance${health}`,
       legend: "{{quorum}}",
     },
     {
       title: "Services that are up",
-      expr: `sum by (role) (consortium_service_up${own})`,
+      expr: `sum by (role) (consortium_service_up${health})`,
       legend: "{{role}}",
     },
-    { title: "Block height", expr: `consortium_ledger_height${own}`, legend: "{{ledger}} {{service}}" },
+    { title: "Block height", expr: `consortium_ledger_height${health}`, legend: "{{ledger}} {{service}}" },
     ...networkStatusRules.flatMap(
       (kind) => kind.monitoring?.(subject.networks, own, unlessPlanned)?.panels ?? [],
     ),
@@ -220,7 +223,7 @@ function panelsOf(subject: AlertSubject): Panel[] {
         ]),
     {
       title: "Time until certificates expire",
-      expr: `bottomk(5, consortium_certificate_expiry_timestamp_seconds${own}) - time()`,
+      expr: `bottomk(5, consortium_certificate_expiry_timestamp_seconds${health}) - time()`,
       legend: "{{certificate}}",
       unit: "dtdurations",
     },

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { raftRules } from "../fabric/ordering/raft/quorum-rules.js";
 import { networkMetrics } from "./metrics.js";
+import { announcing } from "./signals.js";
 import type { ExporterReport } from "./types.js";
 
 const names = ["a", "b", "c"];
@@ -14,6 +15,7 @@ const network = {
   certificates: "",
 };
 const silent = { serves: false, heights: {} };
+const kinds = new Map([["etcdraft", { rules: raftRules, silent }]]);
 
 /** Renders the metrics while `up` are connected consenters, and the first of them leads if they are a majority. */
 function metricsOf(
@@ -36,13 +38,11 @@ function metricsOf(
       { services: { [name]: { passes: up.includes(name), member } }, signals: signals[name] ?? {} },
     ] as const;
   });
-  const kinds = new Map([["etcdraft", { rules: raftRules, silent }]]);
   return networkMetrics(network, { reports: new Map(reports), kinds, certificates: [], startedMs: 0, nowMs });
 }
 
-const signal = (work: string, name: string, inMs = 1000) => ({
-  [`monitoring.${work}.${name}`]: nowMs + inMs,
-});
+const signal = (work: "maintenance" | "outage", name: string, inMs = 1000) =>
+  announcing(work, [name], nowMs + inMs - 600_000);
 
 test.each([
   { given: "all are up", up: "abc", signals: {}, values: [1, 0, 0] },
@@ -93,5 +93,23 @@ test.each([
 test("a server cannot add a sample through the name of a ledger", () => {
   expect(metricsOf("abc", {}, 'x"} 1\nconsortium_server_up{server="z')).not.toMatch(
     /^consortium_server_up\{server="z/m,
+  );
+});
+
+test.each([
+  {
+    given: "a size that is no number",
+    consents: { one: { leads: true, hasSeenLeader: true, active: 3, size: "x" } },
+  },
+  {
+    given: "a cluster of its own",
+    consents: { one: { leads: true, hasSeenLeader: true, active: 1, size: 1 } },
+  },
+  { given: "a malformed view", consents: { one: null } },
+])("the last orderer cannot hide the lost quorum with $given", ({ consents }) => {
+  const member = { serves: true, heights: {}, consents };
+  const reports = new Map([["a", { services: { a: { passes: true, member } }, signals: {} }]]);
+  expect(networkMetrics(network, { reports, kinds, certificates: [], startedMs: 0, nowMs })).toMatch(
+    /^consortium_quorum_tolerance\{quorum="orderers"\} -1$/m,
   );
 });

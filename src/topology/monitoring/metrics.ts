@@ -52,13 +52,13 @@ export function networkMetrics({ exporters, quorums }: MonitoredNetwork, reading
     const until = Number(services.get(name)?.report?.signals[signalName[work](name)]);
     return until > nowMs && until <= nowMs + maintenanceMs + skewMs;
   };
-  const isPlanned = (name: string) => isAnnounced("maintenance", name) || isAnnounced("outage", name);
+  const isPlanned = (name: string) => isAnnounced("maintenance", name);
   const samples: Sample[] = exporters.map(({ server }) => ["server_up", { server }, reports.has(server)]);
   const broken = new Set<string>();
 
-  for (const quorum of quorums) {
+  const evaluate = (quorum: MonitoredNetwork["quorums"][number]) => {
     const kind = kinds.get(quorum.kind);
-    if (!kind) continue;
+    if (!kind) return;
     const resultOf = (name: string): MemberProbeResult => {
       const member = services.get(name)?.report?.services[name]?.member;
       return {
@@ -77,18 +77,25 @@ export function networkMetrics({ exporters, quorums }: MonitoredNetwork, reading
     for (const [name, ledger, height] of heightsIn(quorum, health))
       samples.push(["ledger_height", { ...services.get(name)?.labels, ledger }, height]);
     const tolerance = kind.rules.tolerance?.(quorum, health);
-    if (!tolerance) continue;
+    if (!tolerance) return;
     const labels = { quorum: quorum.name };
     const faulty = new Set([...down, ...unmetQuorumConditions(quorum, health).map(({ member }) => member)]);
     const stopped = names.filter((name) => isAnnounced("outage", name));
     const isOutage =
       stopped.length > 0 && quorum.members.every((one) => isUp(one, health) || stopped.includes(one.name));
     samples.push(
-      ["quorum_tolerance", labels, tolerance.failures],
+      ["quorum_tolerance", labels, Number.isInteger(tolerance.failures) ? tolerance.failures : -1],
       ["quorum_unplanned_faults", labels, [...faulty].filter((name) => !isPlanned(name)).length],
       ["quorum_planned_outage", labels, isOutage],
     );
-  }
+  };
+  for (const quorum of quorums)
+    try {
+      evaluate(quorum);
+    } catch {
+      // A malformed report must neither hide a lost quorum nor cost the other quorums' metrics.
+      samples.push(["quorum_tolerance", { quorum: quorum.name }, -1]);
+    }
 
   for (const [name, { labels, report }] of services)
     if (report?.services[name])

@@ -270,6 +270,9 @@ export function scrapeConfig(stack: string, targets: readonly ScrapeTarget[], tl
     job_name: `consortium-${stack}`,
     scrape_interval: "10s",
     scrape_timeout: "8s",
+    // One server must not exhaust the memory of Prometheus.
+    sample_limit: 100_000,
+    body_size_limit: "16MB",
     scheme: "https",
     tls_config: { ca_file: tls.ca, cert_file: tls.certificate, key_file: tls.key },
     static_configs: targets.map(({ host, port, path, labels }) => ({

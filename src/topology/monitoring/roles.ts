@@ -1,5 +1,7 @@
+import type { Plan } from "../model/plan.js";
 import type { RoleTraits } from "../model/role-traits.js";
 import { referenced } from "../rules/rule.js";
+import { servicesOn } from "../services-on.js";
 
 /** Monitoring starts after all networks and stops before them, so it raises no alert in between. */
 export const monitoringPhase = "monitoring";
@@ -51,4 +53,10 @@ export function monitoringImages({
   if (!cluster) roles.push("node-exporter");
   if (!cluster && !monitoring.externalPrometheus) roles.push("prometheus", "alertmanager");
   return roles.map((role) => referenced(role, { image: published[role] }));
+}
+
+/** Checks whether a server runs only monitoring. The network must not depend on such a server. */
+export function isMonitoringOnly({ services }: Pick<Plan, "services">, server: string): boolean {
+  const own = servicesOn(services, server);
+  return own.length > 0 && own.every(({ phase }) => phase === monitoringPhase);
 }

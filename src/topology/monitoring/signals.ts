@@ -19,9 +19,15 @@ export const signalName = {
   outage: (service: string) => `${signalPrefix}outage.${service}`,
 } as const;
 
-/** Returns the signals that announce work on these services from now on. */
+/** Returns the signals that announce work on these services from now on. Maintenance ends an earlier outage. */
 export function announcing(work: "maintenance" | "outage", services: readonly string[], nowMs: number) {
-  return Object.fromEntries(services.map((name) => [signalName[work](name), nowMs + maintenanceMs]));
+  const until = nowMs + maintenanceMs;
+  return Object.fromEntries(
+    services.flatMap((name) => [
+      [signalName.maintenance(name), until],
+      [signalName.outage(name), work === "outage" ? until : 0],
+    ]),
+  );
 }
 
 /** Where an exporter's container sees the signals. */

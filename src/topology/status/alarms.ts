@@ -102,7 +102,7 @@ export const commonAlarms = {
   },
   "certificate-expiry": {
     cause: "a certificate expires soon, or has expired; nodes and clients then refuse the connection",
-    action: "run pulumi up. For a CA or a FISCO BCOS certificate, follow docs/guides/certificates.md",
+    action: "run pulumi up. If that does not renew it, follow docs/guides/certificates.md",
   },
   "ledger-behind": {
     cause: "the node is catching up, or is not receiving blocks",

@@ -154,6 +154,7 @@ describe("Kafka", () => {
   test("one down broker leaves partitions under-replicated, and too many down brokers prevent writes", () => {
     expect(findings({ quorums: [quorum("kafka", brokers(4, "14", "ch: 124/14", "sys: 234/4"), 2)] })).toEqual(
       [
+        "bad kafka: sys-0 has 1 in-sync replicas, and needs 2: the quorum is lost",
         "bad kafka: 2: its container is absent",
         "bad kafka: 3: its container is absent",
         "bad kafka: these partitions have fewer than 2 in-sync replicas and reject writes: sys-0",

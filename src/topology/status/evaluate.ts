@@ -126,7 +126,7 @@ function quorumFindings(
 }
 
 /** Returns the finding for a quorum that is lost, or that faults have left without tolerance. */
-function toleranceFindings({ name: subject, quorum, health }: ObservedQuorum): StatusFinding[] {
+export function toleranceFindings({ name: subject, quorum, health }: ObservedQuorum): StatusFinding[] {
   const { failures = 1, reason } = health.rules.tolerance?.(quorum, health) ?? {};
   if (failures < 0)
     return [{ level: "bad", subject, says: `${reason}: the quorum is lost`, alarm: "quorum-lost" }];

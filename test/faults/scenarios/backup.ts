@@ -210,6 +210,8 @@ const restoreRestarted: Scenario = {
           (await stack.consortium<{ backup: Manifest }>("backup", "create", "--yes")).backup.id;
         const failure = async (...args: string[]) => (await stack.tryConsortium(...args)).stderr;
         const older = await create();
+        const printed = `${JSON.stringify(await testEnv.state())}${await readFile(stack.log, "utf8")}`;
+        findings.expect(!printed.includes("OPENSSH PRIVATE KEY"), "the state or the log contains backup.key");
         const user = "Eve@org5.example.com";
         const stolen = await steal(testEnv, [user]);
         await testEnv.configurePermanently((config) =>

@@ -199,8 +199,8 @@ export function queryPrometheus(testEnv: TestEnvironment, query: string): Promis
 /** Runs the query of each exported Grafana panel, and checks that all targets are up. */
 async function checkPanels({ testEnv, findings }: Stage): Promise<void> {
   const directory = join(testEnv.stack.temporary, "monitoring");
-  const [command, verb, _directory, ...options] = documented("monitoring.md", /^monitoring export/);
-  await testEnv.stack.consortium(command ?? "", verb ?? "", directory, ...options);
+  const [command, subcommand, _directory, ...options] = documented("monitoring.md", /^monitoring export/);
+  await testEnv.stack.consortium(command ?? "", subcommand ?? "", directory, ...options);
   const { panels } = JSON.parse(await readFile(join(directory, "dashboard.json"), "utf8"));
   for (const { title, targets } of [
     { title: "all targets are up", targets: [{ expr: "min(up) == 1" }] },

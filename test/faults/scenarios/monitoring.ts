@@ -101,9 +101,11 @@ const kafkaMonitored: Scenario = {
       await (await kill(["zookeeper1", "zookeeper2"], "quorum-lost zookeeper"))();
       await restartBroker();
 
-      // Follows "Remove a lost monitoring server" in the guide.
+      // Follows "Remove a lost monitoring server" in docs/guides/monitoring.md.
       await injectFault(testEnv.lab, "stop", ["b5"], {});
       await testEnv.stack.consortium("restart", "kafka2", "--yes");
+      const { stderr } = await testEnv.stack.tryConsortium("replace", "kafka2", "--with-data", "--yes");
+      findings.expectOutput(stderr, "run npx consortium forget b5");
       await testEnv.configurePermanently((config) => {
         delete config["consortium:monitoring"];
       });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Health } from "../../quorum/rules.js";
+import { toleranceFindings } from "../../status/evaluate.js";
 import type { ObservedQuorum } from "../../status/observed.js";
 import { healthyObservation, plan } from "../../status/testing.js";
 import { type RaftResponse, raftRules } from "../ordering/raft/quorum-rules.js";
@@ -37,9 +38,9 @@ function evaluateStatus(quorum: ObservedQuorum): {
   const observed = healthyObservation({ quorums: [quorum], heights: { mychannel: 9 } });
   return {
     line: fabricStatus.lines(fabricStatus.parts(plan, observed)),
-    says: fabricStatus
-      .findings(plan, observed, new Set())
-      .map(({ level, subject, says }) => `${level} ${subject}: ${says}`),
+    says: [...toleranceFindings(quorum), ...fabricStatus.findings(plan, observed, new Set())].map(
+      ({ level, subject, says }) => `${level} ${subject}: ${says}`,
+    ),
   };
 }
 
@@ -48,14 +49,18 @@ test.each([
   {
     roles: "FL-",
     line: "2 of 3 orderers; mychannel led by orderer1, connected to 2 of 3",
-    says: ["warn channel mychannel: 2 of 3 orderers are active: one more failure stops ordering"],
+    says: ["warn orderers: 2 of 3 are active in channel mychannel: one more failure stops the quorum"],
   },
   {
     roles: "F--",
     line: "1 of 3 orderers; mychannel has no leader",
-    says: ["bad channel mychannel: has no leader, so nothing is ordered"],
+    says: ["bad orderers: channel mychannel has no leader: the quorum is lost"],
   },
-  { roles: "---", line: "0 of 3 orderers; no channel", says: [] },
+  {
+    roles: "---",
+    line: "0 of 3 orderers; no channel",
+    says: ["bad orderers: 0 of 3 are up, and 2 must be: the quorum is lost"],
+  },
 ])("prints $line for orderers in the roles $roles", ({ roles, line, says }) => {
   expect(evaluateStatus(orderers(roles))).toEqual({ line: [`Raft: ${line}`], says });
 });

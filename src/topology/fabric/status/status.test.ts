@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Health } from "../../quorum/rules.js";
+import { toleranceFindings } from "../../status/evaluate.js";
 import type { ObservedQuorum } from "../../status/observed.js";
 import { healthyObservation, plan } from "../../status/testing.js";
 import { fabricPlanOf, referenceStack } from "../../testing/stack.js";
@@ -29,21 +30,19 @@ describe("bft", () => {
     {
       roles: "FLF-",
       line: "3 of 4 orderers; mychannel led by orderer1",
-      says: ["warn orderers: 3 of 4 are up, and 3 must sign each block: one more failure stops ordering"],
+      says: ["warn orderers: 3 of 4 are up, and 3 must be: one more failure stops the quorum"],
     },
     {
       roles: "FF--",
       line: "2 of 4 orderers",
-      says: ["bad orderers: 2 of 4 are up, and 3 must sign each block: nothing is ordered"],
+      says: ["bad orderers: 2 of 4 are up, and 3 must be: the quorum is lost"],
     },
     { roles: "L", line: "1 of 1 orderers; mychannel led by orderer0", says: [] },
   ])("prints $line for orderers in the roles $roles", ({ roles, line, says }) => {
     const observed = healthyObservation({ quorums: [orderers(roles)], heights: { mychannel: 9 } });
     expect(fabricStatus.lines(fabricStatus.parts(plan, observed))).toEqual([`BFT: ${line}`]);
     expect(
-      fabricStatus
-        .findings(plan, observed, new Set())
-        .map((one) => `${one.level} ${one.subject}: ${one.says}`),
+      observed.quorums.flatMap(toleranceFindings).map((one) => `${one.level} ${one.subject}: ${one.says}`),
     ).toEqual(says);
   });
 });

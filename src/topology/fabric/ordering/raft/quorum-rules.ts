@@ -109,9 +109,9 @@ export const raftRules = consenterRules<ConsenterView>(
             : { failures: -1, reason: `channel ${channel} has no leader` };
         },
       );
-      return first
-        ? lowest(first, ...others)
-        : toleranceAbove(raftQuorum(quorum.members.length), quorum, health);
+      // No consenter can report more tolerance than the members that are up allow.
+      const planned = toleranceAbove(raftQuorum(quorum.members.length), quorum, health);
+      return first ? lowest(first, ...others, planned) : planned;
     },
     lossWithout(unreachable, walk) {
       const loss = majorityLoss(unreachable, walk, "orderers");
