@@ -178,6 +178,11 @@ describe("a stack output", () => {
     }
   });
 
+  test("with Prometheus's client key is secret", async () => {
+    const { secret, value } = await settled(outputs.monitoringClient);
+    expect([secret, found(value)]).toEqual([true, ["KEY of monitoring-client-key"]]);
+  });
+
   test("with connection profiles has no key, but is hidden so that an update prints no certificate", async () => {
     const { secret, value } = await settled(outputs.connectionProfiles);
     expect([secret, found(value)]).toEqual([true, []]);
@@ -186,7 +191,7 @@ describe("a stack output", () => {
 
   test("that is not secret contains no secret", async () => {
     const open = Object.keys(outputs).filter(
-      (name) => ![...secretOutputs, "connectionProfiles", "flows"].includes(name),
+      (name) => ![...secretOutputs, "connectionProfiles", "monitoringClient", "flows"].includes(name),
     );
     expect(open.sort()).toEqual(["certificates", "endpoints", "versions"]);
     for (const name of open) {
