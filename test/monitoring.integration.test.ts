@@ -18,6 +18,12 @@ import { fabricPlanOf, referenceStack } from "../src/topology/testing/stack.js";
 const folder = mkdtempSync(join(tmpdir(), "consortium-monitoring-test-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
+let unpacked: Promise<string> | undefined;
+async function promtool(...args: string[]): Promise<void> {
+  unpacked ??= debianFolder(["prometheus"], () => {});
+  await run([join(await unpacked, "usr/bin/promtool"), ...args], { cwd: folder });
+}
+
 describe("the alerting rules", { timeout: 300_000 }, () => {
   const { networks } = fabricPlanOf(referenceStack(), "prod");
   const subject: AlertSubject = { stack: "prod", backup: { maxAgeMs: 3_600_000 }, networks, runbookUrl: "" };
@@ -116,6 +122,11 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
     expect(rules.filter(({ alarm }) => !(alarm in alarms))).toEqual([]);
   });
 
+  test("pass promtool's linter", async () => {
+    writeFileSync(join(folder, "rules.yml"), JSON.stringify(ruleGroupsOf(subject)));
+    await promtool("check", "rules", "--lint-fatal", "rules.yml");
+  });
+
   const withLabels = (name: string, labels: string) =>
     name.includes("{") ? name.replace("{", `{${labels},`) : `${name}{${labels}}`;
 
@@ -140,10 +151,8 @@ describe("the alerting rules", { timeout: 300_000 }, () => {
       join(folder, "test.yml"),
       JSON.stringify({ rule_files: ["rules.yml"], evaluation_interval: "30s", tests }),
     );
-    promtool ??= debianFolder(["prometheus"], () => {});
-    await run([join(await promtool, "usr/bin/promtool"), "test", "rules", "test.yml"], { cwd: folder });
+    await promtool("test", "rules", "test.yml");
   });
-  let promtool: Promise<string> | undefined;
 });
 
 test("an exporter serves only metrics and its report, and only to a client certificate of its CA", async () => {

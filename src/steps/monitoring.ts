@@ -43,8 +43,9 @@ export const checkAlertmanager: Step<
 > = {
   run: ({ server, image }, { config }) =>
     ConnectionPool.during(async (connections) => {
-      const options = ["--rm", "--interactive", "--network=none", "--log-driver=none", "--entrypoint=amtool"];
-      const stdin = `printf %s ${quote(config)} | ${commandLine(["docker", "run", ...options, image, "check-config"])}\n`;
+      const options = ["--rm", "--interactive", "--network=none", "--log-driver=none", "--entrypoint=sh"];
+      const check = "cat >/tmp/alertmanager.yml && amtool check-config /tmp/alertmanager.yml";
+      const stdin = `printf %s ${quote(config)} | ${commandLine(["docker", "run", ...options, image, "-c", check])}\n`;
       const { code, stdout, stderr } = await (await connections.to(server)).exec(rootShell(server.ssh.user), {
         stdin,
       });

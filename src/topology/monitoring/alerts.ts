@@ -114,13 +114,16 @@ export function alertRules(subject: AlertSubject): AlertRule[] {
       `${disk} >= ${diskPercent.warn / 100} < ${diskPercent.bad / 100}`,
     ),
     // The first hours of a new disk give no trend.
-    rule(
-      "disk-full",
-      "warning",
-      "1h",
-      `${diskText} is ${percent} full, and will be full within a day`,
-      `${disk} > 0.5 < ${diskPercent.warn / 100} and predict_linear(${free}[6h], 86400) < 0`,
-    ),
+    {
+      labels: { basis: "trend" },
+      ...rule(
+        "disk-full",
+        "warning",
+        "1h",
+        `${diskText} is ${percent} full, and will be full within a day`,
+        `${disk} > 0.5 < ${diskPercent.warn / 100} and predict_linear(${free}[6h], 86400) < 0`,
+      ),
+    },
     ...(subject.namespace
       ? []
       : [
@@ -185,7 +188,7 @@ export function ruleGroupsOf(subject: AlertSubject) {
     alert: alarm,
     expr,
     ...(rule.for === "0s" ? {} : { for: rule.for }),
-    labels: { severity, stack },
+    labels: { severity, stack, ...rule.labels },
     annotations: {
       summary: `${stack}: ${summary}`,
       description: `Cause: ${alarms[alarm]?.cause}. Action: ${alarms[alarm]?.action}.`,

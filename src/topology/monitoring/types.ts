@@ -95,6 +95,8 @@ export interface AlertRule {
   readonly expr: string;
   readonly for: string;
   readonly severity: "critical" | "warning" | "none";
+  /** Distinguishes rules with the same alarm and severity. */
+  readonly labels?: Readonly<Record<string, string>>;
   /** A Prometheus template. */
   readonly summary: string;
 }
