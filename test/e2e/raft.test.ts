@@ -234,7 +234,7 @@ describe("the leader's container is removed", () => {
     expect(code).toBe(1);
     expect(report.findings.map(({ level, subject }) => `${level} ${subject}`)).toEqual([
       `bad ${leader} on ${removed.host}`,
-      "warn channel mychannel",
+      "warn orderers",
     ]);
     expect(await values("write")).toEqual([8, 8, 8]);
   });
