@@ -266,11 +266,7 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
     ],
     intent: [
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
-      ...(discardData
-        ? [
-            "warning: first delete the network's containers and volumes there, and a namespace that the stack created",
-          ]
-        : []),
+      ...(discardData ? ["warning: first delete the network's containers and volumes there"] : []),
       ...(discardData && hasSurvivor && networkOf(current) === undefined
         ? [
             "warning: the stack has no state, so revocations that are in neither the backup nor the stack file are lost",

@@ -40,7 +40,7 @@ const jobName = ({ name }: PlannedService) => objectName(`${name}-restic`);
 
 /** Returns the backup operations for a stack on a cluster. */
 export function clusterBackup(plan: ClusterPlan): BackupOperations {
-  const { target, createNamespace } = plan.cluster;
+  const { target } = plan.cluster;
   const removeJob = async (service: PlannedService) =>
     deleteAndWait(await connectApi(target), pathOf(target.namespace, "Pod", jobName(service)));
   return {
@@ -62,9 +62,10 @@ export function clusterBackup(plan: ClusterPlan): BackupOperations {
     },
     removeJob,
     probe: (states) => probeNamespaces(plan, states),
+    // The namespace may also hold the user's objects, such as pull Secrets.
     discard: (network) =>
       leaveNamespace.run(
-        { cluster: target, stack: plan.stack, network, data: "delete", createNamespace },
+        { cluster: target, stack: plan.stack, network, data: "delete", createNamespace: false },
         {},
       ),
     // The preflight refuses another context than that of its last run.

@@ -77,8 +77,6 @@ function backupScenario({
         await underLoad(`${name}-node`, stage, () => loseAndRestoreService(stage, node));
 
         await loseAndRestore(stage, killRestoreAt);
-        // `restore-restarted` does this on servers.
-        if (testEnv.onCluster) await testEnv.stack.consortium(...restoreInPlace("latest"));
         await afterRestore?.();
         await underLoad(`${name}-after`, stage, async (load) => {
           const transactions = record.transactions.filter(({ ended }) => ended < begun);
@@ -250,6 +248,28 @@ const restoreRestarted: Scenario = {
     ),
 };
 
+const restoredInNamespace: Scenario = {
+  name: "kubernetes-restored-in-place",
+  title: "a running network is returned to a backup in its own namespace",
+  holds: "the hashes match; a later block is gone; the user's own Secret stays",
+  starts: "network",
+  testEnv: "kubernetesSmall",
+  run: (stage) =>
+    withBackups(stage, async () => {
+      const { testEnv, findings } = stage;
+      const { stack } = testEnv;
+      await stack.consortium("backup", "create", "--yes");
+      const write = ["chaincode", "invoke", "mycc", "invoke", "A", "B", "1"];
+      const { transactionId } = await stack.consortium<{ transactionId: string }>(...write);
+      await kubectlInNamespace("create secret generic own");
+      await stack.consortium(...restoreInPlace("latest"));
+      findings.expectOutput((await stack.tryConsortium("tx", transactionId)).stderr, "is not in the ledger");
+      await kubectlInNamespace("delete secret own");
+      await stack.consortium(...write);
+      findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+    }),
+};
+
 /** Changes bytes in the middle of a file, which only reading the data reveals. @returns the function that undoes it */
 async function damageLargestFile(directory: string) {
   const paths = (await readdir(directory, { recursive: true })).map((name) => join(directory, name));
@@ -292,4 +312,5 @@ export const backupScenarios: readonly Scenario[] = [
     prepare: dataDiskAndRotation,
   }),
   restoreRestarted,
+  restoredInNamespace,
 ];

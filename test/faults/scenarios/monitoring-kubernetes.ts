@@ -55,7 +55,7 @@ async function scrape(testEnv: TestEnvironment): Promise<string[]> {
 export const kubernetesMonitored: Scenario = {
   name: "kubernetes-monitored",
   title:
-    "monitoring is enabled without and with stubs of the Prometheus Operator's CRDs; an orderer is stopped",
+    "monitoring is enabled without and with stubs of the Prometheus Operator's CRDs; the only orderer is stopped",
   holds:
     "a missing CRD is an error; no pod restarts; the PodMonitor's endpoints serve metrics that follow the quorum",
   starts: "network",
@@ -94,17 +94,19 @@ export const kubernetesMonitored: Scenario = {
       findings.expect(matches(bodies[0]), `the metrics lack ${patterns.join(" or ")}:\n${bodies[0]}`);
       return bodies;
     };
-    const [own = "", ...nodes] = await expectMetrics(/tolerance\{quorum="orderers"\} 1/);
+    const [own = "", ...nodes] = await expectMetrics(/tolerance\{quorum="orderers"\} 0/);
     findings.expect(!/service_up\{.*\} 0/.test(own), `a service counts as down:\n${own}`);
     findings.expect(
-      nodes.length === 6 && nodes.every((body) => body.includes("ledger_blockchain_height")),
+      nodes.length > 1 && nodes.every((body) => body.includes("ledger_blockchain_height")),
       "a node's metrics are missing",
     );
-    await testEnv.stack.consortium("stop", "orderer1.example.com", "--yes");
-    await expectMetrics(
-      /tolerance\{quorum="orderers"\} 0/,
-      /maintenance\{service="orderer1.example.com".*\} 1/,
+    await testEnv.stack.consortium("stop", "orderer0.example.com", "--force", "--yes");
+    const begun = Date.now();
+    await expectMetrics(/tolerance\{quorum="orderers"\} -1/, /planned_outage\{quorum="orderers"\} 1/);
+    findings.note(
+      `the exporter reported the announced outage after ${Math.round((Date.now() - begun) / 1000)} s`,
     );
-    await testEnv.stack.consortium("start", "orderer1.example.com", "--yes");
+    await testEnv.stack.consortium("start", "orderer0.example.com", "--yes");
+    await expectMetrics(/tolerance\{quorum="orderers"\} 0/, /planned_outage\{quorum="orderers"\} 0/);
   },
 };
