@@ -45,7 +45,9 @@ export function tlsOver(
  */
 export async function probeTls(socket: Duplex, protocol: string): Promise<void> {
   const secure = connect({ socket, rejectUnauthorized: false, ALPNProtocols: [protocol] });
-  (await waitForHandshake(socket, secure, limits.answerSeconds)).destroy();
+  await waitForHandshake(socket, secure, limits.answerSeconds);
+  // Without the client's last handshake message, the server logs an error.
+  secure.on("error", () => {}).end(() => secure.destroy());
 }
 
 /**

@@ -199,9 +199,11 @@ function probeOf(context: StackBase, { quorums, own }: Monitored, service: Plann
   const planned = ready.flatMap((check) =>
     check.kind === "tcp" || check.kind === "http" ? [{ ...check, host: reach(check.host) }] : [],
   );
-  const fallback: ReadyCheck[] = health
-    ? [{ kind: "http", ...health }]
-    : service.ports.slice(0, quorum ? 0 : 1).map((port) => ({ kind: "tcp", ...at(port) }));
+  // On a server, a peer's health endpoint always fails, because it includes a Docker socket that the peer lacks.
+  const fallback: ReadyCheck[] =
+    health && !(quorum && onServers)
+      ? [{ kind: "http", ...health }]
+      : service.ports.slice(0, quorum ? 0 : 1).map((port) => ({ kind: "tcp", ...at(port) }));
   const checks = planned.length > 0 ? planned : fallback;
   if (!quorum)
     return checks.length > 0

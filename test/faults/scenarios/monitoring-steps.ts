@@ -38,7 +38,7 @@ export interface Webhook {
     fault: () => Promise<unknown>,
     ...subjects: string[]
   ): Promise<(repair: () => Promise<unknown>) => Promise<void>>;
-  /** Records a problem if `work` causes a notification. */
+  /** Records a problem if `work` causes a notification, or an earlier alert is still firing. */
   expectQuiet(what: string, work: () => Promise<unknown>): Promise<void>;
 }
 
@@ -111,7 +111,11 @@ export async function withMonitoring(
       async expectQuiet(what, quiet) {
         const [before, begun] = [received.length, Date.now()];
         await quiet();
-        const fired = received.slice(before).filter(({ status }) => status === "firing");
+        const isLatest = (one: Notification) =>
+          one === received.findLast(({ subject }) => subject === one.subject);
+        const fired = received.filter(
+          (one, index) => one.status === "firing" && (index >= before || isLatest(one)),
+        );
         findings.note(
           `${what}: ${fired.length} notifications in ${Math.round((Date.now() - begun) / 1000)} s`,
         );
@@ -204,6 +208,7 @@ async function checkPanels({ testEnv, findings }: Stage): Promise<void> {
   const { panels } = JSON.parse(await readFile(join(directory, "dashboard.json"), "utf8"));
   for (const { title, targets } of [
     { title: "all targets are up", targets: [{ expr: "min(up) == 1" }] },
+    { title: "all services are up", targets: [{ expr: "min(consortium_service_up) == 1" }] },
     ...panels,
   ]) {
     const found = await poll(

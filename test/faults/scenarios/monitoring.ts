@@ -45,6 +45,16 @@ const raftMonitored: Scenario = {
         }),
       );
 
+      const logs = await testEnv.stack.consortiumRaw(
+        "logs",
+        "role:peer",
+        "role:orderer",
+        "--since",
+        "20s",
+        ...testEnv.stack.stackOptions,
+      );
+      findings.expect(!logs.stdout.includes("handshake failed"), "the probes make the nodes log errors");
+
       // The update has silenced the orderers, which must not silence a lost quorum.
       await (await kill(orderers, "quorum-lost orderers"))();
       const peer = "bar.org5.example.com";
@@ -54,7 +64,7 @@ const raftMonitored: Scenario = {
       const repair = await webhook.provoke(
         async () => {
           await docker(testEnv, "kill", chaincode);
-          await testEnv.stack.tryConsortium("status");
+          await testEnv.stack.tryConsortium("chaincode", "query", "mycc", "query", "A", "--peer", peer);
         },
         `unhealthy ${chaincode}`,
         `chaincode-failures ${peer}`,
