@@ -20,8 +20,8 @@ import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import { storedSteps } from "../../topology/model/state.js";
 import { UsageError } from "../cli-command.js";
-import { forgetResources } from "../operations/forget-state.js";
-import { resourcesOf, type StateExport } from "../operations/state.js";
+import { forgetResources, withoutReferences } from "../operations/forget-state.js";
+import { resourcesOf, type StateExport, type StateResource } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { listStackObjects } from "./labelled.js";
@@ -68,14 +68,20 @@ export function clusterBackup(plan: ClusterPlan): BackupOperations {
         { cluster: target, stack: plan.stack, network, data: "delete", createNamespace: false },
         {},
       ),
-    // The preflight refuses another context than that of its last run.
-    forgetAll: (state) =>
-      forgetResources(
-        state,
-        (one) =>
-          /^(consortium:)?kubernetes:/.test(one.type) || storedSteps([one], "cluster-preflight").length > 0,
-      ).state,
+    forgetAll: forgetCluster,
   };
+}
+
+function forgetCluster(state: StateExport): StateExport {
+  const isStep = (one: StateResource, step: string) => storedSteps([one], step).length > 0;
+  const claim = resourcesOf(state).find((one) => isStep(one, "claim-namespace"))?.urn;
+  // A step that only waits for the claim has no effect in the cluster. Running it again could create another genesis block.
+  const resources = state.deployment?.resources?.map((one) => withoutReferences(one, new Set([claim ?? ""])));
+  return forgetResources(
+    { ...state, deployment: { ...state.deployment, resources: resources ?? [] } },
+    // The preflight refuses another context than that of its last run.
+    (one) => /^(consortium:)?kubernetes:/.test(one.type) || isStep(one, "cluster-preflight"),
+  ).state;
 }
 
 /** Starts a pod with the service's volumes, user and scheduling constraints. */

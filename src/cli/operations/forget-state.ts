@@ -65,7 +65,7 @@ export function forgetResources(
   const { pending_operations: pending, ...deployment } = state.deployment ?? {};
   const left = (deployment.resources ?? [])
     .filter(({ urn }) => !removed.has(urn))
-    .map((one) => pruned(edit(one), removed));
+    .map((one) => withoutReferences(edit(one), removed));
   const stillPending = pending && {
     pending_operations: pending.filter((one) => !removed.has(one.resource.urn)),
   };
@@ -79,7 +79,8 @@ function referencesOf({ dependencies = [], propertyDependencies = {} }: StateRes
   return [...dependencies, ...Object.values(propertyDependencies).flat()];
 }
 
-function pruned(resource: StateResource, removed: ReadonlySet<string>): StateResource {
+/** Returns a resource without its dependencies on these URNs. */
+export function withoutReferences(resource: StateResource, removed: ReadonlySet<string>): StateResource {
   const { deletedWith, dependencies, propertyDependencies, ...rest } = resource;
   const left = (urns: readonly string[]) => urns.filter((urn) => !removed.has(urn));
   const byProperty = Object.entries(propertyDependencies ?? {}).map(([name, urns]) => [name, left(urns)]);
