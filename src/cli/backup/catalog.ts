@@ -122,7 +122,7 @@ type CheckDepth = "structure" | "data";
 export async function checkRepositories(store: BackupStore, names: readonly string[], depth: CheckDepth) {
   const problems: string[] = [];
   for (const name of names) {
-    logProgress(`checking the repository ${name}`);
+    logProgress(`checking the ${depth} of the repository ${name}`);
     const args = ["check", "--no-lock", ...(depth === "data" ? ["--read-data"] : [])];
     await store
       .repository(name)

@@ -36,7 +36,7 @@ export function revokeIdentity(
   if (planned.refused !== undefined)
     return { report, notice: `${identity} was not revoked: ${planned.refused}\n`, status: 1 };
   const serials = planned.revoked.flatMap((one) => one.serials);
-  logProgress(`stack ${place.stack}: revoke ${identity}`);
+  logProgress(`stack ${place.stack}: revoke ${identity}; if it stays in the stack file, it gets a new key`);
   for (const { serial, notAfter } of inventory.identities)
     if (serials.includes(serial))
       logProgress(`  certificate ${serial}, valid until ${notAfter.slice(0, 10)}`);

@@ -20,7 +20,7 @@ import type { CallResults, CommandHooks } from "../command-hooks.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { type StateExport, stepsOf } from "../operations/state.js";
 import { onOneLine } from "../output/output.js";
-import { mergeCaDatabases, removedCas } from "./merge-restored.js";
+import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
 import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
 
 /** Fabric's hooks for the generic commands. */
@@ -29,7 +29,7 @@ export const fabricCommandHooks: CommandHooks = {
     service.role === "peer"
       ? { script: dropDatabases(stack, service), command: dropCommand(service) }
       : undefined,
-  mergeRestored: mergeCaDatabases,
+  mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
   unreplicated: ({ networks: { fabric } }, { name }, running) =>
     fabric ? unreplicatedData(fabric, name, running) : [],

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mergeCaDatabases, removedCas } from "./merge-restored.js";
+import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
 
 const stateWith = (input: object) => ({
   deployment: {
@@ -32,4 +32,22 @@ test("only the CAs that the current state lacks are named", () => {
   expect(removedCas({ deployment: { resources: before } }, { deployment: { resources: now } })).toEqual([
     "Org1-ca",
   ]);
+});
+
+test("a restore keeps a user's later key, but no key of a node or of a later CA", () => {
+  const base = [
+    { urn: "::tls", id: "1", type: "provider" },
+    { urn: "::ca", type: "ca" },
+  ];
+  const key = (name: string, parent = "::ca") => ({
+    urn: `::${name}`,
+    type: "key",
+    parent,
+    provider: "::tls::1",
+  });
+  const kept = key("Eve@org1-key-2");
+  const now = [...base, kept, key("peer0.org1-identity-key-2"), key("Bob@org1-key-2", "::ca-2")];
+  expect(withLaterUserKeys({ deployment: { resources: base } }, { deployment: { resources: now } })).toEqual({
+    deployment: { resources: [...base, kept] },
+  });
 });

@@ -22,6 +22,18 @@ export function mergeCaDatabases(saved: StateExport, current: StateExport): Stat
   return withChanges(saved, [old], { inputs: { ...old.inputs, input }, outputs: { ...old.outputs, input } });
 }
 
+/** Adds the keys that users and admins got after the backup, so that a restore does not replace what applications hold. */
+export function withLaterUserKeys(saved: StateExport, current: StateExport): StateExport {
+  const resources = saved.deployment?.resources ?? [];
+  const has = (urn = "") => resources.some((one) => one.urn === urn);
+  const hasProvider = (reference = "") => resources.some(({ urn, id }) => `${urn}::${id}` === reference);
+  const later = resourcesOf(current).filter(
+    ({ urn, parent, provider }) =>
+      /@.+-key-\d+$/.test(nameIn(urn)) && !has(urn) && has(parent) && hasProvider(provider),
+  );
+  return { ...saved, deployment: { ...saved.deployment, resources: [...resources, ...later] } };
+}
+
 /** Returns the CAs of a backup that the current state no longer has. */
 export function removedCas(saved: StateExport, current: StateExport): string[] {
   const urns = new Set(resourcesOf(current).map(({ urn }) => urn));

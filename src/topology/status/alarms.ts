@@ -93,11 +93,12 @@ export const commonAlarms = {
       "if the restarts continue, run npx consortium stats and compare the container's memory usage with its limit",
   },
   unhealthy: {
-    cause: "the service is not ready because it is starting, is overloaded, or is missing a dependency",
+    cause: "the service is down, starting, overloaded, or missing a dependency",
     action: "run npx consortium logs SERVICE; if the service hangs, run npx consortium restart SERVICE",
   },
   "backup-overdue": {
-    cause: "the scheduled backup failed or did not run, or the network was restored and not backed up since",
+    cause:
+      "the scheduled backup failed or did not run, or none was created since the set-up or the last restore",
     action: "run npx consortium backup create, and check the schedule",
   },
   "certificate-expiry": {

@@ -224,6 +224,8 @@ const restoreRestarted: Scenario = {
         const damaged = await create();
         await stack.consortium("certs", "revoke", user, "--yes");
         await testEnv.up();
+        const keyOfUser = async () => (await steal(testEnv, [user]))[0]?.key;
+        const newKey = await keyOfUser();
         // The stack file no longer has the revocation.
         await testEnv.configure();
 
@@ -238,6 +240,7 @@ const restoreRestarted: Scenario = {
         await stack.consortium(...restoreInPlace(older));
         await expectAccess(stage, stolen, ["mychannel"], "denied");
 
+        findings.expect((await keyOfUser()) === newKey, "the restore replaced the user's new key");
         await repair();
         await stack.consortium(...restoreInPlace(damaged));
         await expectAccess(stage, stolen, ["mychannel"], "denied");

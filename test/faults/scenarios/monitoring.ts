@@ -37,6 +37,7 @@ const raftMonitored: Scenario = {
       const kill = killing(stage, webhook);
       await testEnv.stack.consortium("status");
       await testEnv.stack.consortium("drift");
+      await (await kill(orderers.slice(1, 2), `unhealthy ${orderers[1]}`, "no-fault-tolerance orderers"))();
       await webhook.expectQuiet("a rolling update", () =>
         underLoad("raft-monitored", stage, async () => {
           await testEnv.configurePermanently(changeOrdererLogLevel);
@@ -73,9 +74,7 @@ const raftMonitored: Scenario = {
       const reconnect = await webhook.provoke(
         () => injectFault(testEnv.lab, "network-cut", ["s3"], {}),
         "unreachable s3",
-        "no-fault-tolerance orderers",
       );
-      await (await kill(orderers.slice(1, 2), "quorum-lost orderers"))();
       await reconnect(() => healFaults(testEnv.lab, ["s3"]));
 
       const before = await testEnv.containers();
