@@ -78,10 +78,10 @@ export async function withMonitoring(
       async () => received.findLast((one) => one.subject === subject)?.status === status,
       (found, elapsedMs) => found || elapsedMs > seconds * 1000,
     );
-    findings.expect(
-      arrived,
-      `${subject} is not ${status} after ${seconds} s; received: ${JSON.stringify(received)}`,
-    );
+    if (!arrived)
+      throw new Error(
+        `${subject} is not ${status} after ${seconds} s; received: ${JSON.stringify(received)}`,
+      );
     return Math.round((Date.now() - begun) / 1000);
   };
   try {
@@ -97,8 +97,7 @@ export async function withMonitoring(
       received,
       async provoke(fault, ...subjects) {
         const waits = Promise.all(subjects.map((one) => waitFor("firing", one, limitSeconds(one))));
-        await fault();
-        const seconds = await waits;
+        const [seconds] = await Promise.all([waits, fault()]);
         return async (repair) => {
           await repair();
           const resolved = await Promise.all(subjects.map((one) => waitFor("resolved", one, 300)));

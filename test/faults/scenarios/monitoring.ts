@@ -135,8 +135,8 @@ const fiscoMonitored: Scenario = {
   run: (stage) =>
     withMonitoring(stage, "f6", async (webhook) => {
       const kill = killing(stage, webhook);
-      const restart = await kill(["node1"], "unhealthy node1", "no-fault-tolerance sealers");
-      await (await kill(["node2"], "quorum-lost sealers"))();
+      const restart = await kill(["node1"], "unhealthy node1", "no-fault-tolerance fisco");
+      await (await kill(["node2"], "quorum-lost fisco"))();
       await restart();
       await webhook.expectQuiet("a rolling restart", () =>
         underLoad("fisco-monitored", stage, async () => {
@@ -157,7 +157,7 @@ const wefeMonitored: Scenario = {
   run: (stage) =>
     withMonitoring(stage, "m1", async (webhook) => {
       const kill = killing(stage, webhook);
-      await (await kill(["alpha-mysql", "node1"], "unhealthy alpha-mysql", "quorum-lost sealers"))();
+      await (await kill(["alpha-mysql", "node1"], "unhealthy alpha-mysql", "quorum-lost fisco"))();
     }),
 };
 
