@@ -140,7 +140,7 @@ const fiscoMonitored: Scenario = {
       await restart();
       await webhook.expectQuiet("a rolling restart", () =>
         underLoad("fisco-monitored", stage, async () => {
-          await stage.testEnv.stack.consortium("restart", "role:fisco-node", "--yes");
+          await stage.testEnv.stack.consortium("restart", "role:fisco-air-node", "--yes");
           await sleep(30_000);
         }),
       );
