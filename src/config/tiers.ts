@@ -30,15 +30,25 @@ const registry: TierRows = {
 
 /** The same in every tier, except Prometheus. An exporter reserves no CPU, so that it fits beside any node. */
 const monitoringRows = (cpus: number, memoryMiB: number, diskMiB: number): Rows => ({
-  exporter: { cpus: 0, memoryMiB: 96, diskMiB: 0, source: "twice the measured memory" },
-  "node-exporter": { cpus: 0, memoryMiB: 32, diskMiB: 0, source: "twice the measured memory" },
+  exporter: { cpus: 0, memoryMiB: 96, diskMiB: 0, source: "at least twice the memory measured on 4 servers" },
+  "node-exporter": {
+    cpus: 0,
+    memoryMiB: 32,
+    diskMiB: 0,
+    source: "at least twice the memory measured on 4 servers",
+  },
   prometheus: {
     cpus,
     memoryMiB,
     diskMiB,
     source: "estimate: 2 bytes per sample, 1,000 series per node",
   },
-  alertmanager: { cpus: 0, memoryMiB: 64, diskMiB: 16, source: "twice the measured memory" },
+  alertmanager: {
+    cpus: 0,
+    memoryMiB: 64,
+    diskMiB: 16,
+    source: "at least twice the memory measured on 4 servers",
+  },
 });
 
 const monitoring: TierRows = {
