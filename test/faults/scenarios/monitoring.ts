@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
+import { onHost } from "../../e2e/support/hosts.js";
 import { changeOrdererLogLevel } from "../edits.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
@@ -122,6 +123,11 @@ const kafkaMonitored: Scenario = {
       await testEnv.up();
       await testEnv.stack.consortium("status");
       findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+      await healFaults(testEnv.lab, ["b5"]);
+      await onHost(
+        "b5",
+        "docker ps --all --quiet | xargs docker rm -fv; docker volume ls --quiet | xargs docker volume rm; rm -rf /var/lib/consortium",
+      );
     }),
 };
 
