@@ -137,7 +137,7 @@ async function run(line: string) {
   const words = line.replace("$FOLDER", folder).split(" ");
   const name = words.splice(
     0,
-    ["backup", "certs", "chaincode", "images", "volumes"].includes(words[0] ?? "") ? 2 : 1,
+    ["backup", "certs", "chaincode", "images", "monitoring", "volumes"].includes(words[0] ?? "") ? 2 : 1,
   );
   const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
   const result = { status: -1, stdout: "", stderr: "" };
@@ -558,7 +558,7 @@ describe("the help", () => {
   test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
     expect(events).toContain(
-      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  restart\n",
+      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  restart\n",
     );
   });
 });

@@ -145,7 +145,7 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
     stack: "faults-wefe",
     file: "Pulumi.wefe-demo.yaml",
     hosts: ["u1", "m1"],
-    capacity: { cpus: 9, memory: "36GiB", disk: "300GiB" },
+    capacity: { cpus: 9, memory: "38GiB", disk: "310GiB" },
     prepare: (logProgress) => ensureWefePackage(logProgress).then(() => () => {}),
   },
   kubernetes: {
