@@ -87,10 +87,18 @@ describe.skipIf(!hasMicromamba())("a backup repository", { timeout: 120_000 }, (
       storeWith({ repository: server.repository, env: {}, ...server.ssh, ...changes }).repository("stack");
     await open({}).prepare();
     expect(readdirSync(join(server.directory, "stack"))).toContain("config");
-    await expect(open({ hostKey: other.ssh?.hostKey }).exists()).rejects.toThrow(
-      "Host key verification failed",
-    );
-    await expect(open({ key: other.ssh?.key }).exists()).rejects.toThrow("Permission denied");
+    for (const [changes, reason] of [
+      [{ hostKey: other.ssh?.hostKey }, "Host key verification failed"],
+      [{ key: other.ssh?.key }, "Permission denied"],
+    ] as const) {
+      // restic can exit before it has relayed the message of ssh. Every attempt must fail, and one must give the reason.
+      let message = "";
+      for (let attempt = 0; attempt < 10 && !message.includes(reason); attempt++) {
+        message = await open(changes).exists().then(String, String);
+        expect(message).toContain("unable to start the sftp session");
+      }
+      expect(message).toContain(reason);
+    }
   });
 
   test("cannot be opened with the password that another owner's servers have", async () => {

@@ -46,7 +46,10 @@ esac
 /** A name that no real network uses, because these commands query the Docker daemon of the test machine. */
 const stack = "hostile";
 
-/** The arguments of each command. `exec` is excluded, because it passes output through byte for byte. */
+/** `exec` passes output through byte for byte. `dashboard` runs until interrupted and sends server output to a browser. */
+const excluded = ["exec", "dashboard"];
+
+/** The arguments of each other command. */
 const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   backup: (folder) => ["create", "--dry-run", "--stack", stack, "--file", join(folder, hostile)],
   block: () => ["0"],
@@ -63,6 +66,7 @@ const calls: Readonly<Record<string, (folder: string) => readonly string[]>> = {
   init: (folder) => ["--out", join(folder, hostile), "--servers", hostile],
   logs: () => ["kafka1"],
   migrate: () => ["raft", "--dry-run"],
+  monitoring: (folder) => ["export", folder, "--stack", stack, "--file", join(folder, hostile)],
   plan: (folder) => [join(folder, hostile)],
   ps: () => [],
   purge: () => [],
@@ -156,9 +160,9 @@ async function printedBy(command: string): Promise<string> {
 const commands = createProgram(() => {}).commands.map((command) => command.name());
 
 test("every command is covered", () =>
-  expect(Object.keys(calls).sort()).toEqual(commands.filter((name) => name !== "exec").sort()));
+  expect(Object.keys(calls).sort()).toEqual(commands.filter((name) => !excluded.includes(name)).sort()));
 
-test.each(commands.filter((name) => name !== "exec"))(
+test.each(commands.filter((name) => !excluded.includes(name)))(
   "%s escapes control sequences in server output",
   async (command) => {
     const printed = await printedBy(command);
