@@ -22,7 +22,7 @@ export interface BackupServer {
   readonly tools: string;
   /** SIGHUP clears the server's directory cache. */
   signal(name: "SIGSTOP" | "SIGCONT" | "SIGHUP"): boolean;
-  /** Deletes all objects. */
+  /** Deletes all objects through the server, which would still report deleted files. S3 only. */
   empty(): Promise<unknown>;
   close(): Promise<void>;
 }
@@ -52,7 +52,10 @@ export async function startBackupServer(protocol: "s3" | "sftp", address: string
     tools,
     directory,
     signal: (name) => server.kill(name),
-    empty: () => rm(directory, { recursive: true, force: true }).then(() => server.kill("SIGHUP")),
+    empty: () =>
+      run(["rclone", "delete", `:s3,provider=Rclone,env_auth,endpoint='http://${endpoint}':backups`], {
+        env: credentials.env,
+      }),
     async close() {
       server.kill("SIGKILL");
       await exited;
