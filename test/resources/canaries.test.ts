@@ -1,5 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
-import { beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
 import { checkStack } from "../../src/topology/check.js";
@@ -15,6 +15,12 @@ import { referencedStack } from "./stack.js";
  * Runs the real program under mocks with a canary in every secret input, including the CouchDB password that the lab
  * cannot test, and searches all non-secret values for the canaries. Mock secrets start with `KEY of` or `PASSWORD of`.
  */
+
+// `npm test` runs before `npm run setup`, which bundles the exporter.
+vi.mock("../../src/cli/checkout.js", async (original) => ({
+  ...(await original<object>()),
+  readBundled: (name: string) => `content of ${name}`,
+}));
 
 const word = /canary-[a-z-]+|(KEY|PASSWORD) of [^"\\]*/g;
 
