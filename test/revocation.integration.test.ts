@@ -9,6 +9,7 @@ import { listCertificates } from "../src/cli/fabric/certs-rotate.js";
 import { withSetting } from "../src/cli/operations/edit-stack-file.js";
 import type { Revocation } from "../src/config/fabric/certificates.js";
 import { summarize } from "../src/topology/certificate-summary.js";
+import { unrecordedRevocations } from "../src/topology/fabric/drift/revocations.js";
 import { issueCrl } from "../src/topology/fabric/pki/crl.js";
 import { issuedIn } from "../src/topology/fabric/pki/issued.js";
 import { reconcileRevocations } from "../src/topology/fabric/pki/revocation.js";
@@ -37,6 +38,34 @@ function planWith(users: string[], revoked: Revocation[]) {
   Object.assign(stack.fabric.organizations.Org1 ?? {}, { users });
   return fabricPlanOf({ ...stack, fabric: { ...stack.fabric, revoked } }, "prod");
 }
+
+describe("the revocations that only a channel records", () => {
+  const guide = readFileSync("docs/guides/disaster-recovery.md", "utf8");
+  const bySerial = parse(/```yaml\n( +- identity:[^`]+)/.exec(guide)?.[1] ?? "") as Revocation[];
+  const command = `Run npx consortium certs revoke ${identity} --key ${entry.key.slice(0, 19)}`;
+  test.each([
+    { at: "nowhere else", serial: eve.serial, file: [], state: [], remedy: command },
+    { at: "in the stack file", serial: eve.serial, file: [entry], state: [] },
+    { at: "in the state", serial: eve.serial, file: [], state: [entry] },
+    { at: "for another certificate of the key", serial: renewed.serial, file: [entry], state: [] },
+    {
+      at: "nowhere, like its certificate",
+      serial: "5f3a9c",
+      file: [],
+      state: [],
+      remedy: "Restore in place",
+    },
+    { at: "as the documented entry", serial: "5f3a9c", file: bySerial, state: [] },
+  ])("a revocation that is recorded $at", ({ serial, file, state, remedy }) => {
+    const plan = planWith(["Eve"], file);
+    const issued = issuedIn([...eve.state, database([renewed.certificate], state)]);
+    const settings = [`MSP/Org1MSP/CRL/${serial}`, "MSP/ForeignMSP/CRL/1", "MSP/Org1MSP/NodeOUs"];
+    expect(reconcileRevocations(plan, issued).findings).toEqual([]);
+    expect(unrecordedRevocations(plan.networks.fabric, issued, settings)).toEqual(
+      remedy ? [expect.stringContaining(remedy)] : [],
+    );
+  });
+});
 
 describe("validating the stack file against the state", () => {
   test.each([

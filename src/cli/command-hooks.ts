@@ -74,6 +74,11 @@ export interface CommandHooks {
   removedCas?(saved: StateExport, current: StateExport): string[];
   /** Returns a refusal for each rotation in the current state that a restore with this plan would undo. */
   undoneByRestore?(plan: Plan, current: StateExport): string[];
+  /**
+   * Returns a refusal for each revocation that only the running network's ledgers record.
+   * @throws Error if the ledgers cannot be read
+   */
+  unrecordedRevocations?(plan: Plan, place: StackRef, state: StateExport): Promise<string[]>;
   /** Removes a member from the network before it is rebuilt with new keys. */
   removeMember?(leaving: LeavingMember): Promise<void>;
   /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */

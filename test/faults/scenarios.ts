@@ -35,6 +35,7 @@ import {
   hostsRestarted,
   raftHostPartitioned,
   raftHostsPowerCut,
+  raftPacketsDropped,
 } from "./scenarios/hosts.js";
 import { killFirstUp } from "./scenarios/kill-first-up.js";
 import { alarmsRaised } from "./scenarios/kubernetes/alarms.js";
@@ -77,6 +78,7 @@ export const scenarios: readonly Scenario[] = [
   containerRemoved,
   brokerDisksLost,
   raftHostPartitioned,
+  raftPacketsDropped,
   raftHostsPowerCut,
   raftContainerRemoved,
   daemonDefaults,

@@ -159,18 +159,21 @@ export async function restoreNetwork(
   const operations = await operationsOf(plan).backup();
   if (versionOf(await exportState(place)) !== versionOf(current))
     throw new Error("the state has changed since this command started");
-  const marker: RestoreMarker = { backup: manifest.id, machines, phase: earlier?.phase ?? "writing" };
+  const phase = earlier?.phase ?? (existing === "discard" ? "discarding" : "writing");
+  let marker: RestoreMarker = { backup: manifest.id, machines, phase };
   if (!earlier && networkOf(current) !== undefined)
     logProgress(`saved the previous state as ${saveStateBackup(place, "restore", current)}`);
-  if (existing === "discard") {
+  const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
+  const start = earlier && phase !== "discarding" ? current : operations.forgetAll(merged);
+  await importState(place, withMarker(start, marker));
+
+  if (marker.phase === "discarding") {
     logProgress("deleting the network's containers and volumes");
     await removeJobs(plan, savedServices(plan));
     await operations.discard(manifest.network);
+    marker = { ...marker, phase: "writing" };
+    await storeMarker(place, marker);
   }
-  const merged = commandHooks.reduce((state, hooks) => hooks.mergeRestored?.(state, current) ?? state, saved);
-  const start = earlier ? current : operations.forgetAll(merged);
-  await importState(place, withMarker(start, marker));
-
   if (blocksUpdates(marker)) {
     const deployed = await loadPlan(place);
     // A reused server may have the revision of an update that followed the backup.

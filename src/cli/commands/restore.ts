@@ -35,7 +35,7 @@ import { withCurrentContainerIds } from "../operations/labelled.js";
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { firstLine, joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -49,7 +49,7 @@ replacement, or cluster.context to the new cluster. The command does the followi
   5. Compares the block hashes with those in the backup.
 
 --discard-data returns a network to a backup on its own servers, or starts an unfinished restore again. It keeps the
-revocations in the current state. Before it deletes a ledger that was in use, this machine reads all data of the backup.
+revocations in the current state, and refuses to lose others. Before it deletes a ledger that was in use, this machine reads all data of the backup.
 
 With a service name, the command fills only that service's empty volumes and runs pulumi up --refresh. Services whose
 data must be of one moment are restored together.
@@ -259,19 +259,18 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
   // The servers' ledgers may have revocations that a stale state lacks.
   if (discardData && withLedgers.length > 0) await refuseStaleComparison(plan, current);
   const hasSurvivor = withLedgers.length > 0 && (discardData || !marker);
+  const revocations =
+    discardData && hasSurvivor ? await checkRevocations(run) : { refused: [], warnings: [] };
   return {
     refused: [
       ...restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced, discardData }),
       ...commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, current) ?? []),
+      ...revocations.refused,
     ],
     intent: [
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
       ...(discardData ? ["warning: first delete the network's containers and volumes there"] : []),
-      ...(discardData && hasSurvivor && networkOf(current) === undefined
-        ? [
-            "warning: the stack has no state, so revocations that are in neither the backup nor the stack file are lost",
-          ]
-        : []),
+      ...revocations.warnings,
       ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
       ...(cas.length > 0
         ? [
@@ -295,6 +294,32 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
         discardData ? "discard" : "resume",
       ),
   };
+}
+
+/** Checks that the ledgers that a restore deletes have no revocation that it would not apply again. */
+async function checkRevocations({ plan, place, saved, current }: Restore) {
+  const none: string[] = [];
+  if (networkOf(current) === undefined) {
+    const refusal =
+      'the stack has no state, and the network was updated after the backup, possibly to revoke a key. Select a later backup, or first follow "Restore only the state" in docs/guides/disaster-recovery.md';
+    return {
+      refused: await refuseStaleComparison(plan, saved).then(
+        () => none,
+        () => [refusal],
+      ),
+      warnings: none,
+    };
+  }
+  try {
+    const found = commandHooks.map(
+      async (hooks) => (await hooks.unrecordedRevocations?.(plan, place, current)) ?? [],
+    );
+    return { refused: (await Promise.all(found)).flat(), warnings: none };
+  } catch (error) {
+    // A network that no longer runs is the usual reason for a restore.
+    const warning = `warning: the ledgers cannot be read, so only the revocations in the state and the stack file are applied again: ${firstLine(error)}`;
+    return { refused: none, warnings: [warning] };
+  }
 }
 
 async function planService(run: Restore, service: PlannedService): Promise<PlannedRestore> {

@@ -31,6 +31,11 @@ export const fabricCommandHooks: CommandHooks = {
       : undefined,
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
+  async unrecordedRevocations(plan, place, state) {
+    if (!hasFabric(plan)) return [];
+    const { readUnrecordedRevocations } = await import("./drift.js");
+    return readUnrecordedRevocations(plan, await readOperations(place), state);
+  },
   unreplicated: ({ networks: { fabric } }, { name }, running) =>
     fabric ? unreplicatedData(fabric, name, running) : [],
   async removeMember(leaving) {

@@ -1,19 +1,22 @@
-import { ConnectionPool } from "../../runtime/connection-pool.js";
-import { createRuntime } from "../../runtime/create-runtime.js";
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
+import type { Runtime } from "../../runtime/runtime.js";
 import { ChannelReader } from "../../steps/fabric/channel-reader.js";
 import { OrdererClient } from "../../steps/fabric/orderer-client.js";
 import { readChannels } from "../../steps/fabric/read-channels.js";
 import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
-import { channelRoot, configOf } from "../../topology/fabric/blocks/index.js";
+import { channelRoot, configOf, settingsOf } from "../../topology/fabric/blocks/index.js";
 import {
   channelDrift,
   type DesiredChannel,
   type ObservedChannel,
 } from "../../topology/fabric/drift/channel.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
+import { unrecordedRevocations } from "../../topology/fabric/drift/revocations.js";
+import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import type { PlanWithFabric } from "../../topology/fabric/types.js";
 import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
-import { type StateExport, stepsOf } from "../operations/state.js";
+import { nameIn, resourcesOf, type StateExport, stepsOf } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 
 /** Channel drift, and the organisations or channels that could not be queried. */
@@ -72,26 +75,45 @@ async function chainDrift(
   return { drift, notAsked };
 }
 
-/** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
-function configurationDrift({ administrators }: Operations, state: StateExport): Promise<ChainDrift[]> {
-  const specs = stepsOf(state).flatMap(({ step, spec }) =>
+function configSpecs(state: StateExport): ConfigureChannelSpec[] {
+  return stepsOf(state).flatMap(({ step, spec }) =>
     step === "configure-channel" ? [spec as unknown as ConfigureChannelSpec] : [],
   );
-  return ConnectionPool.during((connections) =>
+}
+
+/** Returns a channel's verified configuration, or undefined if the orderers lack the channel. @throws Error */
+async function readConfig({ administrators }: Operations, spec: ConfigureChannelSpec, runtime: Runtime) {
+  if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
+  const clients = spec.orderers.map((one) => new OrdererClient(one, administrators.sender, runtime));
+  const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
+  return block && configOf(block).root;
+}
+
+/** Returns a line with a remedy for each revocation that is in a channel, but not in the plan. @throws Error */
+export async function readUnrecordedRevocations(
+  plan: PlanWithFabric,
+  operations: Operations,
+  state: StateExport,
+): Promise<string[]> {
+  const roots = await withRuntime((runtime) =>
+    Promise.all(configSpecs(state).map((spec) => readConfig(operations, spec, runtime))),
+  );
+  const settings = roots.flatMap((root) => (root ? Object.keys(settingsOf(root)) : []));
+  const stored = resourcesOf(state).map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
+  return unrecordedRevocations(plan.networks.fabric, issuedIn(stored), settings);
+}
+
+/** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
+function configurationDrift(operations: Operations, state: StateExport): Promise<ChainDrift[]> {
+  return withRuntime((runtime) =>
     Promise.all(
-      specs.map(async (spec): Promise<ChainDrift> => {
+      configSpecs(state).map(async (spec): Promise<ChainDrift> => {
         const { channel, kind, wanted, managed, orderers } = spec;
         try {
-          if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
-          const clients = orderers.map(
-            (one) => new OrdererClient(one, administrators.sender, createRuntime(connections)),
-          );
-          const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
+          const root = await readConfig(operations, spec, runtime);
           // A missing application channel is not reported here, because the peer queries report it.
-          if (!block && kind === "system") throw new Error("not found on the orderers");
-          const found = block
-            ? configDrift(channel, configOf(block).root, channelRoot(wanted, kind), managed)
-            : [];
+          if (!root && kind === "system") throw new Error("not found on the orderers");
+          const found = root ? configDrift(channel, root, channelRoot(wanted, kind), managed) : [];
           return {
             drift: found.map((one) => ({ server: orderers[0]?.server.name ?? "", ...one })),
             notAsked: [],

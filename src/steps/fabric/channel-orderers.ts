@@ -217,7 +217,7 @@ export class ChannelOrderers {
       const { state, problem } = await this.#stateAt(orderer);
       if (state && state.height >= goal && state.consensusRelation === "consenter") return { done: true };
       // The orderer can deadlock here: hyperledger/fabric#4201.
-      const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock while catching up, so use 2.5.3 or later";
+      const known = "orderers of Fabric 2.5.0 to 2.5.2 can deadlock while catching up, so use 2.5.6 or later";
       return { instead: problem ?? `height ${state?.height ?? 0} of ${goal}; ${known}` };
     });
   }

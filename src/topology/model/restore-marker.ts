@@ -14,17 +14,18 @@ export interface RestoreMarker {
   /** The services that it restores into a running network. Default: the whole network is restored. */
   readonly services?: readonly string[];
   /**
+   * - `discarding`: the network's earlier containers and volumes are being deleted.
    * - `writing`: the data is being written to a staging directory in each volume.
    * - `written`: all data is complete, and is being moved out of the staging directories.
    * - `starting`: nodes may start.
    * - `running`: the network has started, and the key rotations that need a running network may be applied.
    */
-  readonly phase: "writing" | "written" | "starting" | "running";
+  readonly phase: "discarding" | "writing" | "written" | "starting" | "running";
 }
 
 /** Whether the restore still needs the volumes, so that no node may start. */
 export const blocksUpdates = ({ phase }: RestoreMarker): boolean =>
-  phase === "writing" || phase === "written";
+  phase !== "starting" && phase !== "running";
 
 /** Whether the restored services have not started yet. After that, an update follows the usual rules. */
 export const isBeforeStart = (marker: RestoreMarker | undefined): boolean =>

@@ -12,6 +12,7 @@ import { mychannelOf, organizationOf, redefineChaincode } from "../edits.js";
 import type { EnvironmentName } from "../environments.js";
 import { disks, initialNodes, useNodes } from "../fisco/environment.js";
 import { requireDeclaredChain } from "../fisco/invariants.js";
+import { interruptCommand } from "../interrupt.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { summaryText } from "../test-environment.js";
 import { underLoad } from "../under-load.js";
@@ -251,6 +252,52 @@ const restoreRestarted: Scenario = {
     ),
 };
 
+const restoredWithoutState: Scenario = {
+  name: "restore-state-lost",
+  title:
+    "a user is revoked after a backup; the state and that entry of the stack file are lost; a restore in place is killed while it deletes",
+  holds: "the restore is refused until the revocation is recorded again; the next run finishes it",
+  starts: "network",
+  testEnv: "raftKept",
+  run: (stage) =>
+    withBackups(stage, async () => {
+      const { testEnv, findings } = stage;
+      const { stack } = testEnv;
+      const refusal = async () => (await stack.tryConsortium(...restoreInPlace("latest"))).stderr;
+      await stack.consortium("backup", "create", "--yes");
+      const user = "Eve@org5.example.com";
+      const stolen = await steal(testEnv, [user]);
+      await stack.consortium("certs", "revoke", user, "--yes");
+      await testEnv.up();
+      await testEnv.configure();
+      await stack.pulumi("stack", "rm", "--force", "--yes", "--preserve-config", stack.name);
+      await stack.pulumi("stack", "init", stack.name);
+      findings.expectOutput(await refusal(), "the stack has no state");
+
+      // Follows "Restore only the state" and "Stale state".
+      await stack.tryConsortium(...documented("disaster-recovery.md", /--state/));
+      await stack.pulumi("refresh", "--yes", "--skip-preview", "--stack", stack.name);
+      await stack.consortium("repair", "--accept-stale-state", "--yes");
+      await testEnv.up();
+      const printed = await refusal();
+      const remedy = /revoked only in a channel.* Run npx consortium (.*)/.exec(printed)?.[1];
+      if (remedy === undefined) throw new Error(`the restore was not refused: ${printed}`);
+      await stack.consortium(...remedy.split(" "), "--yes");
+
+      const when = (line: string) => line.includes("deleting the network's containers");
+      const { at } = await interruptCommand(
+        stack,
+        { when, delayMs: 2000, how: "kill" },
+        ...restoreInPlace("latest"),
+      );
+      findings.expect(at !== undefined, "the restore was not killed");
+      await testEnv.pulumiError("up", "--yes", "--skip-preview");
+      await stack.consortium("restore", "latest", "--fenced", "--yes");
+      await expectAccess(stage, stolen, ["mychannel"], "denied");
+      findings.rerun(summaryText((await testEnv.up("--expect-no-changes")).text));
+    }),
+};
+
 const restoredInNamespace: Scenario = {
   name: "kubernetes-restored-in-place",
   title: "a running network is returned to a backup in its own namespace",
@@ -315,5 +362,6 @@ export const backupScenarios: readonly Scenario[] = [
     prepare: dataDiskAndRotation,
   }),
   restoreRestarted,
+  restoredWithoutState,
   restoredInNamespace,
 ];

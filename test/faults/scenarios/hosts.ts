@@ -1,5 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
+import { onHost } from "../../e2e/support/hosts.js";
 import type { EnvironmentName } from "../environments.js";
 import type { Scenario } from "../scenario.js";
 import { underLoad } from "../under-load.js";
@@ -46,6 +47,31 @@ export const raftHostPartitioned: Scenario = partitionScenario(
   "s2",
   "a Raft orderer and a peer",
 );
+
+/** Fails with the gRPC versions of Fabric 2.5.0 to 2.5.5. */
+export const raftPacketsDropped: Scenario = {
+  name: "raft-packets-dropped",
+  title: "the packets of a Raft orderer are dropped for 3 minutes under load",
+  holds: "nothing is lost, and the other orderers keep their leader in the last 90 s",
+  starts: "network",
+  testEnv: "raft",
+  run: (stage) =>
+    underLoad("raft-packets-dropped", stage, async () => {
+      const { testEnv, findings } = stage;
+      await injectFault(testEnv.lab, "network-cut", ["s3"], {});
+      await pause(180_000);
+      const { services } = await testEnv.plan();
+      for (const { name, role, server, container } of services) {
+        if (role !== "orderer" || server === "s3") continue;
+        const log = await onHost(server, `docker logs --since 90s ${container} 2>&1`);
+        const changes = log.match(/Raft leader changed/g)?.length ?? 0;
+        findings.note(`${name}: ${changes} leader changes in the last 90 s`);
+        findings.expect(changes === 0 && log.includes("Writing block"), `${name} has no stable leader`);
+      }
+      await healFaults(testEnv.lab, ["s3"]);
+      await testEnv.waitUntilHealthy();
+    }).then(() => undefined),
+};
 
 function allHosts(name: string, on: EnvironmentName, fault: "reboot" | "power-cut", title: string): Scenario {
   return {

@@ -56,3 +56,14 @@ test("applying the raft-ticks remedy resolves the finding", () => {
   expect(finding).toMatchObject({ rule: "raft-ticks", remedy: "set electionTick: 30" });
   expect(found({ "fabric.ordering.options": { heartbeatTick: 3, electionTick: 30 } })).toEqual([]);
 });
+
+test.each([
+  { version: "2.5.0", rules: ["raft-version"] },
+  { version: "2.5.5", rules: ["raft-version"] },
+  { version: "2.5.6", rules: [] },
+  { version: "2.5.15", rules: [] },
+  { version: "2.5", rules: [] },
+  { version: "2.4.5", rules: [] },
+])("reports $rules for Fabric $version", ({ version, rules }) => {
+  expect(rulesIn({ "fabric.version": version })).toEqual(rules);
+});

@@ -101,7 +101,27 @@ const raftTicks: Rule<RaftOrderingSettings> = {
   },
 };
 
-const stackRules: readonly Rule<FabricStack>[] = [ordererSingle, ordererZones];
+/**
+ * With gRPC 1.48 or 1.53, each attempt to reconnect to a consenter blocks the Raft loop until it times out after 20 s.
+ * Since gRPC 1.56, only the first attempt does (gRFC A62).
+ */
+const raftVersion: Rule<FabricStack> = {
+  id: "raft-version",
+  severity: "error",
+  holds: "Raft must not run on Fabric 2.5.0 to 2.5.5",
+  source: "Fabric: orderer/common/cluster with the gRPC version in go.mod; hyperledger/fabric#4201",
+  check({ fabric: { version } }, at) {
+    if (!/^2\.5\.[0-5]$/.test(version)) return [];
+    return at(["fabric", "version"], {
+      message: "these orderers lose their leader repeatedly while the packets of one orderer are dropped",
+      found: version,
+      allowed: "2.5.6 or later",
+      remedy: 'set version: "2.5", or a later patch version',
+    });
+  },
+};
+
+const stackRules: readonly Rule<FabricStack>[] = [ordererSingle, ordererZones, raftVersion];
 const orderingRules: readonly Rule<RaftOrderingSettings>[] = [orderingOrganization, raftTicks];
 
 /** Rules about orderers on Raft. */
