@@ -67,6 +67,7 @@ export const pulumiTool: GoTools = {
   ldflags: `-X github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v${pulumiVersion}`,
 };
 
+/** Its go.mod has the gRPC version of Fabric 2.5.6, the oldest that the rule `raft-version` allows. */
 export const fabricTools: GoTools = {
   name: "fabric",
   packages: ["configtxgen", "configtxlator", "cryptogen", "orderer", "osnadmin", "peer"].map(
