@@ -6,7 +6,7 @@ import { warningDays } from "../../src/topology/drift/certificates.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { withAlertmanagerDefaults } from "../../src/topology/monitoring/alertmanager.js";
 import { monitoringMaterial } from "../../src/topology/monitoring/plan.js";
-import { monitoringPhase } from "../../src/topology/monitoring/roles.js";
+import { monitoringPhase, monitoringType } from "../../src/topology/monitoring/roles.js";
 import type { MonitoredCertificate, TlsFiles } from "../../src/topology/monitoring/types.js";
 import { leafLifetime } from "../../src/topology/networks.js";
 import { sha256 } from "../../src/topology/sha256.js";
@@ -37,7 +37,7 @@ export class Monitoring extends pulumi.ComponentResource {
   readonly certificates: pulumi.Output<Readonly<Record<string, string>>>;
 
   constructor(name: string, args: MonitoringArgs, opts?: pulumi.ComponentResourceOptions) {
-    super("consortium:monitoring:Monitoring", name, {}, opts);
+    super(monitoringType, name, {}, opts);
     const { plan, target, alertmanagerConfig } = args;
     const own = { parent: this };
     const lifetime = leafLifetime(plan);

@@ -144,9 +144,10 @@ export class Repository {
       [exitStatus.locked]:
         "wait for the other command. backup create and backup prune remove a killed command's lock after 30 minutes",
     };
+    const credentials = this.location.startsWith("sftp:") ? "backup.key, backup.hostKey" : "its credentials";
     const remedy =
       remedies[code] ??
-      "check backup.repository, its credentials, the backend's free space and the route to it";
+      `check backup.repository, ${credentials}, the backend's free space and the route to it`;
     const said = stderr
       .split("\n")
       .filter((line) => !afterTimeout.test(line))

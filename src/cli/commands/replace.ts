@@ -12,19 +12,15 @@ import { wavesOf } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import { commandHooks } from "../networks.js";
-import {
-  type CommandContext,
-  quorumWithClient,
-  requireMonitoringServer,
-} from "../operations/command-context.js";
+import { type CommandContext, quorumWithClient, stackToRepair } from "../operations/command-context.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { requireDeployedSources } from "../operations/pending-builds.js";
 import { streamPulumi } from "../operations/pulumi.js";
 import { prepareRebuild, waitUntilRebuilt } from "../operations/rebuild-member.js";
 import { planReplacement, type Replacement } from "../operations/replacement.js";
 import { selectService } from "../operations/selection.js";
-import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { limitedTo, networkOf } from "../operations/state.js";
+import type { StackRef } from "../operations/stack-ref.js";
+import { networkOf } from "../operations/state.js";
 import { joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -85,12 +81,11 @@ export const replace: CliCommand<{ readonly withData?: true }> = {
     const quorum = quorumOf(service, context);
     await operationsOf(context.plan).requireDurableVolumes([service]);
     await requireDeployedSources(place);
-    await requireMonitoringServer(context);
+    const updated = await stackToRepair(place, context);
     const found = await assessMember(service, quorum, context, place, options);
     const report: ReplaceReport = { stack: place.stack, ...found, done: false };
     process.stderr.write(intentText(place.stack, found));
     if (found.refused.length > 0) return { report, status: 1 };
-    const updated = limitedTo(await exportState(place), place);
     if (options.dryRun) await streamPulumi(updated, ["preview", "--refresh"]);
     const change: Change = {
       audit: { service: service.name, way: found.way },

@@ -1,3 +1,4 @@
+import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -30,6 +31,7 @@ import {
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { commandHooks } from "../networks.js";
+import { stackToRepair } from "../operations/command-context.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
 import { withCurrentContainerIds } from "../operations/labelled.js";
 import { selectService } from "../operations/selection.js";
@@ -326,6 +328,7 @@ async function planService(run: Restore, service: PlannedService): Promise<Plann
   const services = restoredWith(run.plan, service);
   if (typeof services === "string") return { refused: [services], intent: [], perform: async () => {} };
   const { refused, warnings } = await assessServices(run, services);
+  const place = await withRuntime((runtime) => stackToRepair(run.place, { plan: run.plan, runtime }));
   return {
     refused,
     intent: [
@@ -336,6 +339,6 @@ async function planService(run: Restore, service: PlannedService): Promise<Plann
       "run pulumi up --refresh, which also applies other pending changes",
       ...warnings.map((warning) => `warning: ${warning}`),
     ],
-    perform: () => restoreServices(run, services),
+    perform: () => restoreServices({ ...run, place }, services),
   };
 }

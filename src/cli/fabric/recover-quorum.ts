@@ -5,7 +5,7 @@ import { hasFabric } from "../../topology/fabric/types.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
-import { requireMonitoringServer } from "../operations/command-context.js";
+import { stackToRepair } from "../operations/command-context.js";
 import { requireDeployedSources } from "../operations/pending-builds.js";
 import { logProgress } from "../output/output.js";
 
@@ -79,13 +79,13 @@ export const recoverQuorum: CliCommand<Options> = {
         refused: ['only Fabric on Raft is supported. See "Kafka and BFT" in docs/guides/recover-quorum.md'],
       });
     await requireDeployedSources(place);
-    await requireMonitoringServer(context);
+    const updated = await stackToRepair(place, context);
     const volumes = ledgerVolumes(plan);
     requireOneOf("--from", from, volumes.orderers);
     for (const peer of ignorePeer) requireOneOf("--ignore-peer", peer, volumes.peers);
     const peers = volumes.peers.filter(({ name }) => !ignorePeer.includes(name));
     const channels = plan.networks.fabric.channels.map(({ name }) => name);
-    const run = { recovery: { ...volumes, peers, from, channels }, quorum, context, place };
+    const run = { recovery: { ...volumes, peers, from, channels }, quorum, context, place: updated };
 
     // Loaded on demand, so that other commands do not load Fabric's protobuf modules.
     const { planRecovery, recover } = await import("./recovery/run.js");

@@ -15,7 +15,9 @@ import { affectedBy } from "../../topology/monitoring/signals.js";
 import type { Wave } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
-import { listText } from "../output/output.js";
+import { listText, logProgress } from "../output/output.js";
+import { exportState, type StackRef } from "./stack-ref.js";
+import { limitedTo } from "./state.js";
 
 /** A stack's plan and the connections to its servers, for commands that start and stop services. */
 export interface CommandContext {
@@ -70,7 +72,9 @@ export async function announceWork(
 }
 
 /** Returns the services of a monitoring server that has no others, if it is unreachable. */
-export async function lostMonitoring(context: CommandContext): Promise<readonly PlannedService[]> {
+export async function lostMonitoring(
+  context: Pick<CommandContext, "plan" | "runtime">,
+): Promise<readonly PlannedService[]> {
   const { plan } = context;
   const own = plan.services.filter(({ server }) => isMonitoringOnly(plan, server));
   return queryContainerStates(own.slice(0, 1), context).then(
@@ -79,13 +83,23 @@ export async function lostMonitoring(context: CommandContext): Promise<readonly 
   );
 }
 
-/** A repair ends with `pulumi up`, which needs every server. @throws UsageError if the monitoring server is unreachable */
-export async function requireMonitoringServer(context: CommandContext): Promise<void> {
+/**
+ * Returns the stack as a repair updates it: only the network's component, and without an unreachable monitoring server.
+ * @throws UsageError if both apply, because Pulumi cannot combine `--target` and `--exclude`
+ */
+export async function stackToRepair(
+  given: StackRef,
+  context: Pick<CommandContext, "plan" | "runtime">,
+): Promise<StackRef> {
+  const place = limitedTo(await exportState(given), given);
   const [lost] = await lostMonitoring(context);
-  if (lost)
+  if (!lost) return place;
+  if (place.component)
     throw new UsageError(
-      `the monitoring server ${lost.server} is unreachable, so nothing was changed. Remove consortium:monitoring from the stack file, run npx consortium forget ${lost.server}, and repeat this command`,
+      `the monitoring server ${lost.server} is unreachable, so nothing was changed. Remove monitoring from the settings, run npx consortium forget ${lost.server}, and repeat this command`,
     );
+  logProgress(`warning: the monitoring server ${lost.server} is unreachable, so monitoring is not updated`);
+  return { ...place, lostServer: lost.server };
 }
 
 /** Starts, stops or restarts a service's container. Returns the elapsed seconds. @throws Error when Docker fails */
@@ -121,7 +135,7 @@ const activeStatuses = ["running", "restarting", "paused", "waiting", "unknown"]
  */
 export async function queryContainerStates(
   services: readonly PlannedService[],
-  { plan, runtime }: CommandContext,
+  { plan, runtime }: Pick<CommandContext, "plan" | "runtime">,
 ): Promise<ServicesByState> {
   const problems = new Map<string, string>();
   const states = await Promise.all(

@@ -1,5 +1,6 @@
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
 import { componentType } from "../../topology/model/component.js";
+import { lostServerVariable, monitoringType } from "../../topology/monitoring/roles.js";
 import { UsageError } from "../cli-command.js";
 
 /** Options for running the Pulumi CLI. */
@@ -10,6 +11,8 @@ export interface PulumiOptions extends Omit<RunOptions, "cwd"> {
   readonly stack?: string | undefined;
   /** Limits updates to the `Consortium` component, so that the program's other resources are not changed. */
   readonly component?: true;
+  /** An unreachable monitoring server. Updates then leave it and all monitoring unchanged. */
+  readonly lostServer?: string;
 }
 
 /** The error for a missing Pulumi CLI. */
@@ -18,7 +21,7 @@ export const pulumiMissing = "pulumi is not on the PATH. Install it: https://www
 /** Runs the Pulumi CLI non-interactively. If the CLI fails, returns its exit code instead of throwing. */
 export async function attemptPulumi(
   args: readonly string[],
-  { folder, stack, component, ...options }: PulumiOptions,
+  { folder, stack, component, lostServer, ...options }: PulumiOptions,
 ): Promise<ProcessResult> {
   const updates =
     ["up", "preview", "refresh", "destroy"].includes(args[0] ?? "") && !args.includes("--target");
@@ -26,9 +29,13 @@ export async function attemptPulumi(
     "pulumi",
     ...args,
     ...(component && updates ? ["--target", `**${componentType}**`] : []),
+    ...(lostServer && updates
+      ? [`**${monitoringType}**`, `**RemoteImage::*-on-${lostServer}`].flatMap((urn) => ["--exclude", urn])
+      : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;
-  const result = await tryRun(argv, { ...options, cwd: folder });
+  const env = lostServer && { env: { ...options.env, [lostServerVariable]: lostServer } };
+  const result = await tryRun(argv, { ...options, ...env, cwd: folder });
   return { ...result, stderr: result.stderr.replace("spawn pulumi ENOENT", pulumiMissing) };
 }
 

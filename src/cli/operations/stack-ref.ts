@@ -26,6 +26,8 @@ export interface StackRef {
   readonly folder: string;
   /** Set if the network is a component of the user's own program. `file` then has no settings and might not exist. */
   readonly component?: true;
+  /** An unreachable monitoring server, which updates exclude. */
+  readonly lostServer?: string;
   /** The state that all reads share; see {@link withSharedState}. */
   readonly state?: Promise<StateExport>;
 }

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { lostServerVariable } from "../../topology/monitoring/roles.js";
 import { lastResult } from "../input.js";
 import type { PreflightSpec } from "../specs.js";
 import type { Step } from "../step.js";
@@ -17,7 +18,8 @@ export interface PreflightResult {
  */
 export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }, { readonly login?: PullLogin }> =
   {
-    async run({ servers }, { login }) {
+    async run({ servers: all }, { login }) {
+      const servers = all.filter(({ server }) => server.name !== process.env[lostServerVariable]);
       const last = lastResult();
       const due = dueServers(servers, last ? (JSON.parse(last) as PreflightResult) : undefined);
       const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));

@@ -60,3 +60,9 @@ export function isMonitoringOnly({ services }: Pick<Plan, "services">, server: s
   const own = servicesOn(services, server);
   return own.length > 0 && own.every(({ phase }) => phase === monitoringPhase);
 }
+
+/** The Pulumi type of the monitoring component. */
+export const monitoringType = "consortium:monitoring:Monitoring";
+
+/** The variable with which a repair names the unreachable monitoring server that its update excludes. */
+export const lostServerVariable = "CONSORTIUM_LOST_SERVER";

@@ -1,3 +1,4 @@
+import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { healFaults, injectFault } from "../../../dev/lab/faults/index.js";
 import { onHost } from "../../e2e/support/hosts.js";
@@ -114,8 +115,15 @@ const kafkaMonitored: Scenario = {
       // Follows "Remove a lost monitoring server" in docs/guides/monitoring.md.
       await injectFault(testEnv.lab, "stop", ["b5"], {});
       await testEnv.stack.consortium("restart", "kafka2", "--yes");
-      const { stderr } = await testEnv.stack.tryConsortium("replace", "kafka2", "--with-data", "--yes");
-      findings.expectOutput(stderr, "run npx consortium forget b5");
+      await testEnv.stack.consortium("replace", "kafka2", "--with-data", "--yes");
+      const peer = await testEnv.service("bar.org5.example.com");
+      await onHost(peer.server, `docker rm -f ${peer.container}`);
+      const guide = await readFile("docs/guides/monitoring.md", "utf8");
+      const excluded = [...guide.matchAll(/--exclude '(.+?)'/g)].map(([, urn = ""]) =>
+        urn.replace(/mon$/, "b5"),
+      );
+      await testEnv.up("--refresh", ...excluded.map((urn) => `--exclude=${urn}`));
+      await onHost(peer.server, `docker exec ${peer.container} true`);
       await testEnv.configurePermanently((config) => {
         delete config["consortium:monitoring"];
       });

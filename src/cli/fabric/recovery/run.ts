@@ -17,8 +17,8 @@ import { type CommandContext, quorumWithClient } from "../../operations/command-
 import { readCurrentState } from "../../operations/current-state.js";
 import { stopWaves } from "../../operations/power.js";
 import { runPulumi, streamPulumi } from "../../operations/pulumi.js";
-import { exportState, type StackRef } from "../../operations/stack-ref.js";
-import { limitedTo, networkOf } from "../../operations/state.js";
+import type { StackRef } from "../../operations/stack-ref.js";
+import { networkOf } from "../../operations/state.js";
 import { logProgress } from "../../output/output.js";
 import { type Assessment, assess, type Recovery, recoveryMarker } from "./assess.js";
 
@@ -62,11 +62,10 @@ export async function recover(
   { rebuilt }: Assessment,
   withLease: WithLease,
 ): Promise<void> {
-  const { recovery, quorum, context } = run;
-  const place = limitedTo(await exportState(run.place), run.place);
+  const { recovery, quorum, context, place } = run;
   const waves = wavesOf(context.plan, quorum.members);
   if (rebuilt.length > 0) {
-    await createVolumes({ ...run, place });
+    await createVolumes(run);
     await withLease(waves, async () => {
       await stopWaves(waves, context);
       await copySurvivor(run);
