@@ -64,6 +64,8 @@ async function measureRound(
   await onHost(server, `rm -f ${ballast}`);
   await backend.empty();
   const small = await runCommand(testEnv, "backup", "create", "--yes");
+  await testEnv.loseDisk(peer);
+  const smallRestore = await runCommand(testEnv, "restore", "latest", peer, "--yes");
   await onHost(server, `head -c 2G /dev/urandom >${ballast}; sync`);
   await backend.empty();
   const plainBackup = (await restic(volume, "init")) + (await restic(volume, "backup", "/data"));
@@ -75,22 +77,26 @@ async function measureRound(
   const restore = await runCommand(testEnv, "restore", "latest", peer, "--yes");
 
   const stopped = (run: typeof backup) => run.sum(new RegExp(`^${peer}: saved in ([\\d.]+) s`));
-  const backupWork =
-    backup.seconds - backup.sum(/ready after ([\d.]+) s/) + backup.sum(/saved in ([\d.]+) s/);
-  const restoreWork =
-    restore.at(/creating the volumes/) +
-    restore.at(/starting the restored/) -
-    restore.at(/opening the repository/);
+  const backupWork = (run: typeof backup) =>
+    run.seconds - run.sum(/ready after ([\d.]+) s/) + run.sum(/saved in ([\d.]+) s/);
+  const restoreWork = (run: typeof restore) =>
+    run.at(/creating the volumes/) + run.at(/starting the restored/) - run.at(/opening the repository/);
   return {
     "plain `restic init` and `backup`, s": plainBackup,
     "`backup create`, s": backup.seconds,
-    "`backup create` without restarts : plain restic": backupWork / plainBackup,
+    "`backup create` without restarts : plain restic": backupWork(backup) / plainBackup,
+    "the same backup without the 2 GiB, s": backupWork(small),
+    "backup time that the 2 GiB add : plain restic": (backupWork(backup) - backupWork(small)) / plainBackup,
     "its peak memory on the operator's machine, MiB": backup.peakMiB,
     "second pass of the stopped peer, with 2 GiB : without": stopped(backup) / stopped(small),
     "plain `restic restore`, s": plainRestore,
     "`restore` of the peer, s": restore.seconds,
-    "`restore` without restarts : plain restic": restoreWork / plainRestore,
+    "`restore` without restarts : plain restic": restoreWork(restore) / plainRestore,
+    "the same restore without the 2 GiB, s": restoreWork(smallRestore),
+    "restore time that the 2 GiB add : plain restic":
+      (restoreWork(restore) - restoreWork(smallRestore)) / plainRestore,
     "its peak memory with `pulumi up`, MiB": restore.peakMiB,
+    "its peak memory without the 2 GiB, MiB": smallRestore.peakMiB,
   };
 }
 

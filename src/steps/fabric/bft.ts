@@ -11,6 +11,7 @@ function readBftConsents(metrics: string): Record<string, BftView> {
   const of = (name: string) => byLabel(metrics, `consensus_${name}`, "channel");
   const [sizes, led, lastLeader] = [of("BFT_cluster_size"), of("BFT_is_leader"), of("BFT_leader_id")];
   const [views, leaders] = [of("smartbft_view_number"), of("smartbft_view_leader_id")];
+  const [current, next] = [of("smartbft_viewchange_current_view"), of("smartbft_viewchange_next_view")];
   return Object.fromEntries(
     Object.entries(sizes)
       .filter(([, size]) => size > 0)
@@ -19,6 +20,7 @@ function readBftConsents(metrics: string): Record<string, BftView> {
         {
           leads: led[channel] === 1 && lastLeader[channel] === leaders[channel],
           view: views[channel] ?? 0,
+          requestsViewChange: (next[channel] ?? 0) > (current[channel] ?? 0),
         },
       ]),
   );

@@ -139,6 +139,33 @@ const kafkaMonitored: Scenario = {
     }),
 };
 
+/** This scenario requires the Fabric 3.1 binaries. */
+const bftMonitored: Scenario = {
+  name: "bft-monitored",
+  title: "monitoring is enabled; all BFT orderers run, but two cannot reach the other two",
+  holds,
+  starts: "network",
+  testEnv: "bft",
+  run: (stage) =>
+    withMonitoring(stage, "s4", async (webhook) => {
+      const { services } = await stage.testEnv.plan();
+      const members = services.filter(({ role }) => role === "orderer");
+      const rules = members.flatMap(({ server, ports }, index) =>
+        members
+          .filter((_, other) => other < 2 !== index < 2)
+          .map((other) => ({
+            server,
+            rule: `INPUT -p tcp -s ${other.ports[0]?.address} --dport ${ports[0]?.port} -j REJECT --reject-with tcp-reset`,
+          })),
+      );
+      const iptables = async (action: "-I" | "-D") => {
+        for (const { server, rule } of rules) await onHost(server, `iptables ${action} ${rule}`);
+      };
+      await (await webhook.provoke(() => iptables("-I"), "quorum-lost orderers"))(() => iptables("-D"));
+      await stage.testEnv.stack.consortium("chaincode", "invoke", "mycc", "invoke", "A", "B", "1");
+    }),
+};
+
 const fiscoMonitored: Scenario = {
   name: "fisco-monitored",
   title:
@@ -192,6 +219,7 @@ const monitoredIdle: Scenario = {
 export const monitoringScenarios: readonly Scenario[] = [
   raftMonitored,
   kafkaMonitored,
+  bftMonitored,
   fiscoMonitored,
   wefeMonitored,
   monitoredIdle,

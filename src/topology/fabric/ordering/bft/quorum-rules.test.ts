@@ -9,11 +9,11 @@ const names = ["orderer0", "orderer1", "orderer2", "orderer3"];
 const quorum = { members: names.map((name) => ({ name })) };
 
 /** An orderer of `mychannel`. */
-const orderer = ({ height = 9, leads = false, view = 0 } = {}): BftResponse => ({
+const orderer = ({ height = 9, leads = false, view = 0, requestsViewChange = false } = {}): BftResponse => ({
   container: { status: "running", restarts: 0 },
   serves: true,
   heights: { mychannel: height },
-  consents: { mychannel: { leads, view } },
+  consents: { mychannel: { leads, view, requestsViewChange } },
 });
 const down: BftResponse = { container: { status: "exited", restarts: 0 }, serves: false, heights: {} };
 
@@ -63,4 +63,15 @@ test.each([
 ])("while orderer3 $title, the orderers that may stop are $may", ({ last, may }) => {
   const observed = health(orderer({ leads: true }), orderer(), orderer(), last);
   expect(names.filter((name) => mayRestart(quorum, observed, [name]).ok)).toEqual(may);
+});
+
+test.each([
+  { requesting: 0, failures: 1 },
+  { requesting: 1, failures: 1 },
+  { requesting: 2, failures: -1 },
+])("four orderers of which $requesting request a view change tolerate $failures failures", (row) => {
+  const observed = health(
+    ...names.map((_, index) => orderer({ requestsViewChange: index < row.requesting })),
+  );
+  expect(observed.rules.tolerance?.(quorum, observed)?.failures).toBe(row.failures);
 });

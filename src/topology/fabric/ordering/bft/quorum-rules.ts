@@ -14,6 +14,8 @@ import { bftQuorum } from "../quorum-size.js";
 export interface BftView extends ChannelView {
   /** The view number. The consenters move to the next view when a leader fails. */
   readonly view: number;
+  /** Whether the consenter has requested a view change that no quorum has joined yet. */
+  readonly requestsViewChange?: boolean;
 }
 
 /** The result of one probe of a BFT orderer. */
@@ -34,7 +36,14 @@ function progress(quorum: Quorum, health: Health<BftResponse>) {
     const active = [...views].filter(
       ([name, { view }]) => view >= current && heightOf(name) >= height - toleratedLag,
     );
-    return { channel, views, active: active.map(([name]) => name) };
+    // Once more than `faulty` consenters request a view change, they have left the view, so it cannot commit.
+    const requesting = [...views.values()].filter((one) => one.requestsViewChange === true).length;
+    return {
+      channel,
+      views,
+      active: active.map(([name]) => name),
+      waiting: requesting > faulty ? requesting : 0,
+    };
   });
 }
 
@@ -49,10 +58,14 @@ export const bftRules = consenterRules<BftView>(
     ...participationRules(progress, "is behind the other consenters"),
     tolerance(quorum, health) {
       const [size, needed] = [quorum.members.length, bftQuorum(quorum.members.length)];
-      const byChannel = progress(quorum, health).map(({ channel, active }) => ({
-        failures: active.length - needed,
-        reason: `${active.length} of ${size} are active in channel ${channel}, and ${needed} must be`,
-      }));
+      const byChannel = progress(quorum, health).map(({ channel, active, waiting }) =>
+        waiting > 0
+          ? { failures: -1, reason: `${waiting} of ${size} wait for a view change in channel ${channel}` }
+          : {
+              failures: active.length - needed,
+              reason: `${active.length} of ${size} are active in channel ${channel}, and ${needed} must be`,
+            },
+      );
       return lowest(toleranceAbove(needed, quorum, health), ...byChannel);
     },
     lossWithout(unreachable, walk) {
