@@ -62,6 +62,14 @@ export interface DropOperation {
   readonly command: readonly string[];
 }
 
+/** The revocations that a restore in place would lose. */
+export interface RevocationCheck {
+  /** A line with a remedy for each. */
+  readonly refused: readonly string[];
+  /** The ledgers for which no node responds. */
+  readonly unread: readonly string[];
+}
+
 /** The hooks with which a network type extends the generic commands. */
 export interface CommandHooks {
   /** Returns the command that deletes a stopped service's derived state; undefined if it has none. */
@@ -74,11 +82,8 @@ export interface CommandHooks {
   removedCas?(saved: StateExport, current: StateExport): string[];
   /** Returns a refusal for each rotation in the current state that a restore with this plan would undo. */
   undoneByRestore?(plan: Plan, current: StateExport): string[];
-  /**
-   * Returns a refusal for each revocation that only the running network's ledgers record.
-   * @throws Error if the ledgers cannot be read
-   */
-  unrecordedRevocations?(plan: Plan, place: StackRef, state: StateExport): Promise<string[]>;
+  /** Looks for revocations that only the running network's ledgers record. */
+  checkRevocations?(plan: Plan, place: StackRef, state: StateExport): Promise<RevocationCheck | undefined>;
   /** Removes a member from the network before it is rebuilt with new keys. */
   removeMember?(leaving: LeavingMember): Promise<void>;
   /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */

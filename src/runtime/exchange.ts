@@ -52,8 +52,8 @@ async function useOnce<T>(
   }
 }
 
-function tooLarge(): Error {
-  return new Error(`the response is larger than ${limits.outputBytes / 1024 / 1024} MiB`);
+function tooLarge(maxBytes: number = limits.outputBytes): Error {
+  return new Error(`the response is larger than ${maxBytes / 1024 / 1024} MiB`);
 }
 
 /** An HTTP response. */
@@ -87,6 +87,16 @@ export function httpGetWithin(
   return http(socket, { path, headers }, undefined, seconds);
 }
 
+/** Like {@link httpGet}, with its own limit on the size of the body. */
+export function httpGetUpTo(
+  maxBytes: number,
+  socket: Duplex,
+  host: string,
+  path: string,
+): Promise<HttpResponse> {
+  return http(socket, { path, maxBytes, headers: { Host: host, Accept: "*/*" } });
+}
+
 /** Sends one POST, like {@link httpGet}. @param type the content type. Default: JSON */
 export function httpPost(
   socket: Duplex,
@@ -106,13 +116,13 @@ export function httpDelete(socket: Duplex, host: string, path: string): Promise<
 
 function http(
   socket: Duplex,
-  options: RequestOptions,
+  { maxBytes, ...options }: RequestOptions & { readonly maxBytes?: number },
   body?: string | Uint8Array,
   seconds?: number,
 ): Promise<HttpResponse> {
   const send = async () => {
     const response = await responseTo(request({ ...options, createConnection: () => socket }).end(body));
-    return { status: response.statusCode ?? 0, body: await readBody(response) };
+    return { status: response.statusCode ?? 0, body: await readBody(response, maxBytes) };
   };
   return useOnce(socket, send, seconds);
 }
@@ -149,11 +159,14 @@ export async function* bodyChunks(response: IncomingMessage): AsyncGenerator<Buf
 }
 
 /** Reads a response's body as UTF-8. @throws Error if it is truncated or too large. */
-export async function readBody(response: IncomingMessage): Promise<string> {
+export async function readBody(
+  response: IncomingMessage,
+  maxBytes: number = limits.outputBytes,
+): Promise<string> {
   const body = new ByteQueue();
   for await (const chunk of bodyChunks(response)) {
     body.push(chunk);
-    if (body.length > limits.outputBytes) throw tooLarge();
+    if (body.length > maxBytes) throw tooLarge(maxBytes);
   }
   return body.first(body.length).toString();
 }

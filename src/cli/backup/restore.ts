@@ -123,7 +123,9 @@ export function probeRepositories(
   { plan, store, saved, current }: Restore,
   empty: readonly string[],
 ): Promise<unknown> {
-  const state = networkOf(current) === undefined ? saved : current;
+  const isDeployed =
+    networkOf(current) !== undefined && restoreMarkerIn(resourcesOf(current))?.phase !== "discarding";
+  const state = isDeployed ? current : saved;
   const services = savedServices(plan).filter(({ server }) => !empty.includes(server));
   return ConnectionPool.during((connections) =>
     // Without volumes, because some may be lost.

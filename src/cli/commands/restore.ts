@@ -37,7 +37,7 @@ import { withCurrentContainerIds } from "../operations/labelled.js";
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
-import { firstLine, joinLines, listText, logProgress } from "../output/output.js";
+import { joinLines, listText, logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -255,14 +255,15 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
   const cas = commandHooks.flatMap(
     (hooks) => (networkOf(current) && hooks.removedCas?.(saved, current)) || [],
   );
+  const isDiscarding = marker?.phase === "discarding";
+  const discards = discardData || isDiscarding;
   // No node has run on the volumes that an unfinished restore is still filling.
-  const filling = marker && blocksUpdates(marker) ? marker.machines : [];
+  const filling = marker && blocksUpdates(marker) && !isDiscarding ? marker.machines : [];
   const withLedgers = planned.filter(({ found, machine }) => found === "data" && !filling.includes(machine));
-  // The servers' ledgers may have revocations that a stale state lacks.
-  if (discardData && withLedgers.length > 0) await refuseStaleComparison(plan, current);
-  const hasSurvivor = withLedgers.length > 0 && (discardData || !marker);
-  const revocations =
-    discardData && hasSurvivor ? await checkRevocations(run) : { refused: [], warnings: [] };
+  // The servers' ledgers may have revocations that a stale state lacks. While it discards, the state is the backup's.
+  if (discardData && !isDiscarding && withLedgers.length > 0) await refuseStaleComparison(plan, current);
+  const hasSurvivor = withLedgers.length > 0 && (discards || !marker);
+  const revocations = discards && hasSurvivor ? await checkRevocations(run) : { refused: [], warnings: [] };
   return {
     refused: [
       ...restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced, discardData }),
@@ -271,7 +272,7 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
     ],
     intent: [
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
-      ...(discardData ? ["warning: first delete the network's containers and volumes there"] : []),
+      ...(discards ? ["warning: first delete the network's containers and volumes there"] : []),
       ...revocations.warnings,
       ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
       ...(cas.length > 0
@@ -281,7 +282,8 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
         : []),
     ],
     checkData: async () => {
-      if (!hasSurvivor) return [];
+      // The command that began to delete has checked its backup.
+      if (!hasSurvivor || (isDiscarding && marker.backup === manifest.id)) return [];
       const empty = planned.filter(({ found }) => found === "nothing").map(({ name }) => name);
       const problems = await probeRepositories(run, empty).then(
         () => checkRepositories(store, repositoriesOf([manifest]), "data"),
@@ -312,16 +314,19 @@ async function checkRevocations({ plan, place, saved, current }: Restore) {
       warnings: none,
     };
   }
-  try {
-    const found = commandHooks.map(
-      async (hooks) => (await hooks.unrecordedRevocations?.(plan, place, current)) ?? [],
-    );
-    return { refused: (await Promise.all(found)).flat(), warnings: none };
-  } catch (error) {
+  const found = await Promise.all(
+    commandHooks.map((hooks) => hooks.checkRevocations?.(plan, place, current)),
+  );
+  return {
+    refused: found.flatMap((one) => one?.refused ?? []),
     // A network that no longer runs is the usual reason for a restore.
-    const warning = `warning: the ledgers cannot be read, so only the revocations in the state and the stack file are applied again: ${firstLine(error)}`;
-    return { refused: none, warnings: [warning] };
-  }
+    warnings: found
+      .flatMap((one) => one?.unread ?? [])
+      .map(
+        (ledger) =>
+          `warning: ${ledger} cannot be read, so only the revocations in the state and the stack file are applied again`,
+      ),
+  };
 }
 
 async function planService(run: Restore, service: PlannedService): Promise<PlannedRestore> {

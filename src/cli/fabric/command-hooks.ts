@@ -31,10 +31,10 @@ export const fabricCommandHooks: CommandHooks = {
       : undefined,
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
-  async unrecordedRevocations(plan, place, state) {
-    if (!hasFabric(plan)) return [];
-    const { readUnrecordedRevocations } = await import("./drift.js");
-    return readUnrecordedRevocations(plan, await readOperations(place), state);
+  async checkRevocations(plan, place, state) {
+    if (!hasFabric(plan)) return undefined;
+    const { checkRevocations } = await import("./drift.js");
+    return checkRevocations(plan, await readOperations(place).catch(() => ({})), state);
   },
   unreplicated: ({ networks: { fabric } }, { name }, running) =>
     fabric ? unreplicatedData(fabric, name, running) : [],

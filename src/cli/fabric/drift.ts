@@ -1,6 +1,5 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
-import type { Runtime } from "../../runtime/runtime.js";
 import { ChannelReader } from "../../steps/fabric/channel-reader.js";
 import { OrdererClient } from "../../steps/fabric/orderer-client.js";
 import { readChannels } from "../../steps/fabric/read-channels.js";
@@ -15,7 +14,7 @@ import { configDrift } from "../../topology/fabric/drift/configuration.js";
 import { unrecordedRevocations } from "../../topology/fabric/drift/revocations.js";
 import { issuedIn } from "../../topology/fabric/pki/issued.js";
 import type { PlanWithFabric } from "../../topology/fabric/types.js";
-import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
+import type { FailedQuery, NetworkDrift, RevocationCheck } from "../command-hooks.js";
 import { nameIn, resourcesOf, type StateExport, stepsOf } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 
@@ -81,39 +80,52 @@ function configSpecs(state: StateExport): ConfigureChannelSpec[] {
   );
 }
 
-/** Returns a channel's verified configuration, or undefined if the orderers lack the channel. @throws Error */
-async function readConfig({ administrators }: Operations, spec: ConfigureChannelSpec, runtime: Runtime) {
-  if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
-  const clients = spec.orderers.map((one) => new OrdererClient(one, administrators.sender, runtime));
-  const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
-  return block && configOf(block).root;
-}
-
-/** Returns a line with a remedy for each revocation that is in a channel, but not in the plan. @throws Error */
-export async function readUnrecordedRevocations(
+/** Compares the CRLs on every orderer that responds with the plan. One is enough, because it can only add refusals. */
+export async function checkRevocations(
   plan: PlanWithFabric,
-  operations: Operations,
+  { administrators }: Pick<Operations, "administrators">,
   state: StateExport,
-): Promise<string[]> {
-  const roots = await withRuntime((runtime) =>
-    Promise.all(configSpecs(state).map((spec) => readConfig(operations, spec, runtime))),
+): Promise<RevocationCheck> {
+  const channels = await withRuntime((runtime) =>
+    Promise.all(
+      configSpecs(state).map(async ({ channel, orderers }) => {
+        const responses = await Promise.allSettled(
+          orderers.map(async (one) => {
+            const client = administrators && new OrdererClient(one, administrators.sender, runtime);
+            const block = await client?.configBlock(channel);
+            return block instanceof Uint8Array ? Object.keys(settingsOf(configOf(block).root)) : [];
+          }),
+        );
+        return {
+          channel,
+          settings: responses.flatMap((one) => (one.status === "fulfilled" ? one.value : [])),
+        };
+      }),
+    ),
   );
-  const settings = roots.flatMap((root) => (root ? Object.keys(settingsOf(root)) : []));
   const stored = resourcesOf(state).map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
-  return unrecordedRevocations(plan.networks.fabric, issuedIn(stored), settings);
+  const settings = channels.flatMap((one) => one.settings);
+  return {
+    refused: unrecordedRevocations(plan.networks.fabric, issuedIn(stored), settings),
+    unread: channels.filter((one) => one.settings.length === 0).map(({ channel }) => channel),
+  };
 }
 
 /** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
-function configurationDrift(operations: Operations, state: StateExport): Promise<ChainDrift[]> {
+function configurationDrift({ administrators }: Operations, state: StateExport): Promise<ChainDrift[]> {
   return withRuntime((runtime) =>
     Promise.all(
       configSpecs(state).map(async (spec): Promise<ChainDrift> => {
         const { channel, kind, wanted, managed, orderers } = spec;
         try {
-          const root = await readConfig(operations, spec, runtime);
+          if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
+          const clients = orderers.map((one) => new OrdererClient(one, administrators.sender, runtime));
+          const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
           // A missing application channel is not reported here, because the peer queries report it.
-          if (!root && kind === "system") throw new Error("not found on the orderers");
-          const found = root ? configDrift(channel, root, channelRoot(wanted, kind), managed) : [];
+          if (!block && kind === "system") throw new Error("not found on the orderers");
+          const found = block
+            ? configDrift(channel, configOf(block).root, channelRoot(wanted, kind), managed)
+            : [];
           return {
             drift: found.map((one) => ({ server: orderers[0]?.server.name ?? "", ...one })),
             notAsked: [],

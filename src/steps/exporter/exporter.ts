@@ -6,7 +6,7 @@ import { createServer, type Server } from "node:https";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { httpGet, shortReason } from "../../runtime/exchange.js";
+import { httpGetUpTo, shortReason } from "../../runtime/exchange.js";
 import { limits } from "../../runtime/limits.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
 import { networkMetrics } from "../../topology/monitoring/metrics.js";
@@ -95,8 +95,9 @@ async function dial(host: string, port: number): Promise<Socket> {
 async function get(
   socket: Socket,
   { host, path }: Readonly<Record<"host" | "path", string>>,
+  maxBytes: number = limits.outputBytes,
 ): Promise<string> {
-  const { status, body } = await httpGet(socket, host, path);
+  const { status, body } = await httpGetUpTo(maxBytes, socket, host, path);
   if (status !== 200) throw new Error(`${path} returned ${status}`);
   return body;
 }
@@ -151,8 +152,7 @@ async function evaluator(
     const fetchReport = async (): Promise<ExporterReport> => {
       if (server === own || !client) return ownReport();
       const socket = await tlsOver(await dial(host, port), host, client);
-      const text = await get(socket, { host, path: "/report" });
-      if (text.length > reportBytes) throw new Error("the report is too large");
+      const text = await get(socket, { host, path: "/report" }, reportBytes);
       const { services, signals } = JSON.parse(text);
       return { services: Object(services), signals: Object(signals) };
     };

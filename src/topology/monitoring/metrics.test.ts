@@ -113,3 +113,40 @@ test.each([
     /^consortium_quorum_tolerance\{quorum="orderers"\} -1$/m,
   );
 });
+
+const object = { toString: 1 };
+const leaderless = { serves: true, heights: {}, consents: { one: { leads: false, active: 0, size: 3 } } };
+
+test.each([
+  {
+    given: "an object as a signal",
+    signals: { "monitoring.backup": object, "monitoring.maintenance.a": object },
+    expected: /^consortium_backup_timestamp_seconds\{\} 5$/m,
+  },
+  {
+    given: "a backup that no other server knows",
+    signals: { "monitoring.backup": nowMs },
+    expected: /^consortium_backup_timestamp_seconds\{\} 5$/m,
+  },
+  { given: "an object as a height", heights: { two: object }, expected: /^consortium_ledger_height.* NaN$/m },
+  {
+    given: "an outage of a member that is up",
+    signals: signal("outage", "a"),
+    expected: /^consortium_quorum_planned_outage\{quorum="orderers"\} 0$/m,
+  },
+  {
+    given: "60,000 ledgers",
+    heights: Object.fromEntries(Array.from({ length: 60_000 }, (_, index) => [`l${index}`, 1])),
+    expected: /ledger="l999"\} 1\n#/,
+  },
+])("a server that reports $given hides no alert", ({ signals = {}, heights = {}, expected }) => {
+  const report = (name: string, own: object, member: object) =>
+    [name, { services: { [name]: { passes: true, member } }, signals: own } as ExporterReport] as const;
+  const reports = new Map([
+    report("a", signals, { ...leaderless, heights }),
+    ...["b", "c"].map((name) => report(name, { "monitoring.backup": 5000 }, leaderless)),
+  ]);
+  expect(networkMetrics(network, { reports, kinds, certificates: [], startedMs: 0, nowMs })).toMatch(
+    expected,
+  );
+});

@@ -39,6 +39,12 @@ export interface Readings {
 /** The clock of the machine that wrote a signal may be ahead by this much. */
 const skewMs = 300_000;
 
+/** The most ledgers of one member that are exported, so that one server cannot exceed Prometheus's sample limit. */
+const maxLedgers = 1000;
+
+/** Reports are untrusted, and `Number` throws for some objects. */
+const numberIn = (value: unknown) => (typeof value === "number" ? value : Number.NaN);
+
 /** Returns the network's metrics in Prometheus's text format. */
 export function networkMetrics({ exporters, quorums }: MonitoredNetwork, readings: Readings): string {
   const { reports, kinds, certificates, startedMs, nowMs } = readings;
@@ -49,7 +55,7 @@ export function networkMetrics({ exporters, quorums }: MonitoredNetwork, reading
     ),
   );
   const isAnnounced = (work: "maintenance" | "outage", name: string) => {
-    const until = Number(services.get(name)?.report?.signals[signalName[work](name)]);
+    const until = numberIn(services.get(name)?.report?.signals[signalName[work](name)]);
     return until > nowMs && until <= nowMs + maintenanceMs + skewMs;
   };
   const isPlanned = (name: string) => isAnnounced("maintenance", name);
@@ -80,9 +86,8 @@ export function networkMetrics({ exporters, quorums }: MonitoredNetwork, reading
     if (!tolerance) return;
     const labels = { quorum: quorum.name };
     const faulty = new Set([...down, ...unmetQuorumConditions(quorum, health).map(({ member }) => member)]);
-    const stopped = names.filter((name) => isAnnounced("outage", name));
-    const isOutage =
-      stopped.length > 0 && quorum.members.every((one) => isUp(one, health) || stopped.includes(one.name));
+    const stopped = quorum.members.filter((one) => !isUp(one, health));
+    const isOutage = stopped.length > 0 && stopped.every(({ name }) => isAnnounced("outage", name));
     samples.push(
       ["quorum_tolerance", labels, Number.isInteger(tolerance.failures) ? tolerance.failures : -1],
       ["quorum_unplanned_faults", labels, [...faulty].filter((name) => !isPlanned(name)).length],
@@ -109,13 +114,11 @@ export function networkMetrics({ exporters, quorums }: MonitoredNetwork, reading
       ["certificate_warning_timestamp_seconds", { certificate }, warnsMs / 1000],
     );
   const backups = [...reports.values()]
-    .map(({ signals }) => Number(signals[signalName.backup]))
-    .filter((time) => time <= nowMs + skewMs);
-  samples.push([
-    "backup_timestamp_seconds",
-    {},
-    (backups.length > 0 ? Math.max(...backups) : startedMs) / 1000,
-  ]);
+    .map(({ signals }) => numberIn(signals[signalName.backup]))
+    .filter((time) => time <= nowMs + skewMs)
+    .sort((a, b) => a - b);
+  // The lower median, so that one server cannot claim a backup.
+  samples.push(["backup_timestamp_seconds", {}, (backups[(backups.length - 1) >> 1] ?? startedMs) / 1000]);
   return exposition(samples);
 }
 
@@ -124,8 +127,9 @@ function heightsIn(quorum: Quorum, health: Health) {
     .filter((member) => isUp(member, health))
     .flatMap((member) =>
       Object.entries(health.members[member.name]?.heights ?? {})
+        .slice(0, maxLedgers)
         .filter(([ledger]) => health.rules.receivesBlocks?.(member, ledger, quorum, health) ?? true)
-        .map(([ledger, height]) => [member.name, ledger, height] as const),
+        .map(([ledger, height]) => [member.name, ledger, numberIn(height)] as const),
     );
 }
 

@@ -66,12 +66,14 @@ test.each([
 });
 
 test.each([
-  { requesting: 0, failures: 1 },
-  { requesting: 1, failures: 1 },
-  { requesting: 2, failures: -1 },
-])("four orderers of which $requesting request a view change tolerate $failures failures", (row) => {
+  { size: 4, requesting: 1, failures: 1 },
+  { size: 4, requesting: 2, failures: -1 },
+  { size: 7, requesting: 3, failures: 2 },
+  { size: 7, requesting: 4, failures: -1 },
+])("$size orderers of which $requesting request a view change tolerate $failures failures", (row) => {
+  const members = Array.from({ length: row.size }, (_, index) => ({ name: `orderer${index}` }));
   const observed = health(
-    ...names.map((_, index) => orderer({ requestsViewChange: index < row.requesting })),
+    ...members.map((_, index) => orderer({ requestsViewChange: index < row.requesting })),
   );
-  expect(observed.rules.tolerance?.(quorum, observed)?.failures).toBe(row.failures);
+  expect(observed.rules.tolerance?.({ members }, observed)?.failures).toBe(row.failures);
 });

@@ -36,13 +36,14 @@ function progress(quorum: Quorum, health: Health<BftResponse>) {
     const active = [...views].filter(
       ([name, { view }]) => view >= current && heightOf(name) >= height - toleratedLag,
     );
-    // Once more than `faulty` consenters request a view change, they have left the view, so it cannot commit.
+    // A consenter changes its view once a quorum, including itself, requests it. If that many wait, they cannot reach
+    // each other. Fewer requests may be left from earlier outages (SmartBFT, internal/bft/viewchanger.go).
     const requesting = [...views.values()].filter((one) => one.requestsViewChange === true).length;
     return {
       channel,
       views,
       active: active.map(([name]) => name),
-      waiting: requesting > faulty ? requesting : 0,
+      waiting: requesting >= Math.max(1, bftQuorum(quorum.members.length) - 1) ? requesting : 0,
     };
   });
 }
