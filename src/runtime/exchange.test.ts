@@ -1,7 +1,7 @@
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { afterEach, describe, expect, test } from "vitest";
-import { exchange, httpGet, httpPost, shortReason } from "./exchange.js";
+import { exchange, httpGet, httpGetUpTo, httpPost, shortReason } from "./exchange.js";
 import { useLimits } from "./testing.js";
 
 let server: Server | undefined;
@@ -139,6 +139,11 @@ describe("HTTP over a stream that is not a socket", () => {
   test("a body above the size limit is an error", async () => {
     const stream = peer(`${ok}\r\n${"x".repeat(1024 * 1024 + 1)}`, "stays open");
     await expect(httpGet(stream, "x", "/")).rejects.toThrow("the response is larger than 1 MiB");
+  });
+
+  test("a request can have a lower size limit", async () => {
+    const stream = peer(`${ok}\r\n${"x".repeat(512 * 1024 + 1)}`, "stays open");
+    await expect(httpGetUpTo(512 * 1024, stream, "x", "/")).rejects.toThrow("larger than 0.5 MiB");
   });
 
   test("a request includes its credentials and the body's length in bytes", async () => {

@@ -146,6 +146,8 @@ test.each([
     report("a", signals, { ...leaderless, heights }),
     ...["b", "c"].map((name) => report(name, { "monitoring.backup": 5000 }, leaderless)),
   ]);
+  // As for peers, every reported ledger counts.
+  const kinds = new Map([["etcdraft", { rules: { ...raftRules, receivesBlocks: () => true }, silent }]]);
   expect(networkMetrics(network, { reports, kinds, certificates: [], startedMs: 0, nowMs })).toMatch(
     expected,
   );
