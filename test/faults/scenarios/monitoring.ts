@@ -117,7 +117,7 @@ const kafkaMonitored: Scenario = {
       await testEnv.stack.consortium("restart", "kafka2", "--yes");
       await testEnv.stack.consortium("replace", "kafka2", "--with-data", "--yes");
       const peer = await testEnv.service("bar.org5.example.com");
-      await onHost(peer.server, `docker rm -f ${peer.container}`);
+      await onHost(peer.server, `docker rm -fv ${peer.container}`);
       const guide = await readFile("docs/guides/monitoring.md", "utf8");
       const excluded = [...guide.matchAll(/--exclude '(.+?)'/g)].map(([, urn = ""]) =>
         urn.replace(/mon$/, "b5"),
@@ -134,7 +134,7 @@ const kafkaMonitored: Scenario = {
       await healFaults(testEnv.lab, ["b5"]);
       await onHost(
         "b5",
-        "docker ps --all --quiet | xargs docker rm -fv; docker volume ls --quiet | xargs docker volume rm; rm -rf /var/lib/consortium",
+        "docker ps --all --quiet | xargs docker rm -fv; docker volume ls --quiet | xargs docker volume rm; docker image prune -af; rm -rf /var/lib/consortium",
       );
     }),
 };
