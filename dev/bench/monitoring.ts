@@ -17,10 +17,11 @@ export async function benchMonitoring(runs: number): Promise<string> {
   const testEnv = await TestEnvironment.create("small", console.log);
   const rows: [string, number][] = [];
   try {
+    await testEnv.ensureNetwork();
+    // The update that enables monitoring applies this too.
     await testEnv.configurePermanently((config) =>
       Object.assign(config["consortium:fabric"].ordering, { batch: { maxMessageCount: 1 } }),
     );
-    await testEnv.ensureNetwork();
     await withMonitoring({ testEnv, findings: new Findings(console.log) }, "s2", async () => {
       const source = stackSource(await resolveStack({ file: testEnv.stack.file }));
       const openAt = async (height: number) => {
