@@ -51,7 +51,8 @@ replacement, or cluster.context to the new cluster. The command does the followi
   5. Compares the block hashes with those in the backup.
 
 --discard-data returns a network to a backup on its own servers, or starts an unfinished restore again. It keeps the
-revocations in the current state, and refuses to lose others. Before it deletes a ledger that was in use, this machine reads all data of the backup.
+revocations in the current state, and refuses if a node reports others.
+Before it deletes a ledger that was in use, this machine reads all data of the backup.
 
 With a service name, the command fills only that service's empty volumes and runs pulumi up --refresh. Services whose
 data must be of one moment are restored together.

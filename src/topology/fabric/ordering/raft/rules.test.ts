@@ -67,3 +67,11 @@ test.each([
 ])("reports $rules for Fabric $version", ({ version, rules }) => {
   expect(rulesIn({ "fabric.version": version })).toEqual(rules);
 });
+
+test.each([
+  { tag: "2.5.4", paths: ["images.references.fabric-orderer"] },
+  { tag: "2.5.14", paths: [] },
+])("reports $paths for an orderer image with the tag $tag", ({ tag, paths }) => {
+  const references = { "fabric-orderer": `mirror.example/fabric-orderer:${tag}@sha256:${"0".repeat(64)}` };
+  expect(found({ "images.references": references }).map(({ path }) => path)).toEqual(paths);
+});

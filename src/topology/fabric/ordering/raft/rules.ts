@@ -110,13 +110,18 @@ const raftVersion: Rule<FabricStack> = {
   severity: "error",
   holds: "Raft must not run on Fabric 2.5.0 to 2.5.5",
   source: "Fabric: orderer/common/cluster with the gRPC version in go.mod; hyperledger/fabric#4201",
-  check({ fabric: { version } }, at) {
-    if (!/^2\.5\.[0-5]$/.test(version)) return [];
-    return at(["fabric", "version"], {
+  check({ fabric, images }, at) {
+    const tag = /fabric-orderer:v?([\d.]+)/.exec(images.references["fabric-orderer"] ?? "")?.[1] ?? "";
+    const version = [fabric.version, tag].find((one) => /^2\.5\.[0-5]$/.test(one));
+    if (version === undefined) return [];
+    const isSetting = version === fabric.version;
+    return at(isSetting ? ["fabric", "version"] : ["images", "references", "fabric-orderer"], {
       message: "these orderers lose their leader repeatedly while the packets of one orderer are dropped",
       found: version,
       allowed: "2.5.6 or later",
-      remedy: 'set version: "2.5", or a later patch version',
+      remedy: isSetting
+        ? 'set version: "2.5", or a later patch version'
+        : "use a later image; change both tag and digest",
     });
   },
 };
