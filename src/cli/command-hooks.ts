@@ -66,8 +66,8 @@ export interface DropOperation {
 export interface RevocationCheck {
   /** A line with a remedy for each. */
   readonly refused: readonly string[];
-  /** The ledgers for which no node responds. */
-  readonly unread: readonly string[];
+  /** The reason for each service whose ledgers could not be read. */
+  readonly unread: Readonly<Record<string, string>>;
 }
 
 /** The hooks with which a network type extends the generic commands. */
@@ -82,8 +82,8 @@ export interface CommandHooks {
   removedCas?(saved: StateExport, current: StateExport): string[];
   /** Returns a refusal for each rotation in the current state that a restore with this plan would undo. */
   undoneByRestore?(plan: Plan, current: StateExport): string[];
-  /** Looks for revocations that only the running network's ledgers record. */
-  checkRevocations?(plan: Plan, place: StackRef, state: StateExport): Promise<RevocationCheck | undefined>;
+  /** Looks for revocations that only the ledgers in the volumes record. */
+  storedRevocations?(plan: Plan, state: StateExport, open: OpenVolume): Promise<RevocationCheck | undefined>;
   /** Removes a member from the network before it is rebuilt with new keys. */
   removeMember?(leaving: LeavingMember): Promise<void>;
   /** Reads the members' client certificates from the stack outputs; undefined if no member requires one. */

@@ -1,5 +1,7 @@
+import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { blocksUpdates, restoreMarkerIn } from "../../topology/model/restore-marker.js";
@@ -51,7 +53,7 @@ replacement, or cluster.context to the new cluster. The command does the followi
   5. Compares the block hashes with those in the backup.
 
 --discard-data returns a network to a backup on its own servers, or starts an unfinished restore again. It keeps the
-revocations in the current state, and refuses if a node reports others.
+revocations in the current state, and refuses if a ledger has others or cannot be read.
 Before it deletes a ledger that was in use, this machine reads all data of the backup.
 
 With a service name, the command fills only that service's empty volumes and runs pulumi up --refresh. Services whose
@@ -83,7 +85,9 @@ export interface RestoreReport {
 }
 
 type RestoreOptions = Readonly<
-  Partial<Record<"state" | "fenced" | "abandon" | "skipCheck" | "discardData", true>>
+  Partial<Record<"state" | "fenced" | "abandon" | "skipCheck" | "discardData", true>> & {
+    ignoreLedger?: readonly string[];
+  }
 >;
 
 export const restore: CliCommand<RestoreOptions> = {
@@ -100,6 +104,10 @@ export const restore: CliCommand<RestoreOptions> = {
         "--discard-data",
         "first delete the network's containers and volumes on the stack file's servers or cluster",
       )
+      .option(
+        "--ignore-ledger <service...>",
+        "with --discard-data, do not check these services' ledgers for revocations",
+      )
       .option("--skip-check", "try the backup although restic check finds damage in its repositories")
       .option("--state", "restore only the Pulumi state, into an empty stack")
       .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
@@ -111,6 +119,8 @@ export const restore: CliCommand<RestoreOptions> = {
       throw new UsageError("--state, --fenced and --discard-data do not apply to the restore of one service");
     if (options.state && options.discardData)
       throw new UsageError("--state restores no volume, so --discard-data does not apply");
+    if (options.ignoreLedger && !options.discardData)
+      throw new UsageError("--ignore-ledger applies only with --discard-data");
     const service = pattern === undefined ? undefined : selectService(plan, pattern);
     const current = await exportState(place);
     if (options.abandon) return abandon(place, plan, current, service);
@@ -250,6 +260,7 @@ interface PlannedRestore {
 async function planNetwork(run: Restore, options: RestoreOptions): Promise<PlannedRestore> {
   const { store, plan, manifest, saved, current } = run;
   const { fenced = false, discardData = false } = options;
+  const ignoreLedger = (options.ignoreLedger ?? []).map((one) => selectService(plan, one).name);
   const servers = await (await operationsOf(plan).backup()).probe([saved, current]);
   const planned = servers.filter((one) => one.planned);
   const marker = restoreMarkerIn(resourcesOf(current));
@@ -264,17 +275,19 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
   // The servers' ledgers may have revocations that a stale state lacks. While it discards, the state is the backup's.
   if (discardData && !isDiscarding && withLedgers.length > 0) await refuseStaleComparison(plan, current);
   const hasSurvivor = withLedgers.length > 0 && (discards || !marker);
-  const revocations = discards && hasSurvivor ? await checkRevocations(run) : { refused: [], warnings: [] };
+  // The command that began to delete has made this check, and the remaining volumes may be incomplete.
+  const revocations =
+    discardData && !isDiscarding && hasSurvivor ? await lostRevocations(run, ignoreLedger) : [];
   return {
     refused: [
       ...restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced, discardData }),
       ...commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, current) ?? []),
-      ...revocations.refused,
+      ...revocations,
     ],
     intent: [
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
       ...(discards ? ["warning: first delete the network's containers and volumes there"] : []),
-      ...revocations.warnings,
+      ...ignoreLedger.map((name) => `warning: a revocation that only ${name} records is lost`),
       ...describeLoss(manifest.blocks, hasSurvivor ? await survivingLedgers(run.place, manifest.blocks) : {}),
       ...(cas.length > 0
         ? [
@@ -301,33 +314,30 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
   };
 }
 
-/** Checks that the ledgers that a restore deletes have no revocation that it would not apply again. */
-async function checkRevocations({ plan, place, saved, current }: Restore) {
-  const none: string[] = [];
-  if (networkOf(current) === undefined) {
-    const refusal =
-      'the stack has no state, and the network was updated after the backup, possibly to revoke a key. Select a later backup, or first follow "Restore only the state" in docs/guides/disaster-recovery.md';
-    return {
-      refused: await refuseStaleComparison(plan, saved).then(
-        () => none,
-        () => [refusal],
-      ),
-      warnings: none,
-    };
-  }
-  const found = await Promise.all(
-    commandHooks.map((hooks) => hooks.checkRevocations?.(plan, place, current)),
+/**
+ * Returns a refusal for each revocation in the volumes that a restore would not apply again.
+ * @param ignored the services whose volumes are not read
+ */
+async function lostRevocations({ plan, saved, current }: Restore, ignored: readonly string[]) {
+  const hasState = networkOf(current) !== undefined;
+  if (!hasState && (await refuseStaleComparison(plan, saved).catch(() => true)))
+    return [
+      'the stack has no state, and the network was updated after the backup, possibly to revoke a key. Select a later backup, or first follow "Restore only the state" in docs/guides/disaster-recovery.md',
+    ];
+  const state = hasState ? current : saved;
+  const found = await ConnectionPool.during((connections) =>
+    withVolumes(connections, "read", (open) => {
+      const unlessIgnored: OpenVolume = async (one) => (ignored.includes(one.name) ? undefined : open(one));
+      return Promise.all(commandHooks.map((hooks) => hooks.storedRevocations?.(plan, state, unlessIgnored)));
+    }),
   );
-  return {
-    refused: found.flatMap((one) => one?.refused ?? []),
-    // A network that no longer runs is the usual reason for a restore.
-    warnings: found
-      .flatMap((one) => one?.unread ?? [])
-      .map(
-        (ledger) =>
-          `warning: ${ledger} cannot be read, so only the revocations in the state and the stack file are applied again`,
-      ),
-  };
+  return found.flatMap((one) => [
+    ...(one?.refused ?? []),
+    ...Object.entries(one?.unread ?? {}).map(
+      ([name, reason]) =>
+        `the ledgers of ${name} cannot be checked for revocations: ${reason}. To delete them unchecked, pass --ignore-ledger ${name}`,
+    ),
+  ]);
 }
 
 async function planService(run: Restore, service: PlannedService): Promise<PlannedRestore> {

@@ -31,10 +31,10 @@ export const fabricCommandHooks: CommandHooks = {
       : undefined,
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
-  async checkRevocations(plan, place, state) {
+  async storedRevocations(plan, state, open) {
     if (!hasFabric(plan)) return undefined;
-    const { checkRevocations } = await import("./drift.js");
-    return checkRevocations(plan, await readOperations(place).catch(() => ({})), state);
+    const { compareStoredCrls } = await import("./examine-ledgers.js");
+    return compareStoredCrls(plan, state, open);
   },
   unreplicated: ({ networks: { fabric } }, { name }, running) =>
     fabric ? unreplicatedData(fabric, name, running) : [],

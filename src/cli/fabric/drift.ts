@@ -4,18 +4,15 @@ import { ChannelReader } from "../../steps/fabric/channel-reader.js";
 import { OrdererClient } from "../../steps/fabric/orderer-client.js";
 import { readChannels } from "../../steps/fabric/read-channels.js";
 import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
-import { channelRoot, configOf, settingsOf } from "../../topology/fabric/blocks/index.js";
+import { channelRoot, configOf } from "../../topology/fabric/blocks/index.js";
 import {
   channelDrift,
   type DesiredChannel,
   type ObservedChannel,
 } from "../../topology/fabric/drift/channel.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
-import { unrecordedRevocations } from "../../topology/fabric/drift/revocations.js";
-import { issuedIn } from "../../topology/fabric/pki/issued.js";
-import type { PlanWithFabric } from "../../topology/fabric/types.js";
-import type { FailedQuery, NetworkDrift, RevocationCheck } from "../command-hooks.js";
-import { nameIn, resourcesOf, type StateExport, stepsOf } from "../operations/state.js";
+import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
+import { type StateExport, stepsOf } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 
 /** Channel drift, and the organisations or channels that could not be queried. */
@@ -78,37 +75,6 @@ function configSpecs(state: StateExport): ConfigureChannelSpec[] {
   return stepsOf(state).flatMap(({ step, spec }) =>
     step === "configure-channel" ? [spec as unknown as ConfigureChannelSpec] : [],
   );
-}
-
-/** Compares the CRLs on every orderer that responds with the plan. One is enough, because it can only add refusals. */
-export async function checkRevocations(
-  plan: PlanWithFabric,
-  { administrators }: Pick<Operations, "administrators">,
-  state: StateExport,
-): Promise<RevocationCheck> {
-  const channels = await withRuntime((runtime) =>
-    Promise.all(
-      configSpecs(state).map(async ({ channel, orderers }) => {
-        const responses = await Promise.allSettled(
-          orderers.map(async (one) => {
-            const client = administrators && new OrdererClient(one, administrators.sender, runtime);
-            const block = await client?.configBlock(channel);
-            return block instanceof Uint8Array ? Object.keys(settingsOf(configOf(block).root)) : [];
-          }),
-        );
-        return {
-          channel,
-          settings: responses.flatMap((one) => (one.status === "fulfilled" ? one.value : [])),
-        };
-      }),
-    ),
-  );
-  const stored = resourcesOf(state).map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
-  const settings = channels.flatMap((one) => one.settings);
-  return {
-    refused: unrecordedRevocations(plan.networks.fabric, issuedIn(stored), settings),
-    unread: channels.filter((one) => one.settings.length === 0).map(({ channel }) => channel),
-  };
 }
 
 /** Compares the verified configuration of each channel, including the system channel, with the last applied one. */

@@ -1,9 +1,16 @@
+import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import type { OpenVolume, ServiceVolume } from "../../runtime/volume.js";
-import type { LedgerVolumes } from "../../steps/fabric/ledger-volumes.js";
+import { type LedgerVolumes, ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { readNodes } from "../../steps/fabric/stored-nodes.js";
+import { configOf, settingsOf } from "../../topology/fabric/blocks/index.js";
+import { unrecordedRevocations } from "../../topology/fabric/drift/revocations.js";
+import { issuedIn } from "../../topology/fabric/pki/issued.js";
+import type { PlanWithFabric } from "../../topology/fabric/types.js";
 import type { StatusFinding } from "../../topology/status/report.js";
+import type { RevocationCheck } from "../command-hooks.js";
 import { findForks } from "../operations/forks.js";
+import { nameIn, resourcesOf, type StateExport } from "../operations/state.js";
 
 /** Compares the block hashes of the selected nodes. Reads block files, because a forked node crashes on startup. */
 export async function examineLedgers(
@@ -59,4 +66,32 @@ async function examineUnreadableLedger(
   const log = status === "restarting" ? await service.lastLines() : "";
   const [says] = /unexpected Previous block hash.{0,220}/.exec(log) ?? [];
   return says ? [{ ...finding, says, alarm: "ledger-fork" }] : [];
+}
+
+/**
+ * Compares the CRLs in every ledger of every node with the plan. Reads block files, because the nodes may no longer
+ * start, and may have channels that the stack file does not.
+ */
+export async function compareStoredCrls(
+  plan: PlanWithFabric,
+  state: StateExport,
+  open: OpenVolume,
+): Promise<RevocationCheck> {
+  const { orderers, peers } = ledgerVolumes(plan);
+  const nodes = await Promise.all([readNodes("orderer", orderers, open), readNodes("peer", peers, open)]);
+  const settings: string[] = [];
+  const unread: Record<string, string> = {};
+  await Promise.all(
+    nodes.flat().map(async ({ name, ledgers, problem }) => {
+      if (problem !== undefined) unread[name] = problem;
+      for (const [channel, ledger] of ledgers)
+        try {
+          settings.push(...Object.keys(settingsOf(configOf(await ledger.configAt(ledger.height - 1)).root)));
+        } catch (error) {
+          unread[name] = `channel ${channel}: ${shortReason(error)}`;
+        }
+    }),
+  );
+  const stored = resourcesOf(state).map((one) => ({ outputs: {}, ...one, name: nameIn(one.urn) }));
+  return { refused: unrecordedRevocations(plan.networks.fabric, issuedIn(stored), settings), unread };
 }

@@ -255,7 +255,7 @@ const restoreRestarted: Scenario = {
 const restoredWithoutState: Scenario = {
   name: "restore-state-lost",
   title:
-    "a user is revoked after a backup; the state and that entry of the stack file are lost; a restore in place is killed while it deletes",
+    "a user is revoked after a backup; the state and that entry of the stack file are lost; no node runs; a restore in place is killed while it deletes",
   holds: "the restore is refused until the revocation is recorded again; the next run finishes it",
   starts: "network",
   testEnv: "raftKept",
@@ -279,16 +279,30 @@ const restoredWithoutState: Scenario = {
       await stack.pulumi("refresh", "--yes", "--skip-preview", "--stack", stack.name);
       await stack.consortium("repair", "--accept-stale-state", "--yes");
       await testEnv.up();
+      // No node runs, the orderers' volumes are gone, and one peer's block file is damaged.
+      const { services } = await testEnv.plan();
+      for (const { name, role } of services) if (role === "orderer") await testEnv.loseDisk(name);
+      const peers = services.filter(({ role }) => role === "peer");
+      for (const { server, container } of peers) await onHost(server, `docker stop ${container}`);
+      const damaged = await testEnv.service("foo27.org5.example.com");
+      const chains = `"$(${volumeDirectory(damaged.volumes[0]?.name ?? "")})"/ledgersData/chains/chains`;
+      await onHost(
+        damaged.server,
+        `cd ${chains}/mychannel && mv blockfile_000000 .. && mkdir blockfile_000000`,
+      );
       const printed = await refusal();
       const remedy = /revoked only in a channel.* Run npx consortium (.*)/.exec(printed)?.[1];
-      if (remedy === undefined) throw new Error(`the restore was not refused: ${printed}`);
+      const ignore = /cannot be checked for revocations.* pass (--ignore-ledger \S+)/.exec(printed)?.[1];
+      if (!remedy || !ignore) throw new Error(`the restore was not refused: ${printed}`);
       await stack.consortium(...remedy.split(" "), "--yes");
+      findings.expectOutput(await refusal(), `the ledgers of ${damaged.name} cannot be checked`);
 
       const when = (line: string) => line.includes("deleting the network's containers");
       const { at } = await interruptCommand(
         stack,
         { when, delayMs: 2000, how: "kill" },
         ...restoreInPlace("latest"),
+        ...ignore.split(" "),
       );
       findings.expect(at !== undefined, "the restore was not killed");
       await testEnv.pulumiError("up", "--yes", "--skip-preview");
