@@ -180,8 +180,17 @@ export async function createBackup(
   const staging = await mkdtemp(join(tmpdir(), "consortium-backup-"));
   try {
     const project = await copyProjectFiles(place, settings, join(staging, "files"));
-    for (const name of new Set([stackRepository, ...all.map((one) => repositoryOf(plan, one))]))
-      await store.repository(name).prepare();
+    await store.repository(stackRepository).prepare();
+    // One at a time, to limit memory. A service's upload waits only for its own repository.
+    const prepared = new Map<string, Promise<void>>();
+    const prepare = (name: string) => {
+      if (!prepared.has(name))
+        prepared.set(
+          name,
+          Promise.all(prepared.values()).then(() => store.repository(name).prepare()),
+        );
+      return prepared.get(name);
+    };
 
     // The first pass uploads most of the data while the services run. Only the second pass is consistent.
     let addedBytes = 0;
@@ -189,6 +198,7 @@ export async function createBackup(
     await inParallel(concurrentJobs, all, (service) =>
       VolumeJob.during([service], "running", site, async (jobs) => {
         for (const job of jobs) {
+          await prepare(job.repository.name);
           await job.probe();
           const saved = await job.save(snapshotOptions(about), { signal });
           logProgress(`${service.name}: uploaded ${sizeText(saved.addedBytes)} while it is running`);
