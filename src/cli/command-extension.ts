@@ -1,4 +1,4 @@
-/** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block`, `tx` and `certs`. See `networks.ts`. */
+/** The interfaces through which a network type implements `init`, `verify`, `sdk`, `block`, `tx`, `certs` and `org`. See `networks.ts`. */
 
 import type { Command, Option } from "commander";
 import type { CaRotation } from "../config/ca-rotation.js";
@@ -151,6 +151,25 @@ export interface CertificateExtension extends CommandExtension {
   rotate(place: StackRef, identity: string): Promise<Outcome | undefined>;
   /** @throws UsageError if the organisation is unknown, missing or not deployed */
   read(place: StackRef, organization: string | undefined): Promise<RotatedCas>;
+}
+
+/** A network type's part of `org`. Each method validates first, and returns what it writes as a change. */
+export interface PartnerExtension<ExportOptions = never, ImportOptions = never>
+  extends Pick<CommandExtension, "key" | "title">,
+    Readonly<Record<"export" | "import", Omit<CommandExtension, "key" | "title">>> {
+  /** @throws UsageError */
+  exportFile(
+    place: StackRef,
+    organization: string,
+    options: ExportOptions & { readonly out: string },
+  ): Promise<Outcome>;
+  /** @param show prints the file's content before the prompt @throws UsageError */
+  importFile(
+    place: StackRef,
+    path: string,
+    options: ImportOptions & { readonly fingerprint?: string },
+    show: (text: string) => void,
+  ): Promise<Outcome>;
 }
 
 /** Returns a command's help: its introduction, each type's paragraphs, all examples and the exit statuses. */

@@ -15,6 +15,7 @@ import { init } from "./commands/init.js";
 import { block, tx } from "./commands/ledger.js";
 import { logs } from "./commands/logs.js";
 import { monitoring } from "./commands/monitoring.js";
+import { org } from "./commands/org.js";
 import { plan } from "./commands/plan.js";
 import { ps } from "./commands/ps.js";
 import { purge } from "./commands/purge.js";
@@ -31,13 +32,14 @@ import { validate } from "./commands/validate.js";
 import { verify } from "./commands/verify.js";
 import { volumes } from "./commands/volumes.js";
 import { wake } from "./commands/wake.js";
-import { authoringCommands, clientCommands, networkChangeCommands } from "./networks.js";
+import { authoringCommands, clientCommands, networkChangeCommands, partnerCommands } from "./networks.js";
 
 /** All commands by their heading, in the order of `--help`. */
 export const commandGroups: Readonly<Record<string, readonly AnyCommand[]>> = {
   Configure: [init, ...authoringCommands, certs, validate, check, plan, firewall],
   Inspect: [status, dashboard, ps, logs, stats, images, drift, events, monitoring],
   Connect: [verify, block, tx, ...clientCommands, sdk, exec],
+  "Work with other owners": [org, ...partnerCommands],
   Operate: [restart, stop, start, hibernate, wake, backup],
   "Migrate and recover": [...networkChangeCommands, repair, replace, restore],
   Remove: [volumes, forget, purge],

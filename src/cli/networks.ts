@@ -5,6 +5,7 @@ import type {
   CertificateExtension,
   Initializer,
   LedgerReader,
+  PartnerExtension,
   Verifier,
 } from "./command-extension.js";
 import type { CommandHooks, QuorumClients } from "./command-hooks.js";
@@ -50,6 +51,12 @@ export const ledgerReaders: readonly LedgerReader[] = [fabricLedgerReader, fisco
 
 /** Each network type's part of `certs`. */
 export const certificateExtensions: readonly CertificateExtension[] = [fabricCertificates, fiscoCertificates];
+
+/** Each network type's part of `org`. */
+export const partnerExtensions: readonly PartnerExtension[] = [];
+
+/** Network-specific commands for channels that several owners share. */
+export const partnerCommands: readonly AnyCommand[] = [];
 
 /** Network-specific subcommands of `certs`. */
 export const certificateCommands = fabricCertificateCommands;

@@ -8,7 +8,7 @@ import type { GenesisRules } from "./genesis-settings.js";
 import type { Identity, PlannedIdentity } from "./identities.js";
 import type { VendorArchive } from "./images/archive-image.js";
 import type { Lifetime } from "./model/lifetime.js";
-import type { Networks, Plan } from "./model/plan.js";
+import type { Networks, Plan, PlannedPartner } from "./model/plan.js";
 import type { PlannedQuorum } from "./model/quorum.js";
 import type { RoleTraits } from "./model/role-traits.js";
 import type { PlannedBridge } from "./model/server.js";
@@ -33,6 +33,7 @@ export interface NetworkPart {
   readonly entries?: ReadonlyMap<string, Override>;
   /** Connections between servers that cannot be derived from the services' host entries. */
   readonly dials?: readonly (readonly [from: string, to: string])[];
+  readonly partners?: readonly PlannedPartner[];
   /** Passwords from locally read files, by their names in the plan. */
   readonly secrets?: PackageSecrets;
   /** Findings for files other than the stack file, such as a vendor package. */

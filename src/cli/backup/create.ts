@@ -17,7 +17,6 @@ import {
   backupStages,
   isOutage,
   quorumOfService,
-  repositoryOf,
   savedServices,
   stackRepository,
 } from "../../topology/backup.js";

@@ -4,8 +4,11 @@ import type { NetworkKey } from "../../config/networks.js";
 import { UsageError } from "../cli-command.js";
 import type { StackRef } from "./stack-ref.js";
 
+/** A key of a network's settings, or the path to a nested one. */
+type Setting = string | readonly string[];
+
 /** Sets one key of a network's settings in the stack file, atomically. */
-export function writeSetting(place: StackRef, network: NetworkKey, setting: string, value: object): void {
+export function writeSetting(place: StackRef, network: NetworkKey, setting: Setting, value: unknown): void {
   const file = realpathSync(place.file);
   const text = withSetting(readFileSync(file, "utf8"), network, setting, value);
   writeFileSync(`${file}.${process.pid}`, text, { mode: statSync(file).mode });
@@ -13,10 +16,20 @@ export function writeSetting(place: StackRef, network: NetworkKey, setting: stri
 }
 
 /** Sets one key of a network's settings in the text of a stack file and preserves all other lines. */
-export function withSetting(text: string, network: NetworkKey, setting: string, value: object): string {
+export function withSetting(text: string, network: NetworkKey, path: Setting, given: unknown): string {
   const document = parseDocument(text);
   const node = document.getIn(["config", `consortium:${network}`], true);
-  const section = isAlias(node) ? node.resolve(document) : node;
+  let section = isAlias(node) ? node.resolve(document) : node;
+  const keys = [path].flat();
+  while (keys.length > 1 && isMap(section) && isMap(section.get(keys[0], true)))
+    section = section.get(keys.shift(), true);
+  const [setting = "", ...below] = keys;
+  const written = isScalar(section)
+    ? JSON.parse(String(section.value))
+    : isMap(section) && section.toJS(document);
+  const nested = (present: unknown, [key, ...rest]: readonly string[]): unknown =>
+    key === undefined ? given : { ...Object(present), [key]: nested(Object(present)[key], rest) };
+  const value = nested(written?.[setting], below);
   const startOf = (part: unknown) => (isNode(part) ? part.range?.[0] : undefined);
   const endOf = (part: unknown) => text.slice(0, isNode(part) ? part.range?.[1] : undefined).trimEnd().length;
   const splice = (start: number, end: number, insert: string) =>
@@ -24,11 +37,7 @@ export function withSetting(text: string, network: NetworkKey, setting: string, 
   const start = startOf(section) ?? 0;
   // `pulumi config set` stores a map as JSON text.
   if (isScalar(section))
-    return splice(
-      start,
-      endOf(section),
-      JSON.stringify(JSON.stringify({ ...JSON.parse(String(section.value)), [setting]: value })),
-    );
+    return splice(start, endOf(section), JSON.stringify(JSON.stringify({ ...written, [setting]: value })));
   const inline = `"${setting}": ${JSON.stringify(value)}`;
   if (!isMap(section)) throw new UsageError(`cannot edit consortium:${network}; add this to it: ${inline}`);
 

@@ -6,7 +6,7 @@ import { byName } from "../names.js";
 
 /** A traffic source: an address, a CIDR network or `any`. */
 export interface Source {
-  /** A server name as returned by `callerName`, a Docker network on this server, `operator` or `clients`. */
+  /** A server name as returned by `callerName`, a Docker network on this server, a partner, `operator` or `clients`. */
   readonly name: string;
   readonly network: string;
 }
@@ -65,7 +65,7 @@ export function firewallsOf(plan: Plan, outside: ExternalSources): ServerFirewal
           service,
           from: [
             ...withClients(from.flatMap(serverSource), clients ? outside.clients : undefined),
-            ...(dialled ? ownBridges(plan, dialled, flow) : []),
+            ...(dialled ? [...ownBridges(plan, dialled, flow), ...partnersOf(plan, dialled, flow)] : []),
           ],
           ...(dialled?.bridge ? { published: true } : {}),
         };
@@ -79,6 +79,13 @@ function withClients(servers: readonly Source[], networks: readonly string[] | u
   return networks === undefined
     ? servers
     : [...networksOf("clients", networks), ...servers].sort((a, b) => byName(a.name, b.name));
+}
+
+/** Returns the addresses of the other owners that connect to a port. */
+function partnersOf({ partners = [] }: Plan, { name, role }: PlannedService, { service }: Flow): Source[] {
+  return partners
+    .filter(({ dials }) => dials.some((one) => one.role === role && `${name} ${one.port}` === service))
+    .flatMap((partner) => partner.sources.map((network) => ({ name: `partner ${partner.name}`, network })));
 }
 
 /** Returns the destination service of a flow. */

@@ -34,12 +34,25 @@ export interface Plan {
   /** Absent if all services use host networking. */
   readonly bridges?: readonly PlannedBridge[];
   readonly flows: readonly Flow[];
+  /** Absent if the stack's networks have no other owner. */
+  readonly partners?: readonly PlannedPartner[];
   /** Absent if the stack has no backup settings. */
   readonly backup?: { readonly maxAgeMs: number };
   /** Absent if the stack has no monitoring. Its services are among `services`. */
   readonly monitoring?: PlannedMonitoring;
   /** The type-specific parts, by network key. */
   readonly networks: Networks;
+}
+
+/** Nodes of another owner. They and the stack's services connect to each other. */
+export interface PlannedPartner {
+  readonly name: string;
+  /** The IPv4 addresses or CIDR networks from which its nodes connect. */
+  readonly sources: readonly string[];
+  /** The ports that its nodes connect to, by role and port name. */
+  readonly dials: readonly { readonly role: string; readonly port: string }[];
+  /** The endpoints that the stack's services connect to. `address` is a DNS name if the IPv4 address is unknown. */
+  readonly endpoints: readonly { readonly address: string; readonly port: number }[];
 }
 
 /** The plan of a stack that runs on a cluster. */

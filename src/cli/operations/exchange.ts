@@ -1,0 +1,71 @@
+/** Reads and writes the files that owners exchange, for the commands of all network types. */
+import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { Option } from "commander";
+import { InvalidFileError, type Sealed } from "../../topology/exchange.js";
+import { UsageError } from "../cli-command.js";
+import type { Change, Outcome } from "../command.js";
+import { findProject } from "../project.js";
+import type { StackRef } from "./stack-ref.js";
+
+/** The directory of imported files, relative to the project directory. */
+export const partnersDirectory = "partners";
+
+/** Returns the absolute path of a file that a stack file refers to. */
+export function projectPath({ folder }: StackRef, path: string): string {
+  return resolve(findProject(folder)?.programFolder ?? folder, path);
+}
+
+/** Writes a file atomically, and creates its directory. */
+export function writePublicFile(path: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(`${path}.${process.pid}`, content);
+  renameSync(`${path}.${process.pid}`, path);
+}
+
+/** Returns the text of an exchanged JSON file. */
+export const sealedText = (file: Sealed<object>): string => `${JSON.stringify(file, null, 2)}\n`;
+
+/** Runs `read`, and names the file if it is invalid. @throws UsageError */
+export function fromFile<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof InvalidFileError)) throw error;
+    throw new UsageError(`${path}: ${error.message}; nothing was changed. Ask its sender for a new file`);
+  }
+}
+
+/** Returns the outcome of a command that writes a file for another owner. @param subject e.g. `the bundle of Org1` */
+export function exportOutcome(subject: string, path: string, file: Sealed<object>): Outcome {
+  const { fingerprint, expires } = file;
+  const report = { file: path, fingerprint, expires };
+  const apply = async () => {
+    writePublicFile(path, sealedText(file));
+    const text = [
+      `wrote ${subject} to ${path}; it has no private key, and expires on ${expires.slice(0, 10)}`,
+      `fingerprint: ${fingerprint}`,
+      "Send the file. Give its recipient the fingerprint by another route, such as a call.\n",
+    ];
+    return { report, text: text.join("\n") };
+  };
+  const change: Change = { confirm: false, audit: { subject, fingerprint }, apply };
+  return { report, text: `write ${subject} to ${path}\n`, change };
+}
+
+/** Returns the option `--fingerprint`. */
+export const fingerprintOption = () =>
+  new Option("--fingerprint <sha256>", "the fingerprint that the sender gave you (default: prompt)");
+
+/**
+ * Returns the prompt for trusting a file. There is none if the operator gave the file's fingerprint.
+ * @throws UsageError if the operator gave another one
+ */
+export function fingerprintPrompt(path: string, found: string, given: string | undefined) {
+  if (given === undefined)
+    return { question: "Did the sender confirm this fingerprint by another route? Type yes:", answer: "yes" };
+  if (given.toLowerCase().replaceAll(":", "") === found) return false;
+  throw new UsageError(
+    `${path} has the fingerprint ${found}, not ${given}, so it is not the file that was sent; nothing was changed`,
+  );
+}

@@ -1,0 +1,88 @@
+/** The format of the public files that the owners of a network exchange. Their content is untrusted. */
+import { z } from "zod";
+import { networkAddress } from "../config/server-schema.js";
+import { sha256 } from "./sha256.js";
+
+/** The size limit of an exchanged file. A configuration block with 100 organisations has about 1 MiB. */
+export const maxExchangedBytes = 8 * 1024 ** 2;
+
+/** How long a file can be used to admit an organisation. It limits the age of the CAs and CRLs in it. */
+export const validDays = 30;
+
+/** The fields that every exchanged JSON file has. */
+const header = z.object({
+  format: z.literal(1),
+  kind: z.string(),
+  created: z.iso.datetime(),
+  expires: z.iso.datetime(),
+  /** The SHA-256 of all other fields, in hex. Whitespace does not affect it. */
+  fingerprint: z.string().regex(/^[0-9a-f]{64}$/),
+});
+
+/** An exchanged file with its content. */
+export type Sealed<Content> = z.output<typeof header> & Content;
+
+/** IPv4 addresses for host names that are not in DNS. */
+export const hostAliases = z.record(networkAddress, z.ipv4());
+
+/** An exchanged file that must not be used. The message is the reason, without a full stop. */
+export class InvalidFileError extends Error {}
+
+/** Returns a file with this content, which expires after {@link validDays}. @param kind e.g. `fabric-bundle` */
+export function seal<Content extends object>(kind: string, content: Content, now: Date): Sealed<Content> {
+  const expires = new Date(now.getTime() + validDays * 86_400_000).toISOString();
+  const fields = { format: 1, kind, created: now.toISOString(), expires, ...content } as const;
+  return { ...fields, fingerprint: sha256(JSON.stringify(fields)) };
+}
+
+/** Returns the `kind` of a file, or undefined if it is not an exchanged JSON file. */
+export function kindOf(text: string): string | undefined {
+  return /^\W*"format": *1,\s*"kind": *"([a-z-]+)"/.exec(text)?.[1];
+}
+
+/**
+ * Parses a file. It does not check the expiry, because a stack keeps the file after the admission.
+ * @throws InvalidFileError
+ */
+export function unseal<Shape extends z.ZodRawShape>(kind: string, content: Shape, text: string) {
+  requirePublic(text);
+  let parsed: Record<string, unknown>;
+  try {
+    parsed = Object(JSON.parse(text.replace(/^\uFEFF/, "")));
+  } catch {
+    throw new InvalidFileError("the file is truncated or is not JSON");
+  }
+  const { fingerprint, ...fields } = parsed;
+  if (fields.kind !== kind || fields.format !== 1)
+    throw new InvalidFileError(`the file is not a ${kind} of format 1`);
+  if (sha256(JSON.stringify(fields)) !== fingerprint)
+    throw new InvalidFileError("the file was altered: its content does not match its fingerprint");
+  const { data, error } = z.strictObject({ ...header.shape, ...content }).safeParse(parsed);
+  const [issue] = error?.issues ?? [];
+  if (issue) throw new InvalidFileError(`${issue.path.join(".") || "the file"} is invalid: ${issue.message}`);
+  return data as Sealed<z.output<z.ZodObject<Shape>>>;
+}
+
+/** @throws InvalidFileError if a file has expired, or was created with a wrong clock or a longer validity */
+export function requireUnexpired({ expires }: { readonly expires: string }, now: Date): void {
+  const leftDays = (Date.parse(expires) - now.getTime()) / 86_400_000;
+  if (leftDays < 0) throw new InvalidFileError(`the file expired at ${expires}`);
+  if (leftDays > validDays + 1)
+    throw new InvalidFileError(
+      `the file expires at ${expires}, which is more than ${validDays} days from now`,
+    );
+}
+
+/** Checks whether a text has a PEM private key, also in base64 fields such as blocks and certificates. */
+export function hasPrivateKey(text: string): boolean {
+  if (text.includes("PRIVATE KEY-----")) return true;
+  return text
+    .split(/[^A-Za-z0-9+/]+/)
+    .some((word) => word.length >= 100 && hasPrivateKey(Buffer.from(word, "base64").toString("latin1")));
+}
+
+/** @throws InvalidFileError if a text has a private key */
+export function requirePublic(text: string): void {
+  if (hasPrivateKey(text))
+    throw new InvalidFileError("the file has a private key, which its owner must now treat as compromised");
+}
