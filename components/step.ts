@@ -3,7 +3,9 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { ownResources } from "../src/topology/model/component.js";
+import { waitingIn } from "../src/topology/model/state.js";
 import {
   exceedsVariable,
   hasSpecOnStdin,
@@ -113,7 +115,8 @@ export const hiddenInput = { hideDiffs: ["environment", "stdin"] };
  * Returns the properties that run a command with a step's input.
  *
  * When the input changes, so does a counter in the `update` command, because `--diff` prints all properties of a
- * resource whose differences are all hidden. An unchanged step keeps its stored properties, and does not run again.
+ * resource whose differences are all hidden. An unchanged step keeps its stored properties, and does not run again
+ * unless it was waiting for other owners.
  * @param name the resource's name
  * @param create undefined for a resource that acts only when it is deleted
  */
@@ -132,6 +135,7 @@ export function stepInput(
       const wasLarge = hasSpecOnStdin(stored);
       const isSame =
         specText !== undefined &&
+        waitingIn(stored?.stdout) === undefined &&
         create === stored?.create &&
         specText === specIn(stored) &&
         secretsText === (wasLarge ? (storedStdin.split("\n")[1] ?? "") : storedStdin);
@@ -197,4 +201,11 @@ export function appliedSpec(run: command.local.Command): pulumi.Output<string | 
       ? run.stdin.apply((stdin) => specIn({ environment, stdin }))
       : pulumi.output(specIn({ environment })),
   );
+}
+
+/** Logs a warning for each thing that a step waits for. */
+export function reportWaiting(subject: string, run: command.local.Command): void {
+  run.stdout.apply((stdout) => {
+    for (const line of waitingIn(stdout) ?? []) void pulumi.log.warn(sanitizeLines(`${subject}: ${line}`));
+  });
 }

@@ -1,6 +1,6 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { CommitSpec } from "../../src/steps/fabric/specs.js";
+import type { CommitSpec, SharedDefinition } from "../../src/steps/fabric/specs.js";
 import {
   cannotFollow,
   definitionChanges,
@@ -10,6 +10,7 @@ import {
 } from "../../src/topology/fabric/definition.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { reportWaiting } from "../step.js";
 import { reportTransactions } from "../summary.js";
 import { lastRun } from "./channel-configuration.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
@@ -28,19 +29,34 @@ export interface ChaincodeServerGate {
   readonly ready: command.local.Command;
 }
 
+/** What a chaincode's approvals and commit depend on. */
+interface ChaincodeDeployment {
+  /** The chaincode's servers, one for each peer. */
+  readonly served: readonly ChaincodeServerGate[];
+  /** Other resources that must complete first. */
+  readonly after: readonly pulumi.Resource[];
+  /** Set in a channel with other owners. `actor` commits. */
+  readonly shared:
+    | {
+        readonly role: SharedDefinition;
+        readonly genesisHash: pulumi.Output<string>;
+        readonly actor: ChannelOrganization;
+      }
+    | undefined;
+}
+
 /**
  * Deploys a chaincode on a channel: every organisation installs and approves it, then the first organisation commits it.
  * During an upgrade, both the old and the new chaincode servers run until the end of the update.
  *
  * An organisation approves only after its chaincode servers are listening. If the definition is already committed, the
  * organisation's peers switch to the new package as soon as it approves.
- * @param served the chaincode's servers, one for each peer
  * @returns the step that commits the definition, and the definition's sequence
  */
 export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
   organizations: readonly JoinedOrganization[],
-  served: readonly ChaincodeServerGate[],
+  { served, after, shared }: ChaincodeDeployment,
   adminStep: ChannelOperation,
   previous: readonly StoredResource[],
 ): { readonly committed: command.local.Command; readonly sequence: pulumi.Input<number> } {
@@ -53,13 +69,14 @@ export function commitChaincode(
     collections,
     ...(init ? { init } : {}),
   };
-  const [firstOrganization] = organizations;
+  const firstOrganization = shared?.actor ?? organizations[0];
+  const id = `${channel}-${name}${chaincode.isNext ? ".next" : ""}`;
   if (!firstOrganization) throw new Error(`channel ${channel} has no organisation`);
   const subject = `chaincode ${name} on ${channel}`;
   const approvals = organizations.map((member) => {
     const peers = member.peers.map(fabricNode);
     const installed = adminStep(
-      `${channel}-${name}-install-${member.organization.name}`,
+      `${id}-install-${member.organization.name}`,
       "install-chaincode",
       member,
       {
@@ -70,7 +87,7 @@ export function commitChaincode(
       },
       [member.running.formed],
     );
-    const approval = `${channel}-${name}-approve-${member.organization.name}`;
+    const approval = `${id}-approve-${member.organization.name}`;
     const approved = lastRun<{ readonly packageId: string }, unknown>(previous, approval)?.spec.packageId;
     if (approved !== chaincode.packageId)
       reportTransactions(subject, [`${approved ? "a new" : "the"} package is approved`], [member.pki.mspId]);
@@ -85,6 +102,7 @@ export function commitChaincode(
         port: chaincode.port,
         build: chaincode.build,
         imageIds: chaincode.imageIds,
+        shared: shared?.role,
         // An interrupted approval may be in the ledger but not in the state. After a rollback, this is the only input
         // that changes, so it makes the approval run again.
         installedAt: installed.stdout.apply((result) => (JSON.parse(result || "{}") as { at?: string }).at),
@@ -92,6 +110,7 @@ export function commitChaincode(
       [
         installed,
         member.joined,
+        ...after,
         ...served.filter(({ owner }) => owner === member.organization.name).map(({ ready }) => ready),
       ],
       written === undefined ? { previousResult: "in PULUMI_COMMAND_STDOUT" } : {},
@@ -104,7 +123,7 @@ export function commitChaincode(
     pulumi
       .all(approvals.map(({ stdout }) => stdout))
       .apply((results) => Math.max(...results.map((one) => Number(JSON.parse(one || "{}").sequence ?? 1))));
-  const before = lastRun<CommitSpec, unknown>(previous, `${channel}-${name}-commit`)?.spec.chaincode;
+  const before = lastRun<CommitSpec, unknown>(previous, `${id}-commit`)?.spec.chaincode;
   const report = (lines: readonly string[]) =>
     reportTransactions(
       subject,
@@ -112,16 +131,23 @@ export function commitChaincode(
       organizations.map(({ pki }) => pki.mspId),
     );
   const committed = adminStep(
-    `${channel}-${name}-commit`,
+    `${id}-commit`,
     "commit-chaincode",
     firstOrganization,
     {
       chaincode: { name, version, sequence, policy, collections, ...(init ? { init } : {}) },
-      organizations: organizations.map(peersOf),
+      organizations: (shared ? [shared.actor] : organizations).map(peersOf),
+      ...(shared && { shared: shared.role, genesisHash: shared.genesisHash }),
     },
     approvals,
-    { hooks: before ? { beforeUpdate: [definitionPreview(channel, before, definition, report)] } : {} },
+    {
+      hooks:
+        before && !shared ? { beforeUpdate: [definitionPreview(channel, before, definition, report)] } : {},
+    },
   );
+  // The state does not say which definition is committed, because other owners commit too.
+  if (shared && before && written) report(definitionChanges(before, { ...definition, sequence: written }));
+  if (shared) reportWaiting(`channel ${channel}`, committed);
   return { committed, sequence };
 }
 

@@ -1,3 +1,4 @@
+import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../src/steps/fabric/specs.js";
 import { gateMember } from "../../src/steps/gates/member.js";
@@ -16,10 +17,10 @@ import { specIn } from "../../src/topology/model/step-input.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { runStep } from "../quorum/run-step.js";
-import { runsOnce, step } from "../step.js";
+import { reportWaiting, runsOnce, step } from "../step.js";
 import { channelPreview } from "./channel-preview.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
-import { adminDeadlineSeconds, endpointOf } from "./locations.js";
+import { adminDeadlineSeconds, endpointOf, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
@@ -66,12 +67,78 @@ export interface ChannelConfigurationArgs {
 export function channelConfiguration(
   args: ChannelConfigurationArgs,
   parent: pulumi.Resource,
-): { readonly configured: pulumi.Resource; readonly genesisHash: pulumi.Output<string> } {
+): { readonly configured: command.local.Command; readonly genesisHash: pulumi.Output<string> } {
   const { plan, channel, kind, members, ordering, signers, target, after } = args;
-  const desired = genesisOf(plan, channel, ordering.organizations, members);
-  const [owner] = ordering.organizations;
+  const planned = plan.networks.fabric.channels.find(({ name }) => name === channel);
+  const invitation = planned?.invitation;
+  const orderedBy = invitation && !planned.addOrderers ? [] : ordering.organizations;
+  const desired = genesisOf(plan, channel, orderedBy, members);
+  const [owner] = invitation ? signers : orderedBy;
   if (!owner) throw new Error("no organisation runs an orderer");
-  const orderers = ordererInputs(plan, ordering.organizations, target);
+  const orderers = ordererInputs(plan, orderedBy, target);
+  const { first, genesisHash } = invitation
+    ? { first: undefined, genesisHash: pulumi.output(invitation.genesisHash) }
+    : firstBlockOf(args, { desired, orderers, owner }, parent);
+  const { baseline, history } = earlierUpdates(args);
+  const { version } = plan.networks.fabric;
+  const hooks = channelPreview({
+    channel,
+    kind,
+    wanted: desired,
+    history,
+    signers: signers.map(({ pki }) => pki.mspId),
+    isNew: ordering.isNew,
+    checkVersions: () => runStep({ step: "versions", spec: { version, nodes: nodesOf(args) } }),
+  });
+  const managed = step(
+    `${channel}-managed`,
+    {
+      step: "managed",
+      spec: { kind, wanted: desired, baseline, anchors: args.anchors },
+      previousResult: "in PULUMI_COMMAND_STDOUT",
+    },
+    { parent },
+  );
+  const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.formed, ...done]);
+  const configured = step(
+    `${channel}-config`,
+    {
+      step: "configure-channel",
+      spec: {
+        channel,
+        genesisHash,
+        kind,
+        wanted: desired,
+        managed: managed.stdout.apply((printed) => JSON.parse(printed || "{}") as unknown),
+        orderers,
+        relays: invitation && relaysOf(plan, signers, planned),
+        deadlineSeconds: adminDeadlineSeconds,
+      },
+      secrets: {
+        ...(first ? { firstBlock: genesisBlockIn(first.stdout) } : {}),
+        ...administrators(owner, signers),
+        nodes: signers.flatMap(nodeIdentities),
+        clients: ordererAdmins(ordering.organizations),
+      },
+      previousResult: "in PULUMI_COMMAND_STDOUT",
+    },
+    { parent, dependsOn, hooks },
+  );
+  reportWaiting(`channel ${channel}`, configured);
+  return { configured, genesisHash };
+}
+
+/** Creates or fetches the genesis block of a channel that the stack creates, and pins its hash. */
+function firstBlockOf(
+  args: ChannelConfigurationArgs,
+  {
+    desired,
+    orderers,
+    owner,
+  }: { readonly desired: object; readonly orderers: OrdererInput[]; readonly owner: Organization },
+  parent: pulumi.Resource,
+) {
+  const { plan, channel, ordering, signers, target } = args;
   const frozen = { parent, protect: plan.data === "keep", ...runsOnce };
   const first = hasSystemChannel(plan.networks.fabric.ordering.consensus)
     ? undefined
@@ -110,52 +177,7 @@ export function channelConfiguration(
     },
     { parent, dependsOn: [ordering.formed], ...runsOnce },
   );
-  const genesisHash = hashIn(pinned.stdout);
-  const { baseline, history } = earlierUpdates(args);
-  const { version } = plan.networks.fabric;
-  const hooks = channelPreview({
-    channel,
-    kind,
-    wanted: desired,
-    history,
-    signers: signers.map(({ pki }) => pki.mspId),
-    isNew: ordering.isNew,
-    checkVersions: () => runStep({ step: "versions", spec: { version, nodes: nodesOf(args) } }),
-  });
-  const managed = step(
-    `${channel}-managed`,
-    {
-      step: "managed",
-      spec: { kind, wanted: desired, baseline, anchors: args.anchors },
-      previousResult: "in PULUMI_COMMAND_STDOUT",
-    },
-    { parent },
-  );
-  const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.formed, ...done]);
-  const configured = step(
-    `${channel}-config`,
-    {
-      step: "configure-channel",
-      spec: {
-        channel,
-        genesisHash,
-        kind,
-        wanted: desired,
-        managed: managed.stdout.apply((printed) => JSON.parse(printed || "{}") as unknown),
-        orderers,
-        deadlineSeconds: adminDeadlineSeconds,
-      },
-      secrets: {
-        ...(first ? { firstBlock: genesisBlockIn(first.stdout) } : {}),
-        ...administrators(owner, signers),
-        nodes: signers.flatMap(nodeIdentities),
-        clients: ordererAdmins(ordering.organizations),
-      },
-      previousResult: "in PULUMI_COMMAND_STDOUT",
-    },
-    { parent, dependsOn, hooks },
-  );
-  return { configured, genesisHash };
+  return { first, genesisHash: hashIn(pinned.stdout) };
 }
 
 /**

@@ -22,6 +22,8 @@ export interface ChannelOrganization extends ChannelMember {
   readonly place: AdminLocationInput;
   /** The readiness gate of the organisation's peers, and the peers that were rebuilt after data loss. */
   readonly running: ReturnType<DeploymentTarget["quorum"]>;
+  /** Present if the organisation's admission may be waiting for other owners. Its steps then do nothing. */
+  readonly isAbsent?: pulumi.Output<true | undefined>;
 }
 
 /** An operation on a channel by one organisation's admin. */
@@ -39,10 +41,10 @@ export type ChannelOperation = (
  * organisation.
  */
 export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
-  return (name, kind, { pki, place }, spec, dependsOn, { hooks, ...args } = {}) =>
+  return (name, kind, { pki, place, isAbsent }, spec, dependsOn, { hooks, ...args } = {}) =>
     step(
       name,
-      { step: kind, spec: { place, channel, ...spec }, secrets: adminOf(pki), ...args },
+      { step: kind, spec: { place, channel, ...spec, isAbsent }, secrets: adminOf(pki), ...args },
       { parent, dependsOn: [...dependsOn], ...(hooks ? { hooks } : {}) },
     );
 }

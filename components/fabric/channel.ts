@@ -1,9 +1,15 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { AnchorsSpec, ManagedSpec } from "../../src/steps/fabric/specs.js";
-import { type AnchorRevisions, nextAnchorRevisions } from "../../src/topology/fabric/managed.js";
+import type { AnchorsSpec, ManagedSpec, SmokeSpec } from "../../src/steps/fabric/specs.js";
+import {
+  type AnchorRevisions,
+  type Applied,
+  nextAnchorRevisions,
+} from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
+import { isShared } from "../../src/topology/fabric/partners.js";
 import type { PlannedChaincode, PlannedChannel, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { waitingIn } from "../../src/topology/model/state.js";
 import { byName } from "../../src/topology/names.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { onlyAfterAll } from "../revision.js";
@@ -39,23 +45,50 @@ export class Channel extends pulumi.ComponentResource {
 
   constructor(name: string, args: ChannelArgs, opts: { readonly parent: pulumi.Resource }) {
     super("consortium:fabric:Channel", name, {}, opts);
-    const { plan, channel, organizations } = args;
-    const [firstOrganization] = organizations;
+    const {
+      plan,
+      channel,
+      organizations,
+      ordering: { previous },
+    } = args;
+    const { invitation } = channel;
+    // With other owners, an organisation that is added later may have to wait for its admission.
+    const actor =
+      isShared(channel) &&
+      lastRun<SmokeSpec, unknown>(previous, `${name}-smoke`)?.spec.place.organization.name;
+    const firstOrganization =
+      organizations.find(({ organization }) => organization.name === actor) ?? organizations[0];
     if (!firstOrganization) throw new Error(`channel ${channel.name} has no organisation`);
     const adminStep = channelOperations(channel.name, this);
 
     const { version, ordering } = plan.networks.fabric;
-    const created = hasSystemChannel(ordering.consensus)
-      ? [
-          adminStep(
-            `${name}-channel`,
-            "channel",
-            firstOrganization,
-            { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
-            [args.ordering.formed],
-          ),
-        ]
-      : [];
+    const created =
+      hasSystemChannel(ordering.consensus) && !invitation
+        ? [
+            adminStep(
+              `${name}-channel`,
+              "channel",
+              firstOrganization,
+              { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
+              [args.ordering.formed],
+            ),
+          ]
+        : [];
+    const join = (member: ChannelOrganization, spec: object, after: readonly pulumi.Resource[]) => ({
+      ...member,
+      joined: adminStep(
+        `${name}-join-${member.organization.name}`,
+        "join",
+        member,
+        { ...spec, peers: member.peers.map(fabricNode), refilled: member.running.refilled },
+        [...after, member.running.formed],
+      ),
+    });
+    // The stack reaches another owner's channel through its own peers, so they join first.
+    const { genesisHash: hash, genesisBlock, height } = invitation ?? {};
+    const invited =
+      invitation &&
+      organizations.map((one) => join(one, { genesisHash: hash, invitation: { genesisBlock, height } }, []));
     const revisions = anchorRevisions(name, args);
     const { configured, genesisHash } = channelConfiguration(
       {
@@ -68,22 +101,18 @@ export class Channel extends pulumi.ComponentResource {
         // Upgrade the peers before raising capabilities. If all orderers are new, there are no capabilities to raise.
         after: args.ordering.isNew.then((isNew) => [
           ...created,
+          ...(invited ?? []).map(({ joined }) => joined),
           ...(isNew ? [] : organizations.map(({ running }) => running.formed)),
         ]),
       },
       this,
     );
     this.genesisHash = genesisHash;
-    const members = organizations.map((member) => ({
-      ...member,
-      joined: adminStep(
-        `${name}-join-${member.organization.name}`,
-        "join",
-        member,
-        { genesisHash, peers: member.peers.map(fabricNode), refilled: member.running.refilled },
-        [configured, member.running.formed],
-      ),
-    }));
+    const members =
+      invited ??
+      organizations.map((one) =>
+        join({ ...one, ...admissionOf(one, args, configured) }, { genesisHash }, [configured]),
+      );
 
     // Every anchor step updates the same channel configuration, so they run one after the other.
     let last: pulumi.Resource = configured;
@@ -105,7 +134,14 @@ export class Channel extends pulumi.ComponentResource {
         named,
         {
           step: "anchors",
-          spec: { place: member.place, channel: channel.name, genesisHash, anchors, revision },
+          spec: {
+            place: member.place,
+            channel: channel.name,
+            genesisHash,
+            anchors,
+            revision,
+            isAbsent: member.isAbsent,
+          },
           secrets: adminOf(member.pki),
           previousResult: "in PULUMI_COMMAND_STDOUT",
         },
@@ -113,24 +149,40 @@ export class Channel extends pulumi.ComponentResource {
       );
     }
 
+    const commits = new Map<string, pulumi.Resource>();
     const chaincodes = channel.chaincodes.map((chaincode) => {
       const served = chaincodeContainers(chaincode, args, this);
-      return {
-        ...chaincode,
-        ...commitChaincode(chaincode, members, served, adminStep, args.ordering.previous),
-      };
+      const hasNext = channel.chaincodes.some((one) => one.name === chaincode.name && one.isNext);
+      const role = chaincode.isNext ? "next" : hasNext ? "current" : "only";
+      const shared = isShared(channel)
+        ? ({ role, genesisHash, actor: firstOrganization } as const)
+        : undefined;
+      // Another owner's endorsers are found through the anchor peers, and `next` follows the current definition.
+      const after = shared ? [last, commits.get(chaincode.name) ?? last] : [];
+      const deployed = commitChaincode(chaincode, members, { served, shared, after }, adminStep, previous);
+      commits.set(chaincode.name, deployed.committed);
+      return { ...chaincode, ...deployed };
     });
+    const present = members.every(({ isAbsent }) => !isAbsent)
+      ? organizations.map(peersOf)
+      : pulumi
+          .all(members.map(({ isAbsent }) => isAbsent))
+          .apply((absent) => pulumi.output(organizations.filter((_, index) => !absent[index]).map(peersOf)));
 
     this.smoke = adminStep(
       `${name}-smoke`,
       "smoke",
       firstOrganization,
       {
-        organizations: organizations.map(peersOf),
-        chaincodes: chaincodes.map(({ name: chaincode, sequence, packageId, check }) => ({
+        organizations: present,
+        ...(isShared(channel) && { shared: true }),
+        chaincodes: chaincodes.map(({ name: chaincode, sequence, packageId, check, committed }) => ({
           name: chaincode,
           sequence,
           packageId,
+          ...(isShared(channel) && {
+            isWaiting: pulumi.unsecret(committed.stdout.apply((result) => waitingIn(result) && true)),
+          }),
           ...(check ? { check } : {}),
         })),
         refilled: pulumi.all(organizations.map(({ running }) => running.refilled)).apply((refilled) => {
@@ -142,6 +194,25 @@ export class Channel extends pulumi.ComponentResource {
     );
     this.registerOutputs({});
   }
+}
+
+/** Returns whether an organisation that has not joined an existing channel with partners is still absent from it. */
+function admissionOf(
+  { organization: { name, mspId } }: ChannelOrganization,
+  { channel, ordering: { previous } }: ChannelArgs,
+  configured: command.local.Command,
+): Pick<ChannelOrganization, "isAbsent"> {
+  const joined = lastRun<unknown, { readonly isAbsent?: true }>(previous, `${channel.name}-join-${name}`);
+  if (
+    !isShared(channel) ||
+    !lastRun(previous, `${channel.name}-config`) ||
+    (joined && !joined.result.isAbsent)
+  )
+    return {};
+  const isAbsent = configured.stdout.apply(
+    (result) => (JSON.parse(result) as Applied).absent?.includes(mspId) || undefined,
+  );
+  return { isAbsent: pulumi.unsecret(isAbsent) };
 }
 
 /**

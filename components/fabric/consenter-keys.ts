@@ -18,7 +18,7 @@ import type { DeploymentTarget, NewKey, QuorumOptions } from "../deployment-targ
 import { runStep } from "../quorum/run-step.js";
 import { onlyAfter } from "../revision.js";
 import { administrators, ordererAdmins, ordererInputs } from "./channel-configuration.js";
-import { adminDeadlineSeconds } from "./locations.js";
+import { adminDeadlineSeconds, allRelays } from "./locations.js";
 import type { Organization } from "./organization.js";
 
 const suffixes = { deployed: "-deployed-key", known: "-consenter-key" } as const;
@@ -115,6 +115,7 @@ export function consenterKeys(
           name,
           certificate: owner.pki.material.get(material.tlsCertificate(name)),
           orderers: ordererInputs(plan, owners, target),
+          relays: allRelays(plan, organizations, formerChannels(plan, previous)),
           genesisHashes: Object.fromEntries(channels.map((one) => [one, recordedGenesisHash(previous, one)])),
           deadlineSeconds: adminDeadlineSeconds,
         },

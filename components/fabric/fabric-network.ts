@@ -33,7 +33,7 @@ import type { ChannelOrganization } from "./channel-operation.js";
 import { consenterKeys, pinnedConsenterKeys } from "./consenter-keys.js";
 import { genesisBlockIn, genesisOf } from "./genesis.js";
 import { kafkaAclStep, kafkaPartitions } from "./kafka.js";
-import { adminLocation, peerServices } from "./locations.js";
+import { adminLocation, fabricNode, peerServices } from "./locations.js";
 import { couchdbMaterial, messagingPki } from "./material.js";
 import { migrations, removeSystemChannel } from "./migration.js";
 import { Organization } from "./organization.js";
@@ -79,16 +79,10 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     this.#previous = previous;
     this.#plan = plan;
     this.#organizations = new Map(
-      [...planned.values()]
-        .filter(({ owner }) => owner === "ours")
-        .map((organization) => [
-          organization.name,
-          new Organization(
-            organization.name,
-            { plan, organization, keep, secrets, ...keys },
-            { parent: this },
-          ),
-        ]),
+      [...planned.values()].map((organization) => [
+        organization.name,
+        new Organization(organization.name, { plan, organization, keep, secrets, ...keys }, { parent: this }),
+      ]),
     );
     const identities = [...this.#organizations.values()].flatMap(({ pki }) => pki.identities);
     this.#caDatabase = caDatabase({ ...issued, retired }, identities, plan.networks.fabric, {
@@ -162,9 +156,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       gates.set(name, limited);
       if (name === ordererQuorum) newOrderers = isNew;
     }
+    // A stack without orderers only joins the channels of other owners.
+    const formed = gates.has(ordererQuorum) ? gates.of(ordererQuorum) : target.end;
     kafkaPartitions(plan, this.#genesis.firstDay, messaging?.clients.kafka, {
       parent: this,
-      dependsOn: [gates.of(ordererQuorum)],
+      dependsOn: [formed],
     });
 
     const orderedBy = this.#of(ordering.organizations);
@@ -184,12 +180,12 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       });
     const ordered = {
       organizations: orderedBy,
-      formed: gates.of(ordererQuorum),
+      formed,
       isNew: newOrderers,
       previous: this.#previous,
       migrated: this.#genesis.taken.apply((taken) => taken.includes("kafka-to-raft")),
     };
-    if (!systemChannel) removeSystemChannel(plan, ordered, signers, target, this);
+    if (!systemChannel && orderedBy.length > 0) removeSystemChannel(plan, ordered, signers, target, this);
     // A new channel inherits its ordering service and organisation definitions from the system channel.
     const genesisHashes = new Map<string, pulumi.Output<string>>();
     const system = systemChannel
@@ -219,7 +215,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
           organizations: channel.organizations.map((name) => {
             const member = members.find(({ organization }) => organization.name === name);
             if (!member) throw new Error(`organisation ${name} has no peers`);
-            return { ...member, peers: member.peers.filter((peer) => channel.peers.includes(peer.name)) };
+            const peers = member.peers.filter((peer) => channel.peers.includes(peer.name));
+            const relays = channel.invitation && { relays: { [channel.name]: peers.map(fabricNode) } };
+            return { ...member, peers, place: { ...member.place, ...relays } };
           }),
           ordering: { ...ordered, formed: before },
           signers,
@@ -255,7 +253,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       plan,
       signers,
       target,
-      { genesisHashes: allHashes, retired: this.#retired },
+      { genesisHashes: allHashes, retired: this.#retired, former },
       { parent: this, dependsOn: updated },
     );
     this.registerOutputs({});

@@ -14,8 +14,8 @@ export function genesisOf(
   ordering: readonly Organization[],
   organizations: readonly PublicBundle[],
 ) {
-  const { version, ordering: planned, channels } = plan.networks.fabric;
-  const agreement = channels.find(({ name }) => name === channel)?.agreement;
+  const { version, ordering: planned, channels, partners = [] } = plan.networks.fabric;
+  const { agreement, invitation, partners: admitted } = channels.find(({ name }) => name === channel) ?? {};
   return {
     version,
     channel,
@@ -28,6 +28,12 @@ export function genesisOf(
       batch: planned.batch,
     },
     organizations: organizations.map(bundleSpec),
+    ...(admitted && {
+      partners: partners
+        .filter(({ name }) => admitted.includes(name))
+        .map(({ mspId, msp, anchors, expires }) => ({ mspId, msp, anchors, expires })),
+    }),
+    ...(invitation && { invited: true }),
     ...(agreement ? { agreement } : {}),
   };
 }

@@ -1,7 +1,8 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { AdminContext, FabricNode } from "../../src/steps/fabric/specs.js";
 import { serverOf } from "../../src/steps/gates/member.js";
-import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
+import type { KnownChannel } from "../../src/topology/fabric/known-channels.js";
+import type { PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
@@ -19,7 +20,7 @@ type WithInputs<T> = {
 };
 
 /** The server, image and orderers that an admin operation uses. The certificates are Pulumi inputs. */
-export type AdminLocationInput = WithInputs<AdminContext>;
+export type AdminLocationInput = WithInputs<Omit<AdminContext, "relays">> & Pick<AdminContext, "relays">;
 
 /** Returns the address and number of a service's named port. @throws Error if the service has no such port */
 export function endpointOf(service: PlannedService, port: string): { host: string; port: number } {
@@ -62,4 +63,49 @@ export function adminLocation(
     orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
     deadlineSeconds: adminDeadlineSeconds,
   };
+}
+
+/**
+ * Returns the peers through which the stack reaches a channel that another owner created.
+ * @param channel the channel's members and peers. Default for the peers: all of the member's
+ */
+export function relaysOf(
+  plan: Plan,
+  organizations: readonly { readonly planned: PlannedOrganization; readonly pki: PublicBundle }[],
+  channel: { readonly organizations: readonly string[]; readonly peers?: readonly string[] },
+) {
+  const member = organizations.find(
+    ({ planned }) => planned.peers.length > 0 && channel.organizations.includes(planned.name),
+  );
+  return (
+    member && {
+      mspId: member.pki.mspId,
+      peers: peerServices(plan, member.planned)
+        .filter(({ name }) => channel.peers?.includes(name) ?? true)
+        .map((peer) => ({
+          ...{ name: peer.name, container: peer.container, server: serverOf(plan, peer) },
+          ...{ ...endpointOf(peer, "grpc"), tlsCaCertificate: member.pki.tlsCaBundle, isRelay: true },
+        })),
+    }
+  );
+}
+
+/** Returns {@link relaysOf} for each channel that another owner created, including those that the stack file no longer has. */
+export function allRelays(
+  plan: PlanWithFabric,
+  organizations: Parameters<typeof relaysOf>[1],
+  former: Readonly<Record<string, KnownChannel>>,
+) {
+  const removed = Object.entries(former)
+    .filter(([, { invited }]) => invited)
+    .map(([name, { members }]) => ({
+      name,
+      organizations: organizations
+        .filter(({ pki }) => pki.mspId in members)
+        .map(({ planned }) => planned.name),
+    }));
+  const all = [...removed, ...plan.networks.fabric.channels.filter(({ invitation }) => invitation)];
+  return all.length > 0
+    ? Object.fromEntries(all.map((one) => [one.name, relaysOf(plan, organizations, one)]))
+    : undefined;
 }

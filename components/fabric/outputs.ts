@@ -11,7 +11,7 @@ import type { DeploymentTarget } from "../deployment-target.js";
 import type { DeployedNetwork } from "../network-type.js";
 import { administrators } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
-import { fabricNode, ordererNodes, peerServices } from "./locations.js";
+import { fabricNode, ordererNodes, peerServices, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
@@ -54,7 +54,8 @@ export function fabricOutputs(
   const external = Object.fromEntries(
     Object.entries(plan.networks.fabric.external ?? {}).map(([node, at]) => [node, endpointText(at)]),
   );
-  const owner = organizations.find(({ planned }) => planned.name === ordering.organizations[0]?.name);
+  const owner =
+    organizations.find(({ planned }) => planned.name === ordering.organizations[0]?.name) ?? organizations[0];
   const profiles = members.map(({ organization, pki }) => ({
     organization: organization.name,
     pki,
@@ -114,16 +115,21 @@ export function fabricOutputs(
         identities: userIdentities(pki),
         requested: pki.requested,
       })),
-      channels: plan.networks.fabric.channels.map(({ name, organizations, peers, chaincodes }) => ({
-        name,
-        genesisHash: genesisHashes.get(name),
-        organizations,
-        peers,
-        chaincodes: chaincodes.map(({ name: chaincode, check }) => ({
-          name: chaincode,
-          ...(check ? { check } : {}),
-        })),
-      })),
+      channels: plan.networks.fabric.channels.map(
+        ({ name, organizations: own, peers, invitation, chaincodes }) => ({
+          name,
+          genesisHash: genesisHashes.get(name),
+          organizations: own,
+          peers,
+          ...(invitation && { relays: relaysOf(plan, organizations, { organizations: own, peers }) }),
+          chaincodes: chaincodes
+            .filter(({ isNext }) => !isNext)
+            .map(({ name: chaincode, check }) => ({
+              name: chaincode,
+              ...(check ? { check } : {}),
+            })),
+        }),
+      ),
     }),
   };
 }

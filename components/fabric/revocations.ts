@@ -1,5 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { watchedQuorum } from "../../src/steps/gates/member.js";
+import type { KnownChannel } from "../../src/topology/fabric/known-channels.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
@@ -8,7 +9,7 @@ import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { step } from "../step.js";
 import { administrators, ordererInputs } from "./channel-configuration.js";
-import { adminDeadlineSeconds } from "./locations.js";
+import { adminDeadlineSeconds, allRelays } from "./locations.js";
 import type { Organization } from "./organization.js";
 import { bundleSpec } from "./pki/public-bundle.js";
 
@@ -20,7 +21,9 @@ export function publishCrls(
   {
     genesisHashes,
     retired,
+    former,
   }: {
+    readonly former: Readonly<Record<string, KnownChannel>>;
     readonly genesisHashes: Readonly<Record<string, pulumi.Input<string> | undefined>>;
     readonly retired: readonly RetiredCertificate[];
   },
@@ -28,14 +31,15 @@ export function publishCrls(
 ): void {
   const { revoked, caRotations, channels, ordering } = plan.networks.fabric;
   const quorum = plan.quorums.find(({ name }) => name === ordererQuorum);
-  const owner = organizations.find(({ planned }) => planned.orderers.length > 0);
+  const owner = organizations.find(({ planned }) => planned.orderers.length > 0) ?? organizations[0];
   const revoking = organizations.filter(
     ({ pki, planned }) => pki.crls ?? rotationOf(caRotations, planned.name) ?? pki.clientCas?.crls.length,
   );
-  if (revoking.length === 0 || !quorum || !owner) return;
+  if (revoking.length === 0 || !owner) return;
   const system = hasSystemChannel(ordering.consensus) ? [ordering.consensus.systemChannel] : [];
   const spec = {
-    quorum: watchedQuorum(plan, quorum),
+    quorum: quorum && watchedQuorum(plan, quorum),
+    relays: allRelays(plan, organizations, former),
     orderers: ordererInputs(plan, organizations, target),
     managed: [...system, ...channels.map(({ name }) => name)],
     genesisHashes,

@@ -73,6 +73,7 @@ export class Quorum extends pulumi.ComponentResource {
       })),
       deadlineSeconds,
       ...(quorum.minInSync === undefined ? {} : { minInSync: quorum.minInSync }),
+      ...(quorum.shared && { shared: true }),
     });
     const secrets = args.client === undefined ? {} : { secrets: { client: args.client } };
     const gate = { step: "ready", spec: { step: "ready", quorum: quorumWith("specs") }, ...secrets };

@@ -1,4 +1,5 @@
 import { clientCaFiles } from "./fabric/client-cas.js";
+import { partnerFiles } from "./fabric/partners.js";
 import { chaincodeSources } from "./fabric/reader.js";
 import { signingRequests } from "./fabric/requests.js";
 import type { PackageReader } from "./reader.js";
@@ -9,5 +10,6 @@ export const readers: readonly PackageReader[] = [
   chaincodeSources,
   signingRequests,
   clientCaFiles,
+  partnerFiles,
   wefePackages,
 ];

@@ -82,6 +82,8 @@ export interface CommandHooks {
   removedCas?(saved: StateExport, current: StateExport): string[];
   /** Returns a refusal for each rotation in the current state that a restore with this plan would undo. */
   undoneByRestore?(plan: Plan, current: StateExport): string[];
+  /** Names the ledgers that the stack's nodes order, and that other owners have or once had. */
+  sharedLedgers?(plan: Plan, states: readonly StateExport[]): string[];
   /** Looks for revocations that only the ledgers in the volumes record. */
   storedRevocations?(plan: Plan, state: StateExport, open: OpenVolume): Promise<RevocationCheck | undefined>;
   /** Removes a member from the network before it is rebuilt with new keys. */

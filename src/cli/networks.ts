@@ -16,6 +16,8 @@ import { fabricCommandHooks } from "./fabric/command-hooks.js";
 import { fabricInitializer } from "./fabric/init.js";
 import { fabricLedgerReader } from "./fabric/ledger-reader.js";
 import { migrate } from "./fabric/migrate.js";
+import { fabricPartners } from "./fabric/org.js";
+import { channel, proposal } from "./fabric/partner-commands.js";
 import { recoverQuorum } from "./fabric/recover-quorum.js";
 import { fabricBundleExporter } from "./fabric/sdk.js";
 import { shell } from "./fabric/shell.js";
@@ -53,10 +55,10 @@ export const ledgerReaders: readonly LedgerReader[] = [fabricLedgerReader, fisco
 export const certificateExtensions: readonly CertificateExtension[] = [fabricCertificates, fiscoCertificates];
 
 /** Each network type's part of `org`. */
-export const partnerExtensions: readonly PartnerExtension[] = [];
+export const partnerExtensions: readonly PartnerExtension[] = [fabricPartners];
 
 /** Network-specific commands for channels that several owners share. */
-export const partnerCommands: readonly AnyCommand[] = [];
+export const partnerCommands: readonly AnyCommand[] = [channel, proposal];
 
 /** Network-specific subcommands of `certs`. */
 export const certificateCommands = fabricCertificateCommands;

@@ -52,6 +52,8 @@ export interface WatchedQuorum<Member extends GateMember = GateMember> {
   readonly members: readonly Member[];
   /** Kafka: minimum number of in-sync replicas. Default 1. */
   readonly minInSync?: number;
+  /** Set if other owners have members too. */
+  readonly shared?: true;
   /** How long a gate waits without progress before it fails. */
   readonly deadlineSeconds: number;
 }

@@ -2,7 +2,7 @@ import { existsSync, realpathSync, statSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import { manifests } from "../../config/fabric/chaincode-files.js";
-import type { ChaincodeSettings } from "../../config/fabric/schema.js";
+import { type ChaincodeSettings, definitionsIn } from "../../config/fabric/schema.js";
 import { type Finding, formatPath } from "../../config/findings.js";
 import { chaincodeImage, type IndexFile } from "../../topology/fabric/chaincode-build.js";
 import { byName } from "../../topology/names.js";
@@ -17,22 +17,21 @@ export const chaincodeSources: PackageReader = {
   async read({ fabric }, directory, depth, { imageIds = {} }) {
     const chaincodeIndexes: Record<string, IndexFile[]> = {};
     const findings: Finding[] = [];
-    for (const [channel, { chaincodes }] of Object.entries(fabric?.channels ?? {}))
-      for (const [name, settings] of Object.entries(chaincodes)) {
-        if (settings.path === undefined || settings.image !== undefined) continue;
-        const root = resolve(directory, settings.path);
-        const image = chaincodeImage({ channel, name }, settings);
-        const files = await readIndexFiles(root);
-        const problem = checkSource(root, directory, settings) ?? checkIndexFiles(root, files, settings);
-        // Commands such as `status` take the build's ID from the state, and must work whatever the source is.
-        if (problem && depth === "package" && Object.hasOwn(imageIds, image)) continue;
-        if (!problem) chaincodeIndexes[image] = files;
-        else {
-          const { keys, ...violation } = problem;
-          const path = formatPath(["fabric", "channels", channel, "chaincodes", name, ...keys]);
-          findings.push({ path, rule: "image-build", severity: "error", ...violation });
-        }
+    for (const { settings, ...chaincode } of fabric ? definitionsIn(fabric) : []) {
+      if (settings.path === undefined || settings.image !== undefined) continue;
+      const root = resolve(directory, settings.path);
+      const image = chaincodeImage(chaincode, settings);
+      const files = await readIndexFiles(root);
+      const problem = checkSource(root, directory, settings) ?? checkIndexFiles(root, files, settings);
+      // Commands such as `status` take the build's ID from the state, and must work whatever the source is.
+      if (problem && depth === "package" && Object.hasOwn(imageIds, image)) continue;
+      if (!problem) chaincodeIndexes[image] = files;
+      else {
+        const { keys, ...violation } = problem;
+        const path = formatPath(["fabric", ...chaincode.path, ...keys]);
+        findings.push({ path, rule: "image-build", severity: "error", ...violation });
       }
+    }
     return { packages: { chaincodeIndexes }, findings };
   },
 };

@@ -6,6 +6,7 @@ import { quorumOfService, repositoryOf, savedServices } from "../../topology/bac
 import type { Plan } from "../../topology/model/plan.js";
 import { blocksUpdates, restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import type { Heights } from "../../topology/quorum/rules.js";
 import {
   checkRepositories,
   type Manifest,
@@ -36,10 +37,11 @@ import { commandHooks } from "../networks.js";
 import { stackToRepair } from "../operations/command-context.js";
 import { refuseStaleComparison } from "../operations/current-state.js";
 import { withCurrentContainerIds } from "../operations/labelled.js";
+import { partnerHeightOption, partnerHeightRefusals } from "../operations/partner-heights.js";
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { joinLines, listText, logProgress, onOneLine } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -87,6 +89,7 @@ export interface RestoreReport {
 type RestoreOptions = Readonly<
   Partial<Record<"state" | "fenced" | "abandon" | "skipCheck" | "discardData", true>> & {
     ignoreLedger?: readonly string[];
+    partnerHeight?: Heights;
   }
 >;
 
@@ -108,6 +111,7 @@ export const restore: CliCommand<RestoreOptions> = {
         "--ignore-ledger <service...>",
         "with --discard-data, do not check these services' ledgers for revocations",
       )
+      .addOption(partnerHeightOption())
       .option("--skip-check", "try the backup although restic check finds damage in its repositories")
       .option("--state", "restore only the Pulumi state, into an empty stack")
       .option("--fenced", "confirm that no other machine that ran this network will ever start again"),
@@ -283,6 +287,14 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
       ...restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced, discardData }),
       ...commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, current) ?? []),
       ...revocations,
+      ...partnerHeightRefusals(
+        // Once the restored nodes have started, the heights of others say nothing.
+        marker && !discardData && !blocksUpdates(marker)
+          ? []
+          : commandHooks.flatMap((hooks) => hooks.sharedLedgers?.(plan, [saved, current]) ?? []),
+        Object.fromEntries(manifest.blocks.map(({ ledger, number }) => [ledger, number + 1])),
+        options.partnerHeight,
+      ),
     ],
     intent: [
       `onto ${planned.map(({ name, host }) => `${name} (${host})`).join(", ")}`,
@@ -335,7 +347,7 @@ async function lostRevocations({ plan, saved, current }: Restore, ignored: reado
     ...(one?.refused ?? []),
     ...Object.entries(one?.unread ?? {}).map(
       ([name, reason]) =>
-        `the ledgers of ${name} cannot be checked for revocations: ${reason}. To delete them unchecked, pass --ignore-ledger ${name}`,
+        `the ledgers of ${name} cannot be checked for revocations: ${onOneLine(reason)}. To delete them unchecked, pass --ignore-ledger ${name}`,
     ),
   ]);
 }

@@ -3,8 +3,7 @@ import { readFile } from "node:fs/promises";
 import { text } from "node:stream/consumers";
 import type { Command } from "commander";
 import type { RequestFailure } from "../../steps/fabric/organization-client.js";
-import { formatPolicy } from "../../topology/fabric/blocks/satisfied.js";
-import type { NormalPolicy } from "../../topology/fabric/definition.js";
+import { contentOf } from "../../topology/fabric/definition.js";
 import { byName } from "../../topology/names.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand, Outcome, ParentCommand } from "../command.js";
@@ -58,16 +57,15 @@ Exit status:
       asCaller(selectCaller(operations, channel, options), async (client, target) =>
         [...(await queryAllCommitted(client, target, channel.name))]
           .sort(([a], [b]) => byName(a, b))
-          .map(([name, { sequence, content }]) => {
-            const { version, policy, collections } = JSON.parse(content) as Content;
-            const names = collections.map((one) => one.name);
+          .map(([name, definition]) => {
+            const { version, policy, collections } = contentOf(definition);
             return {
               channel: channel.name,
               name,
               version,
-              sequence,
-              policy: policyText(policy),
-              collections: names,
+              sequence: definition.sequence,
+              policy,
+              collections,
             };
           }),
       ),
@@ -81,17 +79,6 @@ Exit status:
     };
   },
 };
-
-/** The content of a definition in normal form. */
-interface Content {
-  readonly version: string;
-  readonly policy: NormalPolicy;
-  readonly collections: readonly { readonly name: string }[];
-}
-
-function policyText(policy: NormalPolicy): string {
-  return typeof policy === "object" && "channel" in policy ? policy.channel : formatPolicy(policy);
-}
 
 function configureCall(command: Command): void {
   command

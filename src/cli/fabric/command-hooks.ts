@@ -9,16 +9,20 @@ import type { AnchorsSpec, ApproveSpec, CommitSpec, JoinSpec } from "../../steps
 import { serverOf } from "../../steps/gates/member.js";
 import { desiredDefinition } from "../../topology/fabric/definition.js";
 import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
+import { parseEndpoint } from "../../topology/fabric/endpoints.js";
+import { sharedOrdering } from "../../topology/fabric/known-channels.js";
 import { usesBrokers } from "../../topology/fabric/ordering/traits.js";
+import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import { peerCommand } from "../../topology/fabric/peer.js";
 import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js";
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { waitingIn } from "../../topology/model/state.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import type { CallResults, CommandHooks } from "../command-hooks.js";
 import type { StackRef } from "../operations/stack-ref.js";
-import { type StateExport, stepsOf } from "../operations/state.js";
+import { nameIn, resourcesOf, revealSecrets, type StateExport, stepsOf } from "../operations/state.js";
 import { onOneLine } from "../output/output.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
 import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
@@ -31,6 +35,7 @@ export const fabricCommandHooks: CommandHooks = {
       : undefined,
   mergeRestored: (saved, current) => withLaterUserKeys(mergeCaDatabases(saved, current), current),
   removedCas,
+  sharedLedgers: (plan, states) => (hasFabric(plan) ? sharedOrdering(plan, states.flatMap(resourcesOf)) : []),
   async storedRevocations(plan, state, open) {
     if (!hasFabric(plan)) return undefined;
     const { compareStoredCrls } = await import("./examine-ledgers.js");
@@ -58,10 +63,13 @@ export const fabricCommandHooks: CommandHooks = {
     const { examineLedgers } = await import("./examine-ledgers.js");
     const peers = services.filter(({ role }) => role === "peer");
     const selected = services.map(({ name }) => name);
+    const invited = plan.networks.fabric.channels
+      .filter(({ invitation }) => invitation)
+      .map(({ name }) => name);
     const found = [
       // An unreachable peer already has a finding.
       ...peers.map((peer) => examinePeer(plan, peer, runtime).catch(() => [])),
-      examineLedgers(ledgerVolumes(plan), selected, { runtime, open }),
+      examineLedgers(ledgerVolumes(plan), selected, { runtime, open }, invited),
     ];
     return (await Promise.all(found)).flat();
   },
@@ -108,9 +116,11 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
           { server: server.name, peers: peers.map(({ name }) => name) },
         ]),
       ),
-      chaincodes: own<CommitSpec>("commit-chaincode").map(({ chaincode }) => {
+      chaincodes: committedIn(state, channel).map(({ chaincode, shared }) => {
         // Every organisation installs the same package.
-        const approval = approvals.find((one) => one.chaincode.name === chaincode.name);
+        const approval = approvals.find(
+          (one) => one.chaincode.name === chaincode.name && one.shared === shared,
+        );
         return {
           name: chaincode.name,
           packageId: approval?.packageId ?? "",
@@ -120,6 +130,24 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
       }),
     };
   });
+}
+
+/** Returns the commit of each chaincode that took effect. One that waits for other owners is not drift. */
+function committedIn(state: StateExport, channel: string): CommitSpec[] {
+  const waiting = resourcesOf(state)
+    .filter(({ outputs }) => waitingIn(revealSecrets(outputs?.stdout)))
+    .map(({ urn }) => nameIn(urn));
+  const commits = stepsOf(state)
+    .filter(
+      ({ name, step, spec }) =>
+        step === "commit-chaincode" && spec.channel === channel && !waiting.includes(name),
+    )
+    .map(({ spec }) => spec as unknown as CommitSpec);
+  return commits.filter(
+    ({ shared, chaincode }) =>
+      shared !== "current" ||
+      !commits.some((one) => one.shared === "next" && one.chaincode.name === chaincode.name),
+  );
 }
 
 /** Checks that a peer is connected to an orderer and to its state database. */
@@ -141,7 +169,11 @@ async function examinePeer(
   // Read the socket table, because peers have no connection metric and their logs vary by version and log level.
   const { code, stdout } = await service.run(["sh", "-c", "ls -l /proc/1/fd && cat /proc/1/net/tcp*"]);
   const dialled = connectedPorts(stdout);
-  if (code !== 0 || Object.values(ordering.endpoints).some(({ port }) => dialled.includes(port))) return [];
+  const foreign = channels
+    .flatMap((channel) => foreignMembers(plan.networks.fabric, channel))
+    .flatMap(({ orderers }) => orderers);
+  const known = [...Object.values(ordering.endpoints), ...foreign.map(parseEndpoint)];
+  if (code !== 0 || known.some(({ port }) => dialled.includes(port))) return [];
   return [{ level: "warn", subject, says: "has no connection to an orderer", alarm: "orderer-unreachable" }];
 }
 
@@ -205,11 +237,20 @@ const outputSeconds = 60;
 
 /** Returns the planned chaincodes per peer, each with its health check call. */
 export function chaincodesToCall({ networks: { fabric }, services }: Plan): CalledChaincode[] {
-  return (fabric?.channels ?? []).flatMap(({ name: channel, chaincodes }) =>
-    chaincodes.flatMap(({ name, check, services: own }) =>
+  return (fabric?.channels ?? []).flatMap((planned) =>
+    planned.chaincodes.flatMap(({ name, check, services: own }) =>
       services.flatMap(({ name: service, belongsTo: peer }) =>
         peer !== undefined && own.includes(service)
-          ? [{ service, peer, channel, name, ...(check ? { check } : {}) }]
+          ? [
+              {
+                service,
+                peer,
+                channel: planned.name,
+                name,
+                ...(check ? { check } : {}),
+                ...(isShared(planned) && { mayWait: true }),
+              },
+            ]
           : [],
       ),
     ),

@@ -1,10 +1,10 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
 import { ChannelReader } from "../../steps/fabric/channel-reader.js";
-import { OrdererClient } from "../../steps/fabric/orderer-client.js";
+import { channelClients } from "../../steps/fabric/orderer-client.js";
 import { readChannels } from "../../steps/fabric/read-channels.js";
 import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
-import { channelRoot, configOf } from "../../topology/fabric/blocks/index.js";
+import { configOf } from "../../topology/fabric/blocks/index.js";
 import {
   channelDrift,
   type DesiredChannel,
@@ -82,18 +82,19 @@ function configurationDrift({ administrators }: Operations, state: StateExport):
   return withRuntime((runtime) =>
     Promise.all(
       configSpecs(state).map(async (spec): Promise<ChainDrift> => {
-        const { channel, kind, wanted, managed, orderers } = spec;
+        const { channel, kind, orderers, relays } = spec;
         try {
           if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
-          const clients = orderers.map((one) => new OrdererClient(one, administrators.sender, runtime));
+          const clients = channelClients(spec, administrators, runtime);
           const block = await new ChannelReader(spec, clients, new Deadline(60)).configBlock();
           // A missing application channel is not reported here, because the peer queries report it.
           if (!block && kind === "system") throw new Error("not found on the orderers");
-          const found = block
-            ? configDrift(channel, configOf(block).root, channelRoot(wanted, kind), managed)
-            : [];
+          const found = block ? configDrift(spec, configOf(block).root) : [];
           return {
-            drift: found.map((one) => ({ server: orderers[0]?.server.name ?? "", ...one })),
+            drift: found.map((one) => ({
+              server: (relays?.peers ?? orderers)[0]?.server.name ?? "",
+              ...one,
+            })),
             notAsked: [],
           };
         } catch (error) {

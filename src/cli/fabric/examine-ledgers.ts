@@ -12,11 +12,15 @@ import type { RevocationCheck } from "../command-hooks.js";
 import { findForks } from "../operations/forks.js";
 import { nameIn, resourcesOf, type StateExport } from "../operations/state.js";
 
-/** Compares the block hashes of the selected nodes. Reads block files, because a forked node crashes on startup. */
+/**
+ * Compares the block hashes of the selected nodes. Reads block files, because a forked node crashes on startup.
+ * @param invited the channels that other owners' orderers serve
+ */
 export async function examineLedgers(
   volumes: LedgerVolumes,
   selected: readonly string[],
   { runtime, open }: { readonly runtime: Runtime; readonly open: OpenVolume },
+  invited: readonly string[] = [],
 ): Promise<StatusFinding[]> {
   const chosen = (all: readonly ServiceVolume[]) => all.filter(({ name }) => selected.includes(name));
   const peers = await readNodes("peer", chosen(volumes.peers), open);
@@ -46,7 +50,13 @@ export async function examineLedgers(
     [...ledgers].flatMap(([channel, { height }]): StatusFinding[] => {
       const heights = orderers.flatMap((orderer) => orderer.ledgers.get(channel)?.height ?? []);
       const ordered = Math.max(...heights);
-      if (heights.length < volumes.orderers.length || height <= ordered) return [];
+      if (
+        heights.length === 0 ||
+        invited.includes(channel) ||
+        heights.length < volumes.orderers.length ||
+        height <= ordered
+      )
+        return [];
       const says = `channel ${channel}: this peer has blocks ${ordered} to ${height - 1}, but no orderer has them`;
       return [{ level: "bad", subject: name, says, alarm: "ledger-fork" }];
     }),

@@ -1,12 +1,16 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
+import { sharedOrdering } from "../../topology/fabric/known-channels.js";
 import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { hasFabric } from "../../topology/fabric/types.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
 import { stackToRepair } from "../operations/command-context.js";
+import { partnerHeightOption, partnerHeightRefusals } from "../operations/partner-heights.js";
 import { requireDeployedSources } from "../operations/pending-builds.js";
+import { exportState } from "../operations/stack-ref.js";
+import { resourcesOf } from "../operations/state.js";
 import { logProgress } from "../output/output.js";
 
 const details = `
@@ -34,6 +38,7 @@ Exit status:
 
 interface Options {
   readonly from: string;
+  readonly partnerHeight?: Heights;
   readonly ignorePeer?: readonly string[];
 }
 
@@ -61,10 +66,11 @@ export const recoverQuorum: CliCommand<Options> = {
       .option(
         "--ignore-peer <peer...>",
         "exclude these peers from the ledger comparison; blocks that exist only on these peers are lost",
-      ),
+      )
+      .addOption(partnerHeightOption()),
   dryRun: "compare the ledgers and show the steps without changing anything",
   json: "print the result as JSON; progress goes to stderr",
-  async run({ place, context, options: { from, ignorePeer = [] } }) {
+  async run({ place, context, options: { from, ignorePeer = [], partnerHeight } }) {
     const { plan } = context;
     const { stack } = place;
     const logLines = (...lines: string[]) => logProgress(lines.join("\n  "));
@@ -91,6 +97,9 @@ export const recoverQuorum: CliCommand<Options> = {
     const { planRecovery, recover } = await import("./recovery/run.js");
     const found = await planRecovery(run);
     if (found.refused.length > 0) return outcome(found);
+    const shared = sharedOrdering(plan, resourcesOf(await exportState(place)));
+    const forks = partnerHeightRefusals(shared, found.heights, partnerHeight);
+    if (forks.length > 0) return outcome({ ...found, refused: forks });
     logLines(
       `stack ${stack}: recover the quorum from ${from}`,
       ...Object.entries(found.heights).map(([channel, height]) => `channel ${channel}: height ${height}`),

@@ -76,7 +76,7 @@ export const shell: CliCommand<ShellOptions> = {
       organization,
       user,
       peer: session.peer?.service.name ?? "",
-      orderer: session.orderer.service.name,
+      orderer: session.orderer?.service.name ?? "",
     };
     const report = { stack: place.stack, ...audit };
     const subject = `${user} of ${organization}, with ${[audit.peer, audit.orderer].filter(Boolean).join(" and ")}`;
@@ -121,11 +121,10 @@ function selectSession(plan: Plan, operations: Operations, name: string, options
       : selectNamed(withRole(role), role, options[role]);
   const peer = select("peer");
   const orderer =
-    select("orderer") ??
-    selectNamed(withRole("orderer"), "orderer", operations.orderers.nodes[0]?.name ?? "");
+    select("orderer") ?? withRole("orderer").find((one) => one.name === operations.orderers.nodes[0]?.name);
   // Only the admin of the orderer's own organisation gets its admin port.
   const client =
-    orderer.owner === name && options.user === "Admin"
+    orderer?.owner === name && options.user === "Admin"
       ? ordering.find((one) => one.name === name)?.client
       : undefined;
   return {
@@ -142,8 +141,8 @@ function selectSession(plan: Plan, operations: Operations, name: string, options
           .slice(0, 1),
       )
       .map(forward),
-    orderer: forward(orderer),
-    admin: client && ({ service: orderer, port: "admin", client } satisfies Forward),
+    orderer: orderer && forward(orderer),
+    admin: client && orderer && ({ service: orderer, port: "admin", client } satisfies Forward),
   };
 }
 
@@ -200,7 +199,7 @@ async function withEnvironment<T>(
         CORE_PEER_TLS_ROOTCERT_FILE: ca,
         ...(peer ? { CORE_PEER_ADDRESS: await address(peer) } : {}),
         PEER_FLAGS: peers.map((one) => `--peerAddresses ${one} --tlsRootCertFiles ${ca}`).join(" "),
-        ORDERER_FLAGS: `--orderer ${await address(orderer)} --tls --cafile ${ca}`,
+        ...(orderer ? { ORDERER_FLAGS: `--orderer ${await address(orderer)} --tls --cafile ${ca}` } : {}),
         ...(admin
           ? {
               OSNADMIN_FLAGS: `-o ${await address(admin)} --ca-file ${ca} --client-cert ${ca} --client-key ${join(folder, "tls.key")}`,

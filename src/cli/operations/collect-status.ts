@@ -11,9 +11,10 @@ import { readyChecksOf } from "../../steps/networks.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
+import { waitingIn } from "../../topology/model/state.js";
 import { highestOf, networkStatusRules, statusOf } from "../../topology/status/evaluate.js";
 import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
-import type { StatusReport } from "../../topology/status/report.js";
+import type { StatusFinding, StatusReport } from "../../topology/status/report.js";
 import { settledSeconds } from "../../topology/status/services.js";
 import type { CommandHooks, QuorumClients } from "../command-hooks.js";
 import { externalAccessFindings } from "../kubernetes/external-access.js";
@@ -22,7 +23,7 @@ import { operationsOf } from "../target.js";
 import { overdueFindings } from "./backup-records.js";
 import { quorumWithClient } from "./command-context.js";
 import { exportState, type StackRef } from "./stack-ref.js";
-import { outputsOf } from "./state.js";
+import { nameIn, outputsOf, resourcesOf, revealSecrets, type StateExport } from "./state.js";
 
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
@@ -43,7 +44,9 @@ export function collectStatus(
         "inspect",
         async (open) => hooks.examine?.(plan, services, runtime, open) ?? [],
       );
-    const published = publicOutputs(place);
+    // If Pulumi or its state is unavailable, the report lists the skipped checks.
+    const state = exportState(place, outputSeconds).catch(() => undefined);
+    const published = state.then(publicOutputs);
     const [servers, exitReasons, quorums, unanswered, outputs, called, examined] = await Promise.all([
       inspected,
       inspected.then((observed) => explainExits(runtime, plan, services, observed)),
@@ -58,6 +61,7 @@ export function collectStatus(
         ...commandHooks.map(examine),
         operationsOf(plan).findings(services),
         overdueFindings(plan, connections),
+        state.then(waitingFindings),
         published.then(async (known) => externalAccessFindings(await running, known?.outside)),
       ]),
     ]);
@@ -104,15 +108,21 @@ async function explainExits(
   return Object.fromEntries(reasons.flat());
 }
 
-/** Reads the non-secret outputs of the last `pulumi up`. */
-async function publicOutputs(place: StackRef): Promise<Observation["outputs"] | undefined> {
-  try {
-    const { certificates, outside } = outputsOf(await exportState(place, outputSeconds));
-    return { certificates, outside } as Observation["outputs"];
-  } catch {
-    // Pulumi or its output is unavailable. The report lists the skipped checks.
-    return undefined;
-  }
+/** Returns the non-secret outputs of the last `pulumi up`. */
+function publicOutputs(state: StateExport | undefined): Observation["outputs"] | undefined {
+  const { certificates, outside } = state ? outputsOf(state) : {};
+  return state && ({ certificates, outside } as Observation["outputs"]);
+}
+
+/** Reports what the last `pulumi up` left to other owners. */
+function waitingFindings(state: StateExport | undefined): StatusFinding[] {
+  return (state ? resourcesOf(state) : []).flatMap(({ urn, outputs }) =>
+    (waitingIn(revealSecrets(outputs?.stdout)) ?? []).map((line) => ({
+      level: "warn" as const,
+      subject: nameIn(urn),
+      says: `${line}; the next pulumi up checks again`,
+    })),
+  );
 }
 
 /** Delay before a lagging ledger is observed again. */

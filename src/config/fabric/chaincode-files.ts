@@ -2,7 +2,13 @@ import { z } from "zod";
 import { type Finding, formatPath, type Path } from "../findings.js";
 import { explainIssues } from "../issues.js";
 import type { FileProblems, ProjectFiles } from "../project-files.js";
-import { type BuildType, type ChaincodeSettings, collection, type FabricSettings } from "./schema.js";
+import {
+  type BuildType,
+  type ChaincodeSettings,
+  collection,
+  definitionsIn,
+  type FabricSettings,
+} from "./schema.js";
 
 /** The files that identify a type of source, in order of precedence. */
 export const manifests: Readonly<Record<BuildType, readonly string[]>> = {
@@ -13,15 +19,12 @@ export const manifests: Readonly<Record<BuildType, readonly string[]>> = {
 };
 
 /** Completes newly parsed settings in place, with each chaincode's collections file and the type of its source. */
-export function readChaincodeFiles({ channels }: FabricSettings, files: ProjectFiles): FileProblems[] {
-  return Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
-    Object.entries(chaincodes).map(([name, chaincode]) => {
-      detectBuildType(chaincode, files);
-      const path = ["fabric", "channels", channel, "chaincodes", name];
-      const findings = readCollections(chaincode, path, files);
-      return { findings, assumed: findings.length > 0 ? [[...path, "collections"]] : [] };
-    }),
-  );
+export function readChaincodeFiles(fabric: FabricSettings, files: ProjectFiles): FileProblems[] {
+  return definitionsIn(fabric).map(({ settings, path }) => {
+    detectBuildType(settings, files);
+    const findings = readCollections(settings, ["fabric", ...path], files);
+    return { findings, assumed: findings.length > 0 ? [["fabric", ...path, "collections"]] : [] };
+  });
 }
 
 function detectBuildType(chaincode: ChaincodeSettings, files: ProjectFiles): void {

@@ -40,7 +40,7 @@ export const numberedMemberSchema = z.strictObject({
 });
 
 /** `host:port`, parsed into its parts. */
-const endpoint = z
+export const endpointSchema = z
   .string()
   .refine((text) => {
     const [, host, number] = /^(.+):([1-9]\d*)$/.exec(text) ?? [];
@@ -62,7 +62,7 @@ export const placedNodeSchema = z
         description: "Listen port. Default: the role's standard port, or the next free port on the server.",
       }),
       logLevel: logLevel.default("info"),
-      externalEndpoint: endpoint.optional().meta({
+      externalEndpoint: endpointSchema.optional().meta({
         description:
           "`host:port` at which applications and other organisations' peers reach the node, e.g. through port forwarding. Default: the server's `externalAddress` with the node's port.",
       }),

@@ -193,9 +193,11 @@ const bft = z.strictObject({
 });
 
 /** The ordering service, discriminated by consensus type. */
-export const ordering = z
-  .discriminatedUnion("type", [kafka, raft, bft])
-  .meta({ description: "The ordering service.", aliases: { smartbft: "BFT" } });
+export const ordering = z.discriminatedUnion("type", [kafka, raft, bft]).meta({
+  description:
+    "The ordering service. Default: no orderers, for a stack that only joins other owners' channels.",
+  aliases: { smartbft: "BFT" },
+});
 
 /** Ordering service settings with defaults applied. */
 export type OrderingSettings = z.output<typeof ordering>;

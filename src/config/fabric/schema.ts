@@ -2,7 +2,7 @@ import { z } from "zod";
 import { caRotation } from "../ca-rotation.js";
 import { imageReference, imageRepository } from "../images-schema.js";
 import { overrideFields } from "../overrides.js";
-import { domain, name, port } from "../server-schema.js";
+import { domain, name, networkAddress, port } from "../server-schema.js";
 import { certificates, intermediateCa, revocation } from "./certificates.js";
 import { mspId, placedNodeSchema } from "./common-schemas.js";
 import { ordering } from "./ordering.js";
@@ -211,8 +211,8 @@ const build = z.strictObject({
   }),
 });
 
-/** A chaincode that runs as a service next to each peer of the channel's organisations. */
-export const chaincode = z.strictObject({
+/** One definition of a chaincode, with the servers that run it. */
+const definition = z.strictObject({
   path: text.optional().meta({
     description:
       "Directory of the chaincode's source, relative to the project directory. Docker builds its image. Set either `path` or `image`.",
@@ -284,9 +284,43 @@ export const chaincode = z.strictObject({
   }),
 });
 
+/** A chaincode that runs as a service next to each peer of the channel's organisations. */
+export const chaincode = definition.extend({
+  next: definition.optional().meta({
+    description:
+      "The following definition, with all its settings, in a channel with other owners. It is approved and runs beside the current one, and is committed when enough owners have approved it. Afterwards, it replaces the current settings.",
+  }),
+});
+
+/** An organisation of another owner. */
+const partner = z.strictObject({
+  bundle: text.meta({
+    projectFile: true,
+    description: "Its public bundle, relative to the project directory.",
+    examples: ["partners/Org2.json"],
+  }),
+  sources: z
+    .array(z.cidrv4())
+    .optional()
+    .meta({
+      description:
+        "The networks from which its nodes connect, for the firewall rules. Default: the IPv4 addresses of its nodes.",
+      examples: [["198.51.100.0/28"]],
+    }),
+});
+
 /** An application channel. */
 export const channel = z.strictObject({
-  organizations: z.array(name).min(1).meta({ description: "Organisations in the channel." }),
+  organizations: z.array(name).min(1).meta({ description: "Organisations and partners in the channel." }),
+  invitation: text.optional().meta({
+    projectFile: true,
+    description:
+      "Set by `npx consortium channel accept` for a channel that another owner created. The stack then manages only its own organisations, peers and approvals in it.",
+    examples: ["partners/trade.invitation.json"],
+  }),
+  addOrderers: z.boolean().optional().meta({
+    description: "With `invitation`: proposes the stack's Raft orderers as consenters. Default: `false`.",
+  }),
   peers: z
     .record(name, z.array(name).min(1))
     .default({})
@@ -331,8 +365,19 @@ export const fabric = z.strictObject({
         "Fabric version: 2.4, 2.5 or 3.1, or a patch version such as 2.5.12. It selects the published images. A minor version selects a fixed patch version.",
       examples: ["2.5"],
     }),
-  ordering,
+  ordering: ordering.prefault({ type: "etcdraft" }),
   organizations: z.record(name, organization).meta({ description: "Peer organisations by name." }),
+  partners: z.record(name, partner).default({}).meta({
+    description: "Organisations of other owners, by name. Written by `npx consortium org import`.",
+  }),
+  hostAliases: z
+    .record(networkAddress, z.ipv4())
+    .default({})
+    .meta({
+      description:
+        "IPv4 addresses for other owners' host names that are not in DNS. They override those in bundles and invitations.",
+      examples: [{ "orderer.example.com": "192.0.2.10" }],
+    }),
   certificates: certificates.prefault({}).meta({
     description:
       "Validity of the certificates of nodes, admins, users, Kafka, ZooKeeper and the stack's registry.",
@@ -377,3 +422,26 @@ export type ChannelSettings = z.output<typeof channel>;
 export type CollectionSettings = z.output<typeof collection>;
 export type ChaincodeSettings = z.output<typeof chaincode>;
 export type BuildType = NonNullable<z.output<typeof build>["type"]>;
+
+/** Returns the definitions of all chaincodes, each with its path below `fabric`. A `next` follows its predecessor. */
+export function definitionsIn({
+  channels,
+}: {
+  readonly channels: Readonly<Record<string, Pick<ChannelSettings, "chaincodes">>>;
+}) {
+  return Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
+    Object.entries(chaincodes).flatMap(([name, settings]) => {
+      const current = {
+        channel,
+        name,
+        settings,
+        path: ["channels", channel, "chaincodes", name],
+        isNext: false,
+      };
+      const next: ChaincodeSettings | undefined = settings.next;
+      return next
+        ? [current, { ...current, settings: next, path: [...current.path, "next"], isNext: true }]
+        : [current];
+    }),
+  );
+}

@@ -36,9 +36,9 @@ export const fabricUnsupported: readonly UnsupportedFeature[] = [
     remedy: "remove the key; every orderer serves every channel",
   },
   {
-    feature: "organisations that another owner operates",
+    feature: "another owner's organisation under `organizations`",
     paths: [`${organization}.foreign|external`],
-    remedy: "remove the key; all organisations of a network must be in one stack",
+    remedy: "remove the organisation, and add it to `partners` with npx consortium org import",
   },
   {
     feature: "node and admin certificates from Fabric CA",

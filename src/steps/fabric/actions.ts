@@ -1,4 +1,5 @@
-import { cannotFollow, type Definition } from "../../topology/fabric/definition.js";
+import { cannotFollow, type Definition, difference } from "../../topology/fabric/definition.js";
+import type { SharedDefinition } from "./specs.js";
 
 /** Pure functions that decide, from the observed state, which action a step takes. The steps perform the action. */
 
@@ -68,4 +69,28 @@ export function commitAction(
     .filter((mspId) => approvals[mspId] !== true)
     .sort();
   return waiting.length > 0 ? { action: "wait", waiting } : { action: "commit" };
+}
+
+/**
+ * Decides whether a definition can be approved and committed in a channel whose other owners commit definitions too. A
+ * conflict that involves the serving definition is left to {@link approveAction}, which refuses it.
+ */
+export function sharedStage(
+  desired: Definition,
+  committed: Definition | undefined,
+  role: SharedDefinition,
+): { readonly action: "proceed" | "nothing" } | { readonly action: "wait"; readonly reason: string } {
+  const now = committed?.sequence ?? 0;
+  if (role === "current" && now > desired.sequence) return { action: "nothing" };
+  if (role === "next" && desired.sequence > now + 1)
+    return { action: "wait", reason: `waits until sequence ${desired.sequence - 1} is committed` };
+  const differs =
+    now > desired.sequence ||
+    (role === "next" && now === desired.sequence && desired.content !== committed?.content);
+  if (!differs) return { action: "proceed" };
+  const fields = difference(committed?.content, desired.content) || "nothing else";
+  return {
+    action: "wait",
+    reason: `other owners committed sequence ${now}, which differs from the stack file in ${fields}. The stack's peers endorse again when the stack file has that definition; see npx consortium chaincode list`,
+  };
 }

@@ -6,8 +6,9 @@ import { OrganizationClient } from "./organization-client.js";
 import type { AnchorsSpec, Secrets } from "./specs.js";
 
 /** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
-export const anchors: Step<AnchorsSpec, Secrets> = {
-  run({ place, channel, genesisHash, anchors, revision = 0 }, secrets) {
+export const anchors: Step<AnchorsSpec & { readonly isAbsent?: true }, Secrets> = {
+  run({ place, channel, genesisHash, anchors, revision = 0, isAbsent }, secrets) {
+    if (isAbsent) return Promise.resolve({ changed: false, revision: -1 });
     const last = lastResult();
     // A certificate renewal also runs the step, and must not overwrite manually changed anchor peers.
     if (last && ((JSON.parse(last) as Partial<AnchorsSpec>).revision ?? 0) === revision)

@@ -6,7 +6,7 @@ import {
   withSequence,
 } from "../../topology/fabric/definition.js";
 import { lastResult } from "../input.js";
-import { approveAction } from "./actions.js";
+import { approveAction, sharedStage } from "./actions.js";
 import { retryableFailures } from "./failures.js";
 import { approve, queryApproved, queryCommitted, usesPackage } from "./lifecycle.js";
 import { adminStep, type OrganizationClient } from "./organization-client.js";
@@ -16,10 +16,17 @@ import type { Target } from "./targets.js";
 
 /** Approves the definition for the organisation, unless it is already approved with the same package. */
 export const approveChaincode = adminStep(
-  async (client, { place, channel, chaincode: written, packageId, peer: node }: ApproveSpec) => {
+  async (client, { place, channel, chaincode: written, packageId, peer: node, shared }: ApproveSpec) => {
     const { mspId, tlsCaCertificate } = place.organization;
     const own = { mspId, node, tlsCaCertificate };
     let sent = false;
+    if (shared) {
+      const { sequence = 1 } = written;
+      const committed = await queryCommitted(client, own, channel, written.name);
+      const stage = sharedStage(desiredDefinition({ ...written, sequence }), committed, shared);
+      // The commit step reports the reason.
+      if (stage.action !== "proceed") return { sequence, ...(stage.action === "wait" && { waiting: [] }) };
+    }
     const sequence = await pollUntil(client.deadline, `the approval of ${written.name}`, async () => {
       const committed = await queryCommitted(client, own, channel, written.name);
       const chaincode = withSequence(written, committed);

@@ -15,9 +15,14 @@ export function asUser<T>(
   organization: OperatedOrganization,
   work: (client: OrganizationClient) => Promise<T>,
 ): Promise<T> {
-  const { stack, image, orderers } = operations;
-  const { name, server, identities } = organization;
-  const place = { stack, organization, server, image, orderers, deadlineSeconds };
+  const { stack, image, orderers, channels } = operations;
+  const { name, server, identities, peers } = organization;
+  const relays = Object.fromEntries(
+    channels
+      .filter((channel) => channel.relays)
+      .map((channel) => [channel.name, peers.filter((peer) => channel.peers?.includes(peer.name))]),
+  );
+  const place = { stack, organization, server, image, orderers, relays, deadlineSeconds };
   const [first = "Admin"] = Object.keys(identities)
     .filter((one) => one !== "Admin")
     .sort();

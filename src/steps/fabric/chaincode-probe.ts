@@ -15,6 +15,8 @@ export interface CalledChaincode {
   readonly name: string;
   /** A read-only call that must succeed. Without one, any response from the chaincode is accepted. */
   readonly check?: Call;
+  /** Set if the definition's commit may be waiting for other owners. */
+  readonly mayWait?: boolean;
 }
 
 /** Timeout for one call. A chaincode responds in milliseconds. */
@@ -46,6 +48,7 @@ export async function callChaincodes(
         const target = targets.find(({ node }) => node.name === peer);
         if (!target) return [];
         const response = await client.query(target, callOf(channel, name, check), callSeconds);
+        if (called.mayWait && "failure" in response && response.failure === "no-definition") return [];
         return [[service, "failure" in response ? problemOf(called, response) : undefined] as const];
       });
       return new Map((await Promise.all(observed)).flat());

@@ -10,19 +10,30 @@ import {
   configSignature,
   consensusTypeIn,
   consentersOf,
+  crlsSignedBy,
   type Genesis,
   membershipIn,
   mspsOf,
   type PublicOrganization,
+  type Scope,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
+import { admissible } from "../../topology/fabric/blocks/partners.js";
+import { reviewProposal, updateProposal } from "../../topology/fabric/blocks/proposal.js";
 import { refersTo } from "../../topology/fabric/endpoints.js";
 import { isByzantine } from "../../topology/fabric/ordering/traits.js";
 import type { Refusal } from "./actions.js";
 import { ChannelReader } from "./channel-reader.js";
-import { OrdererClient } from "./orderer-client.js";
+import { channelClients, type OrdererClient } from "./orderer-client.js";
 import { adminPortOf, type ChannelAtOrderer, type Participation } from "./participation.js";
-import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
+import {
+  proposalFile,
+  proposalsDirectory,
+  SignaturesMissingError,
+  withStoredSignatures,
+  writeProposal,
+} from "./proposals.js";
+import type { ChannelOrderer, ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "./specs.js";
 import { isTransientRejection } from "./through-orderers.js";
 
 /** How long to wait for an accepted update to appear in a block before resending it to the next orderer. */
@@ -36,28 +47,35 @@ export class ChannelOrderers {
   readonly #runtime: Runtime;
   readonly #deadline: Deadline;
   readonly #reader: ChannelReader;
+  readonly #relays: Relays | undefined;
+  readonly #proposals: string;
   /** `host:port` of the orderers that this instance added as consenters. */
   readonly #added: string[] = [];
   /** The channel's consenters. Followers are excluded, because they replicate blocks but do not serve them. */
   #consenters: readonly ChannelOrderer[];
 
+  /** @param proposals the directory for updates that other owners must sign */
   constructor(
     {
       channel,
       genesisHash,
       orderers,
+      relays,
       deadlineSeconds,
-    }: Pick<ConfigureChannelSpec, "channel" | "genesisHash" | "orderers" | "deadlineSeconds">,
+    }: Pick<ConfigureChannelSpec, "channel" | "genesisHash" | "orderers" | "relays" | "deadlineSeconds">,
     secrets: ConfigureChannelSecrets,
     runtime: Runtime,
+    proposals: string = proposalsDirectory,
   ) {
+    this.#relays = relays;
+    this.#proposals = proposals;
     this.#channel = channel;
     this.#orderers = orderers;
     this.#consenters = orderers;
     this.#secrets = secrets;
     this.#runtime = runtime;
     this.#deadline = new Deadline(deadlineSeconds);
-    const clients = orderers.map((orderer) => this.#clientOf(orderer));
+    const clients = channelClients({ orderers, relays }, secrets, runtime);
     this.#reader = new ChannelReader({ channel, genesisHash }, clients, this.#deadline);
   }
 
@@ -73,7 +91,7 @@ export class ChannelOrderers {
     desired: common.ConfigGroup,
     channel: MissingOrderer["channel"],
   ): Promise<void> {
-    if (firstBlock === undefined) return;
+    if (firstBlock === undefined && !this.#relays) return;
     await pollUntil(this.#deadline, `the orderers to serve ${this.#channel}`, async () => {
       const observed = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
       const problems = observed.flatMap(({ problem }) => problem ?? []);
@@ -81,12 +99,13 @@ export class ChannelOrderers {
       if (problems.length > 0 && !(majorityResponds && (await this.#hasConsentersOf(desired))))
         return { instead: problems.join("; ") };
       const missing = observed.filter(({ state, problem }) => state === undefined && problem === undefined);
-      const heights = observed.map(({ state }) => state?.height ?? 0);
+      // The orderers of the channel's creator have its blocks.
+      const heights = [...observed.map(({ state }) => state?.height ?? 0), this.#relays ? Infinity : 0];
       const consenters = observed.filter(({ state }) => state?.consensusRelation === "consenter");
       if (consenters.length > 0) this.#consenters = consenters.map(({ orderer }) => orderer);
       if (missing.length > 0) {
         const newest =
-          Math.max(...heights) > 1 ? await this.configBlock() : Buffer.from(firstBlock, "base64");
+          Math.max(...heights) > 1 ? await this.configBlock() : Buffer.from(firstBlock ?? "", "base64");
         const known = consentersOf(newest, desired);
         for (const { orderer } of missing) {
           const listed = known.some((consenter) => refersTo(consenter, orderer));
@@ -123,26 +142,46 @@ export class ChannelOrderers {
     return block;
   }
 
-  /** Restores the previous CRLs of organisations that rejoin the channel, including manually added ones. */
-  async withFormerCrls(desired: Genesis): Promise<Genesis> {
+  /**
+   * Restores the previous CRLs of organisations that rejoin the channel, including manually added ones.
+   * @returns the desired channel, without the partners that must not be admitted, and the reasons by MSP ID
+   */
+  async withFormerCrls(desired: Genesis, inScope: Scope) {
     const { root, number } = configOf(await this.configBlock());
     const members = mspsOf(root);
     const completed = <O extends PublicOrganization>(all: readonly O[]) =>
       Promise.all(
         all.map(async (one) => {
           if (members.has(one.mspId)) return one;
-          return {
-            ...one,
-            crls: [...new Set([...(await this.#reader.formerCrls(one, number)), ...(one.crls ?? [])])],
-          };
+          const histories = await this.#reader.formerMsps(one.mspId, number);
+          const former = histories.flatMap(([last]) => (last ? crlsSignedBy(last, one.caCertificate) : []));
+          return { ...one, crls: [...new Set([...former, ...(one.crls ?? [])])] };
         }),
       );
+    const refused: Record<string, string> = {};
+    const partners = [];
+    for (const partner of desired.partners ?? []) {
+      const { mspId } = partner;
+      const joins = !members.has(mspId) && inScope(`Application/${mspId}`);
+      const admitted = joins
+        ? admissible(partner, await this.#reader.formerMsps(mspId, number), new Date())
+        : partner;
+      if (typeof admitted === "string") refused[mspId] = admitted;
+      else partners.push(admitted);
+    }
     const { ordering, organizations } = desired;
-    return {
+    const wanted: Genesis = {
       ...desired,
+      partners,
       organizations: await completed(organizations),
       ordering: { ...ordering, organizations: await completed(ordering.organizations) },
     };
+    return { wanted, refused };
+  }
+
+  /** Checks whether {@link authorize} accepts a change. */
+  isAuthorized(present: common.ConfigGroup, { to }: ChannelChange): boolean {
+    return !("refused" in authorizeUpdate(this.#channel, present, to, this.#secrets));
   }
 
   /** Returns the update for a change, and its signers. @throws Error if it would lock admins out or lacks a signer */
@@ -152,15 +191,31 @@ export class ChannelOrderers {
     return decision;
   }
 
-  /** Submits a change and waits until it takes effect. @throws Error when it is unauthorised or rejected */
+  /**
+   * Submits a change and waits until it takes effect.
+   * @throws SignaturesMissingError after writing it as a proposal; Error when it is unauthorised or rejected
+   */
   async change(config: common.Config, change: ChannelChange): Promise<void> {
     const { what, consenter } = change;
     const present = config.getChannelGroup();
     if (!present) throw new Error(`the configuration of ${this.#channel} is empty`);
-    const { update, signers } = this.authorize(present, change);
+    const { update, signers, needsOthers } = this.authorize(present, change);
     if (consenter !== undefined) await this.#untilCaughtUp(consenter);
     const signatures = signers.map((admin) => configSignature(update, admin, randomBytes(24)));
-    await this.#submit(config, what, updateEnvelope(update, signatures));
+    let proposal = updateProposal(updateEnvelope(update, signatures));
+    if (needsOthers) {
+      const file = proposalFile(this.#proposals, proposal);
+      proposal = withStoredSignatures(proposal, file);
+      const { signed = [] } = reviewProposal(proposal, present) ?? {};
+      for (const [index, { mspId }] of signers.entries())
+        if (!signed.includes(mspId)) proposal.envelope.addSignatures(signatures[index]);
+      const { unmet = [], missing = [] } = reviewProposal(proposal, present) ?? {};
+      if (unmet.length > 0) {
+        writeProposal(file, proposal);
+        throw new SignaturesMissingError(`${this.#channel}: ${what}`, file, missing);
+      }
+    }
+    await this.submit(config, what, proposal.envelope);
     if (consenter !== undefined) this.#added.push(consenter);
     for (const added of this.#added) await this.#untilFollowing(added);
   }
@@ -169,8 +224,12 @@ export class ChannelOrderers {
    * Sends an update to each orderer in turn until it appears in a block, because an orderer may lack the channel or may
    * drop an accepted update. A duplicate is harmless, because its read set no longer matches the configuration.
    */
-  async #submit(config: common.Config, what: string, envelope: common.ConfigUpdateEnvelope): Promise<void> {
-    const clients = this.#consenters.map((orderer) => this.#clientOf(orderer));
+  async submit(config: common.Config, what: string, envelope: common.ConfigUpdateEnvelope): Promise<void> {
+    const clients = channelClients(
+      { orderers: this.#consenters, relays: this.#relays },
+      this.#secrets,
+      this.#runtime,
+    );
     const send = (client: OrdererClient) => client.update(this.#channel, envelope);
     const root = config.getChannelGroup();
     const responses = new Map<OrdererClient, string>();
@@ -226,10 +285,6 @@ export class ChannelOrderers {
     const orderer = this.#orderers.find((one) => refersTo(address, one));
     if (!orderer) throw new Error(`${this.#channel}: no orderer of the stack is at ${address}`);
     return orderer;
-  }
-
-  #clientOf(orderer: ChannelOrderer): OrdererClient {
-    return new OrdererClient(orderer, this.#secrets.sender, this.#runtime);
   }
 
   async #untilCaughtUp(address: string): Promise<void> {

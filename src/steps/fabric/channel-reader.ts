@@ -2,11 +2,9 @@ import { shortReason } from "../../runtime/exchange.js";
 import { type Attempt, type Deadline, pollUntil } from "../../runtime/poll.js";
 import {
   configOf,
-  crlsSignedBy,
   hasValidDataHash,
   lastConfigIn,
   mspsOf,
-  type PublicOrganization,
   readBlock,
   readChannelConfig,
   verifySuccessor,
@@ -128,21 +126,25 @@ export class ChannelReader {
   }
 
   /**
-   * Returns the CRLs that an organisation had when it was last in the channel, before block `number`. The CRLs are
-   * signed by the organisation's CA, so it is safe to merge the responses of all orderers. @throws TimeoutError
+   * Returns the MSPs that an organisation had before block `number`, newest first, according to each orderer that
+   * responds. They are not verified, so only CRLs, which its CA has signed, and reasons to refuse may be taken from them.
+   * @throws TimeoutError
    */
-  formerCrls({ mspId, caCertificate }: PublicOrganization, number: number): Promise<string[]> {
-    const search = async (client: OrdererClient, below: number): Promise<string[]> => {
-      if (below === 0) return [];
-      const before = await this.#configBefore(client, below);
-      const msp = mspsOf(configOf(before.block).root).get(mspId);
-      return msp ? crlsSignedBy(msp, caCertificate) : search(client, before.number);
+  formerMsps(mspId: string, number: number) {
+    const search = async (client: OrdererClient) => {
+      const found = [];
+      for (let below = number; below > 0; ) {
+        const before = await this.#configBefore(client, below);
+        found.push(mspsOf(configOf(before.block).root).get(mspId));
+        below = before.number;
+      }
+      return found.filter((one) => one !== undefined);
     };
     return pollUntil(this.#deadline, `the earlier configurations of ${this.#channel}`, async () => {
-      const responses = await Promise.allSettled(this.#clients.map((client) => search(client, number)));
+      const responses = await Promise.allSettled(this.#clients.map(search));
       const found = responses.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
       const failed = responses.flatMap((one) => (one.status === "rejected" ? [shortReason(one.reason)] : []));
-      return found.length > 0 ? { done: [...new Set(found.flat())] } : { instead: failed.join("; ") };
+      return found.length > 0 ? { done: found } : { instead: failed.join("; ") };
     });
   }
 

@@ -1,11 +1,19 @@
-import { type Attempt, pollUntil } from "../../runtime/poll.js";
+import { scaled } from "../../runtime/limits.js";
+import { type Attempt, Deadline, pollUntil, sleep } from "../../runtime/poll.js";
+import {
+  type ChaincodeCall,
+  configOf,
+  minimalSigners,
+  policyAt,
+  signerInRole,
+} from "../../topology/fabric/blocks/index.js";
 import { type Definition, desiredDefinition, initRequired } from "../../topology/fabric/definition.js";
-import { commitAction } from "./actions.js";
+import { commitAction, sharedStage } from "./actions.js";
 import { type Failure, retryableFailures } from "./failures.js";
-import { commit, queryCommitReadiness, queryCommitted } from "./lifecycle.js";
-import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { commit, commitCall, queryCommitReadiness, queryCommitted } from "./lifecycle.js";
+import { adminStep, type OrganizationClient, type RequestFailure } from "./organization-client.js";
 import { callOf } from "./peers.js";
-import type { CommitSpec } from "./specs.js";
+import type { CommitSpec, SharedDefinition } from "./specs.js";
 import { firstPeers, type Target } from "./targets.js";
 
 /** Commits the definition once all organisations have approved it, then calls `init` if it was never called. */
@@ -14,11 +22,92 @@ export const commitChaincode = adminStep(async (client, spec: CommitSpec) => {
   const { mspId } = spec.place.organization;
   const own = endorsers.find((one) => one.mspId === mspId);
   if (!own) throw client.error(`no peer of ${mspId} in the channel`);
+  if (spec.shared) return commitShared(client, spec, spec.shared, own);
   const committed = await commitOnce(client, spec, own, endorsers);
   await Promise.all(endorsers.map((one) => waitForCommittedSequence(client, spec, one)));
-  const initialized = await initializeOnce(client, spec, own, endorsers);
+  const initialized = await initializeOnce(client, spec, own, (call) => client.order(endorsers, call));
   return { committed, initialized };
 });
+
+/** How long to try the other owners' peers before the step leaves a transaction to the next update. */
+const partnerSeconds = scaled(45);
+
+/** Commits a definition as soon as its approvals satisfy the channel's policy. The peer's gateway collects endorsements. */
+async function commitShared(
+  client: OrganizationClient,
+  spec: CommitSpec,
+  role: SharedDefinition,
+  own: Target,
+) {
+  const { channel, genesisHash, chaincode } = spec;
+  const desired = desiredDefinition(chaincode);
+  const wait = (reason: string) => ({
+    waiting: [`${chaincode.name} at sequence ${chaincode.sequence}: ${reason}`],
+  });
+  const patience = new Deadline(partnerSeconds);
+  for (let turn = 0; ; turn++) {
+    const before = await queryCommitted(client, own, channel, chaincode.name);
+    const stage = sharedStage(desired, before, role);
+    if (stage.action !== "proceed")
+      return stage.action === "wait" ? wait(stage.reason) : { isSuperseded: true };
+    const action = commitAction(desired, before, {});
+    if (action.action === "refuse") throw client.error(`chaincode ${chaincode.name}`, action.reason);
+    if (action.action === "nothing") break;
+    const readiness = await queryCommitReadiness(client, own, channel, chaincode);
+    if (readiness === "outdated") continue;
+    const block = await client.reader({ channel, genesisHash }).configBlock();
+    if (!block) throw client.error(`channel ${channel} does not exist`);
+    const policy = policyAt(configOf(block).root, "/Channel/Application/LifecycleEndorsement");
+    const { approvals, mismatches } = readiness;
+    const approved = Object.keys(approvals).filter((mspId) => approvals[mspId]);
+    // Each turn prefers other organisations, because one that approved may be down.
+    const candidates = approved.map((_, index) =>
+      signerInRole(approved[(index + turn) % approved.length] ?? "", "peer"),
+    );
+    const endorsing = minimalSigners([policy], candidates)?.map(({ mspId }) => mspId);
+    const missing = Object.keys(approvals)
+      .filter((mspId) => !approvals[mspId])
+      .map((mspId) => `${mspId}${mismatchText(mismatches.get(mspId) ?? [])}`);
+    const sent = endorsing && (await client.submit(own, commitCall(channel, chaincode), endorsing));
+    if (sent && "status" in sent && sent.status === "VALID") continue;
+    if (sent && patience.left > 0) {
+      await sleep(2000);
+      continue;
+    }
+    const reason = sent
+      ? `waits for the peers of ${approved.join(", ")} (${"status" in sent ? sent.status : sent.reason})`
+      : `waits for the approval of ${missing.join(", ")}`;
+    if (role === "next" || !before) return wait(reason);
+    // A successful update would go on to delete the servers of the committed definition.
+    throw client.error(
+      `${chaincode.name} at sequence ${chaincode.sequence} cannot be committed yet: it ${reason}`,
+      `restore the definition with sequence ${before.sequence}, and put the new one under \`next\`, which keeps both running`,
+    );
+  }
+  let absent: string | undefined;
+  await initializeOnce(client, spec, own, async (call) => {
+    const sent = await client.submit(own, call, []);
+    if ("status" in sent)
+      return sent.status === "VALID" ? undefined : { failure: "conflict", reason: sent.status };
+    // The stack's own peer endorses first, so any other failure is that of another owner.
+    if (sent.reason.startsWith(`${own.mspId}: `)) return sent;
+    if (patience.left > 0) return { ...sent, failure: "unreachable" };
+    absent = sent.reason;
+    return undefined;
+  });
+  return absent === undefined ? {} : wait(`init waits for the other owners' peers (${absent})`);
+}
+
+/** Names the fields in which an organisation's approval differs. Without an approval, Fabric names another item. */
+function mismatchText(items: readonly string[]): string {
+  const names: Readonly<Record<string, string>> = {
+    EndorsementInfo: "version or init",
+    ValidationInfo: "policy",
+    Collections: "collections",
+  };
+  const fields = items.flatMap((item) => names[item.split(" ")[0] ?? ""] ?? []);
+  return fields.length > 0 ? ` (its approval differs in ${fields.join(", ")})` : "";
+}
 
 async function commitOnce(
   client: OrganizationClient,
@@ -30,11 +119,11 @@ async function commitOnce(
   let sent = false;
   await pollUntil(client.deadline, `the commit of ${chaincode.name}`, async (): Promise<Attempt<true>> => {
     const before = await queryCommitted(client, own, channel, chaincode.name);
-    const approvals = isNextSequence(desired, before)
+    const readiness = isNextSequence(desired, before)
       ? await queryCommitReadiness(client, own, channel, chaincode)
-      : {};
-    if (approvals === "outdated") return { instead: "this sequence is being committed" };
-    const action = commitAction(desired, before, approvals);
+      : { approvals: {} };
+    if (readiness === "outdated") return { instead: "this sequence is being committed" };
+    const action = commitAction(desired, before, readiness.approvals);
     if (action.action === "nothing") return { done: true };
     if (action.action === "refuse") throw client.error(`chaincode ${chaincode.name}`, action.reason);
     if (action.action === "wait") return { instead: `not approved by ${action.waiting.join(", ")}` };
@@ -92,7 +181,7 @@ async function initializeOnce(
   client: OrganizationClient,
   { channel, chaincode }: CommitSpec,
   own: Target,
-  endorsers: readonly Target[],
+  submit: (call: ChaincodeCall) => Promise<RequestFailure | undefined>,
 ): Promise<"now" | "before" | "not wanted"> {
   const { name, init } = chaincode;
   if (!init || !initRequired(chaincode)) return "not wanted";
@@ -102,7 +191,7 @@ async function initializeOnce(
     const state = initState("failure" in observed ? observed.failure : undefined);
     if (state === "done") return { done: true };
     if (state === "unknown") return { instead: "reason" in observed ? observed.reason : "no response" };
-    const refused = await client.order(endorsers, { ...callOf(channel, name, init), isInit: true });
+    const refused = await submit({ ...callOf(channel, name, init), isInit: true });
     if (!refused) {
       called = true;
       return { done: true };

@@ -1,16 +1,28 @@
+import { rmSync } from "node:fs";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
-import { channelRoot, configOf, planChanges } from "../../topology/fabric/blocks/index.js";
+import {
+  type ChannelChange,
+  changedSettings,
+  channelRoot,
+  configOf,
+  planChanges,
+  type Scope,
+  settingsOf,
+} from "../../topology/fabric/blocks/index.js";
+import { alignedWith, irremovableOwners, organizationsIn } from "../../topology/fabric/blocks/partners.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
 import { type Applied, updateScope } from "../../topology/fabric/managed.js";
 import { lastResult } from "../input.js";
 import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
+import { SignaturesMissingError } from "./proposals.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 
 /**
  * Applies stack file changes to a channel: joins missing orderers, then submits configuration updates one at a time,
- * each signed by the required organisations. The next run resumes after an interruption at any point.
+ * each signed by the required organisations. An update that other owners must sign is written as a proposal, and the
+ * updates that do not depend on it go ahead. The next run resumes after an interruption at any point.
  */
 export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecrets> = {
   run(spec, secrets) {
@@ -19,6 +31,12 @@ export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecret
     return withRuntime((runtime) => updateChannel(spec, secrets, applied, runtime));
   },
 };
+
+/** Matches the settings that add or remove orderers. Each of their updates depends on the one before. */
+const ordererSetting = /^Orderer\/(Consenters\/|[^/]+\/Endpoints\/|(?!Capabilities$|ConsensusType$)[^/]+$)/;
+
+const settingsChangedBy = ({ from, to }: { from: ChannelChange["to"]; to: ChannelChange["to"] }) =>
+  changedSettings(settingsOf(from), settingsOf(to));
 
 /** @param applied the result of the last successful run; undefined when the step is created or replaced */
 export async function updateChannel(
@@ -31,21 +49,72 @@ export async function updateChannel(
   const orderers = new ChannelOrderers(spec, secrets, runtime);
   const inScope = updateScope(managed, applied);
   await orderers.join(secrets.firstBlock, channelRoot(spec.wanted, kind), applied ? "founded" : "new");
-  const desired = channelRoot(await orderers.withFormerCrls(spec.wanted), kind);
+  const { wanted, refused } = await orderers.withFormerCrls(spec.wanted, inScope);
+  const partners = wanted.partners?.map(({ mspId }) => mspId) ?? [];
+  const own = secrets.admins.map(({ mspId }) => mspId);
+  const waiting = Object.entries(refused).map(
+    ([mspId, reason]) =>
+      `${mspId} cannot be admitted: ${reason}. Import a new one with npx consortium org import`,
+  );
+  const proposals: string[] = [];
+  const skipped: number[] = [];
+  let scope: Scope = inScope;
   for (;;) {
     const { config, root } = configOf(await orderers.configBlock());
-    const changes = planChanges(root, desired, inScope);
+    const desired = alignedWith(root, channelRoot(wanted, kind), partners);
     // Authorise the whole sequence before submitting any update.
-    for (const change of changes) orderers.authorize(change.from, change);
-    const [next] = changes;
+    const remaining = planChanges(root, desired, inScope);
+    for (const change of remaining) orderers.authorize(change.from, change);
+    const [next] = skipped.length > 0 ? planChanges(root, desired, scope, skipped) : remaining;
     if (!next) {
-      for (const { name, found, expected, remedy } of configDrift(channel, root, desired, managed))
-        process.stderr.write(
-          `warning: ${name} is left unchanged: ${found} (stack file: ${expected}). Remedy: ${remedy}\n`,
-        );
-      return { channel, revisions: managed.revisions };
+      const unapplied = [
+        ...remaining.flatMap(settingsChangedBy),
+        ...Object.keys(refused).map((mspId) => `Application/${mspId}`),
+      ];
+      const warnings = [
+        ...configDrift(spec, root)
+          .filter(({ name }) => !unapplied.includes(name.slice(channel.length + 1)))
+          .map(
+            (one) =>
+              `${one.name} is left unchanged: ${one.found} (stack file: ${one.expected}). Remedy: ${one.remedy}`,
+          ),
+        ...irremovableOwners(root, own).map((warning) => `${channel}: ${warning}`),
+      ];
+      for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
+      for (const file of applied?.proposals ?? [])
+        if (!proposals.includes(file)) rmSync(file, { force: true });
+      const members = organizationsIn(root, "Application").map(({ mspId }) => mspId);
+      const absent = wanted.organizations.map(({ mspId }) => mspId).filter((one) => !members.includes(one));
+      return {
+        channel,
+        revisions: Object.fromEntries(
+          Object.entries(managed.revisions).map(([name, is]) => [name, unapplied.includes(name) ? "" : is]),
+        ),
+        ...(waiting.length > 0 && { waiting, proposals, absent }),
+      };
     }
     process.stderr.write(`${channel}: ${next.what}\n`);
-    await orderers.change(config, next);
+    try {
+      // The change may be valid only after one that is waiting.
+      if (skipped.length > 0 && !orderers.isAuthorized(root, next)) skipped.push(next.phase);
+      else await orderers.change(config, next);
+    } catch (error) {
+      if (!(error instanceof SignaturesMissingError)) throw error;
+      const [planned, present] = [settingsOf(desired), settingsOf(root)];
+      const leaving = managed.consenters.find((one) => {
+        const name = `Orderer/Consenters/${one}`;
+        return name in present && !(name in planned) && remaining.flatMap(settingsChangedBy).includes(name);
+      });
+      const isOrdering = settingsChangedBy(next).some((name) => ordererSetting.test(name));
+      // A successful update would go on to delete the orderer.
+      if (leaving && isOrdering)
+        throw new Error(
+          `${error.message}. Until then, the orderer at ${leaving} must keep running, so the update stops here. Run pulumi up again afterwards`,
+        );
+      waiting.push(error.message.slice(channel.length + 2));
+      proposals.push(error.file);
+      skipped.push(next.phase);
+      if (isOrdering) scope = (name) => inScope(name) && !ordererSetting.test(name);
+    }
   }
 }

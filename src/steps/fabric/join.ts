@@ -7,20 +7,27 @@ import type { JoinSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
-export const join = adminStep(async (client, { place, channel, genesisHash, peers }: JoinSpec) => {
-  const block = await client.reader({ channel, genesisHash }).genesisBlock();
-  if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
-  const goal = await client.orderedHeight(channel);
-  const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
-    const { name } = target.node;
-    const ledger = await readPeerGenesisHash(client, target, channel);
-    const action = joinAction({ ledger, orderers: readBlock(block).hash });
-    if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
-    if (action.action === "join") await joinPeer(client, target, block);
-    return [name, await catchUp(client, target, channel, goal)] as const;
-  });
-  return { heights: Object.fromEntries(await Promise.all(joined)) };
-});
+export const join = adminStep(
+  async (client, { place, channel, genesisHash, peers, invitation }: JoinSpec) => {
+    const block = invitation
+      ? Buffer.from(invitation.genesisBlock, "base64")
+      : await client.reader({ channel, genesisHash }).genesisBlock();
+    if (!block) throw client.error(`channel ${channel} does not exist on the orderers`);
+    const goal = invitation?.height ?? (await client.orderedHeight(channel));
+    const joined = targetsIn({ ...place.organization, peers }).map(async (target) => {
+      const { name } = target.node;
+      // Until a peer has the block that admitted its organisation, it answers no query about the channel.
+      if (invitation && (await joinedChannels(client, target)).includes(channel))
+        await catchUp(client, target, channel, 1);
+      const ledger = await readPeerGenesisHash(client, target, channel);
+      const action = joinAction({ ledger, orderers: readBlock(block).hash });
+      if (action.action === "refuse") throw client.error(`peer ${name}, channel ${channel}`, action.reason);
+      if (action.action === "join") await joinPeer(client, target, block);
+      return [name, await catchUp(client, target, channel, goal)] as const;
+    });
+    return { heights: Object.fromEntries(await Promise.all(joined)) };
+  },
+);
 
 /** Waits for the peer to catch up, because later steps query it. Each new block resets the deadline. */
 async function catchUp(
@@ -33,7 +40,14 @@ async function catchUp(
   for (let reached = 0; ; await sleep(1000)) {
     reached = await pollUntil(new Deadline(client.deadline.seconds), what, async () => {
       const height = (await queryPeerHeight(client, target, channel)) ?? 0;
-      return height > reached ? { done: height } : { instead: `height ${height}` };
+      return height > reached
+        ? { done: height }
+        : {
+            instead:
+              height > 0
+                ? `height ${height}`
+                : `it lacks the block that admitted its organisation; check that it reaches the orderers (${client.logsHint(target.node)})`,
+          };
     });
     if (reached >= goal) return reached;
     process.stderr.write(`waiting for ${what}: height ${reached}\n`);

@@ -69,21 +69,28 @@ export async function queryApproved(
   return found && { ...readDefinition(found), packageId };
 }
 
-/** Queries which organisations approved exactly this definition, by MSP ID. */
+/**
+ * Queries which organisations approved exactly this definition, by MSP ID. For one that approved another, Fabric 3
+ * names the fields that differ.
+ */
 export async function queryCommitReadiness(
   client: OrganizationClient,
   target: Target,
   channel: string,
   chaincode: ChaincodeDefinition,
-): Promise<Readonly<Record<string, boolean>> | "outdated"> {
+): Promise<{ approvals: Record<string, boolean>; mismatches: Map<string, string[]> } | "outdated"> {
   const args = writeDefinition(new CheckCommitReadinessArgs(), chaincode);
   const call = lifecycleCall(channel, "CheckCommitReadiness", args);
   const response = await client.queryWithRetry(target, call);
   if ("failure" in response && response.failure === "outdated") return "outdated";
   const payload = payloadOf(client, target, `the approvals of ${chaincode.name}`, response);
-  return Object.fromEntries([
-    ...CheckCommitReadinessResult.deserializeBinary(payload).getApprovalsMap().entries(),
-  ]);
+  const result = CheckCommitReadinessResult.deserializeBinary(payload);
+  return {
+    approvals: Object.fromEntries([...result.getApprovalsMap().entries()]),
+    mismatches: new Map(
+      [...result.getMismatchesMap().entries()].map(([id, one]) => [id, one.getItemsList()]),
+    ),
+  };
 }
 
 /** Approves a definition for the organisation. @returns the failure, if any */
@@ -110,8 +117,13 @@ export function commit(
   channel: string,
   chaincode: ChaincodeDefinition,
 ): Promise<RequestFailure | undefined> {
+  return client.order(endorsers, commitCall(channel, chaincode));
+}
+
+/** Returns the call that commits a definition. */
+export function commitCall(channel: string, chaincode: ChaincodeDefinition) {
   const args = writeDefinition(new CommitChaincodeDefinitionArgs(), chaincode);
-  return client.order(endorsers, lifecycleCall(channel, "CommitChaincodeDefinition", args));
+  return lifecycleCall(channel, "CommitChaincodeDefinition", args);
 }
 
 /** Queries the packages that are installed on a peer. */

@@ -1,5 +1,5 @@
-import { channelRoot, membershipIn, settingsOf } from "../../topology/fabric/blocks/index.js";
-import { type Managed, nextRevisions } from "../../topology/fabric/managed.js";
+import { channelRoot, membershipIn } from "../../topology/fabric/blocks/index.js";
+import { type Managed, managedSettings, nextRevisions } from "../../topology/fabric/managed.js";
 import { lastResult } from "../input.js";
 import type { Step } from "../step.js";
 import type { ManagedSpec } from "./specs.js";
@@ -23,6 +23,6 @@ export function mergeManaged(
   return {
     organizations: [...new Set([...(before.organizations ?? []), ...mspIds])],
     consenters: [...new Set([...(before.consenters ?? []), ...(membershipIn(root)?.of(root) ?? [])])],
-    revisions: nextRevisions(before.revisions ?? baseline ?? {}, settingsOf(root)),
+    revisions: nextRevisions(before.revisions ?? baseline ?? {}, managedSettings(wanted, kind)),
   };
 }

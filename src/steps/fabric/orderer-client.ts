@@ -1,11 +1,12 @@
 import { randomBytes } from "node:crypto";
-import { common, orderer } from "@hyperledger/fabric-protos";
-import { grpcCall } from "../../runtime/grpc.js";
+import { common, gateway, google, orderer } from "@hyperledger/fabric-protos";
+import { GrpcError, grpcCall } from "../../runtime/grpc.js";
 import { limits } from "../../runtime/limits.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { lastConfigIn, type SigningIdentity, signedEnvelope } from "../../topology/fabric/blocks/index.js";
+import { encode } from "../../topology/fabric/blocks/message.js";
 import { tlsOver } from "../tls-over.js";
-import type { DialledOrderer } from "./specs.js";
+import type { ConfigureChannelSecrets, DialledOrderer, Relays } from "./specs.js";
 
 /** The reason why an orderer delivered no block or rejected a message. */
 export interface OrdererRefusal {
@@ -45,9 +46,11 @@ export class OrdererClient {
     seek.setStart(at);
     seek.setStop(at);
     seek.setBehavior(orderer.SeekInfo.SeekBehavior.FAIL_IF_NOT_READY);
+    // A peer's response has the same encoding as an orderer's.
     const responses = await this.#call(
-      "Deliver",
+      this.orderer.isRelay ? "/protos.Deliver/Deliver" : "/orderer.AtomicBroadcast/Deliver",
       signedEnvelope("DELIVER_SEEK_INFO", channel, origin(), this.#identity, seek),
+      limits.blockSeconds,
     );
     const [first] = responses.map((response) => orderer.DeliverResponse.deserializeBinary(response));
     const block = first?.getBlock();
@@ -61,7 +64,8 @@ export class OrdererClient {
 
   /** Submits a signed envelope for ordering. @returns the rejection, or undefined if accepted (but not yet ordered) */
   async broadcast(envelope: Uint8Array): Promise<OrdererRefusal | undefined> {
-    const [reply] = await this.#call("Broadcast", envelope);
+    if (this.orderer.isRelay) return this.#relay(common.Envelope.deserializeBinary(envelope));
+    const [reply] = await this.#call("/orderer.AtomicBroadcast/Broadcast", envelope, limits.answerSeconds);
     if (!reply) return refusal(undefined, "no response");
     const response = orderer.BroadcastResponse.deserializeBinary(reply);
     return response.getStatus() === common.Status.SUCCESS
@@ -69,13 +73,54 @@ export class OrdererClient {
       : refusal(response.getStatus(), response.getInfo());
   }
 
-  async #call(method: "Broadcast" | "Deliver", message: Uint8Array): Promise<Uint8Array[]> {
+  async #relay(preparedTransaction: common.Envelope): Promise<OrdererRefusal | undefined> {
+    const header = common.Payload.deserializeBinary(preparedTransaction.getPayload_asU8()).getHeader();
+    const own = common.ChannelHeader.deserializeBinary(header?.getChannelHeader_asU8() ?? Buffer.of());
+    const request = { channelId: own.getChannelId(), transactionId: own.getTxId(), preparedTransaction };
+    try {
+      await this.#call(
+        "/gateway.Gateway/Submit",
+        encode(gateway.SubmitRequest, request),
+        limits.blockSeconds,
+      );
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof GrpcError)) throw error;
+      // A gateway reports an orderer's rejection as text (internal/pkg/gateway/submit.go).
+      const text = [error.message, ...gatewayCauses(error)].join("; ");
+      const [, status = "SERVICE_UNAVAILABLE", info = text] =
+        /from orderer: (?:status=)?([A-Z_]+)(?:, info=(.*))?/s.exec(text) ?? [];
+      return { status, info };
+    }
+  }
+
+  async #call(path: string, message: Uint8Array, seconds: number): Promise<Uint8Array[]> {
     const { name, host, port, tlsCaCertificate } = this.orderer;
     const service = await this.#runtime.to(this.orderer);
     const socket = await tlsOver(await service.dial(host, port), name, { ca: tlsCaCertificate }, "h2");
-    const seconds = method === "Deliver" ? limits.blockSeconds : limits.answerSeconds;
-    return grpcCall(socket, `/orderer.AtomicBroadcast/${method}`, message, () => true, seconds);
+    return grpcCall(socket, path, message, () => true, seconds);
   }
+}
+
+/** Returns the clients that read a channel and submit its updates: those of its relays, or else of its orderers. */
+export function channelClients(
+  {
+    orderers,
+    relays,
+  }: { readonly orderers: readonly DialledOrderer[]; readonly relays?: Relays | undefined },
+  { sender, admins }: Pick<ConfigureChannelSecrets, "sender" | "admins">,
+  runtime: Runtime,
+): OrdererClient[] {
+  const identity = (relays && admins.find(({ mspId }) => mspId === relays.mspId)) ?? sender;
+  return (relays?.peers ?? orderers).map((node) => new OrdererClient(node, identity, runtime));
+}
+
+/** Returns the errors of the endorsers or orderers that a gateway reports in the details of its own. */
+export function gatewayCauses({ details }: GrpcError): string[] {
+  return google.rpc.Status.deserializeBinary(details)
+    .getDetailsList()
+    .map((one) => gateway.ErrorDetail.deserializeBinary(one.getValue_asU8()))
+    .map((one) => `${one.getMspId()}: ${one.getMessage()}`);
 }
 
 const origin = () => ({ timestamp: new Date(), nonce: randomBytes(24) });

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { type common, gateway, google, peer } from "@hyperledger/fabric-protos";
+import { type common, gateway, peer } from "@hyperledger/fabric-protos";
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { GrpcError, grpcCall } from "../../runtime/grpc.js";
@@ -27,7 +27,7 @@ import type { Step } from "../step.js";
 import { tlsOver } from "../tls-over.js";
 import { ChannelReader } from "./channel-reader.js";
 import { classify, type Failure } from "./failures.js";
-import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
+import { gatewayCauses, OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { AdminContext, FabricNode, PinnedChannel, Secrets } from "./specs.js";
 import type { Target } from "./targets.js";
 import { sendToAnyOrderer } from "./through-orderers.js";
@@ -143,7 +143,7 @@ export class OrganizationClient {
     }
     const transaction = transactionOf(proposal, responses, this.#identity);
     if (!transaction) return { failure: "conflict", reason: "the peers' results differ" };
-    const sent = await this.#send(`order a transaction of ${call.chaincode}`, (orderer) =>
+    const sent = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>
       orderer.broadcast(transaction),
     );
     if (sent) return sent;
@@ -191,6 +191,10 @@ export class OrganizationClient {
     const prepared = gateway.EndorseResponse.deserializeBinary(response).getPreparedTransaction();
     if (!prepared) return { failure: "other", reason: "the gateway returned no transaction" };
     const { responses, result } = endorsementsIn(prepared);
+    const [foreign] = responses.flatMap(
+      (one) => unexpectedLifecycleWrites(call, this.#identity.mspId, one) ?? [],
+    );
+    if (foreign) throw this.error("an endorser may be compromised; the transaction is not signed", foreign);
     if (call.readOnly && responses.some((one) => writtenBy(one).length > 0))
       throw this.error(
         `${call.function} of ${call.chaincode} writes to the ledger, so it was not submitted`,
@@ -201,7 +205,7 @@ export class OrganizationClient {
       failure: "unknown-outcome",
       reason: `the transaction may still be committed (${shortReason(error)}). Before you repeat it, run: npx consortium tx ${transactionId}`,
     });
-    const refused = await this.#send(`order a transaction of ${call.chaincode}`, (orderer) =>
+    const refused = await this.#send(call.channel, `order a transaction of ${call.chaincode}`, (orderer) =>
       orderer.broadcast(transaction),
     ).catch(unknown);
     if (refused) return refused;
@@ -214,18 +218,20 @@ export class OrganizationClient {
   /** Signs and sends a channel update. @returns the orderers' rejection, or undefined when one accepted it */
   async change(channel: string, update: common.ConfigUpdate): Promise<RequestFailure | undefined> {
     const envelope = updateEnvelope(update, [configSignature(update, this.#identity, randomBytes(24))]);
-    return this.#send(`change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
+    return this.#send(channel, `change channel ${channel}`, (orderer) => orderer.update(channel, envelope));
   }
 
   /** Reads a channel's verified genesis block and configuration from the orderers. */
   reader(channel: PinnedChannel): ChannelReader {
-    return new ChannelReader(channel, this.#orderers(), this.deadline);
+    return new ChannelReader(channel, this.#orderers(channel.channel), this.deadline);
   }
 
   /** Returns a channel's height. Uses the median, so that one faulty orderer out of three cannot inflate it. */
   orderedHeight(channel: string): Promise<number> {
     return pollUntil(this.deadline, `an orderer to report the height of ${channel}`, async () => {
-      const responses = await Promise.allSettled(this.#orderers().map((one) => one.block(channel, "newest")));
+      const responses = await Promise.allSettled(
+        this.#orderers(channel).map((one) => one.block(channel, "newest")),
+      );
       const heights = responses
         .flatMap((one) =>
           one.status === "fulfilled" && one.value instanceof Uint8Array
@@ -255,12 +261,13 @@ export class OrganizationClient {
   }
 
   async #send(
+    channel: string,
     what: string,
     send: (orderer: OrdererClient) => Promise<OrdererRefusal | undefined>,
   ): Promise<RequestFailure | undefined> {
     const how = { deadline: this.deadline, what, first: this.#turn };
     this.#turn += 1;
-    const response = await sendToAnyOrderer(this.#orderers(), how, send);
+    const response = await sendToAnyOrderer(this.#orderers(channel), how, send);
     if (!response) return undefined;
     const reason = `${response.status} ${response.info}`.trim();
     return { failure: classify(reason), reason };
@@ -295,12 +302,14 @@ export class OrganizationClient {
     return response;
   }
 
-  #orderers(): OrdererClient[] {
-    const { tlsCaCertificate, nodes } = this.place.orderers;
-    return nodes.map((node) => {
+  #orderers(channel: string): OrdererClient[] {
+    const { orderers, organization, relays = {} } = this.place;
+    const peers = Object.hasOwn(relays, channel) ? relays[channel] : undefined;
+    const { tlsCaCertificate } = peers ? organization : orderers;
+    return (peers ?? orderers.nodes).map((node) => {
       const { name, address: host, port } = node;
       return new OrdererClient(
-        { name, host, port, tlsCaCertificate, ...this.#located(node) },
+        { name, host, port, tlsCaCertificate, ...this.#located(node), ...(peers && { isRelay: true }) },
         this.#identity,
         this.#runtime,
       );
@@ -314,12 +323,18 @@ export class OrganizationClient {
   }
 }
 
-/** Returns a step that runs `work` as the identity in the step's secrets. */
+/**
+ * Returns a step that runs `work` as the identity in the step's secrets. It does nothing while `isAbsent` is set, which
+ * means that the organisation still waits for admission to the channel.
+ */
 export function adminStep<Spec extends { readonly place: AdminContext }>(
   work: (client: OrganizationClient, spec: Spec) => Promise<unknown>,
-): Step<Spec, Secrets> {
+): Step<Spec & { readonly isAbsent?: true }, Secrets> {
   return {
-    run: (spec, secrets) => OrganizationClient.use(spec.place, secrets, (client) => work(client, spec)),
+    run: async (spec, secrets) =>
+      spec.isAbsent
+        ? { isAbsent: true }
+        : OrganizationClient.use(spec.place, secrets, (client) => work(client, spec)),
   };
 }
 
@@ -328,11 +343,7 @@ const unavailable = 14;
 
 /** Classifies a failed call. A gateway reports the errors of the endorsers in the details. */
 function failureOf(error: unknown): RequestFailure {
-  const details =
-    error instanceof GrpcError ? google.rpc.Status.deserializeBinary(error.details).getDetailsList() : [];
-  const causes = details.map((one) => gateway.ErrorDetail.deserializeBinary(one.getValue_asU8()));
-  const reason =
-    causes.map((one) => `${one.getMspId()}: ${one.getMessage()}`).join("\n") || shortReason(error);
+  const reason = (error instanceof GrpcError && gatewayCauses(error).join("\n")) || shortReason(error);
   const answered = error instanceof GrpcError && error.status !== unavailable;
   return { failure: answered ? classify(reason) : "unreachable", reason };
 }

@@ -13,12 +13,14 @@ import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
 import { ordererProbe } from "./ledger.js";
-import { OrdererClient } from "./orderer-client.js";
-import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
+import { channelClients, OrdererClient } from "./orderer-client.js";
+import type { ConfigureChannelSecrets, ConfigureChannelSpec, Relays } from "./specs.js";
 
 export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" | "deadlineSeconds"> {
   /** The same orderers as a quorum. The step probes them to list their channels. */
-  readonly quorum: WatchedQuorum;
+  readonly quorum?: WatchedQuorum;
+  /** The channels that other owners created, including those that were removed from the stack file. */
+  readonly relays?: Readonly<Record<string, Relays>>;
   /** The channels in the stack file. `configure-channel` adds CRLs only for the organisations listed for a channel. */
   readonly managed: readonly string[];
   /** Hashes of block 0 by channel, including channels that were removed from the stack file. */
@@ -38,19 +40,20 @@ export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
     withRuntime(async (runtime) => {
       const { quorum } = spec;
       let reported: string[] = [];
-      await waitForHealth(
-        {
-          title: "cannot list the orderers' channels",
-          goal: "the orderers list their channels",
-          quorum,
-          evaluate(health) {
-            reported = Object.values(health.members).flatMap(({ heights = {} }) => Object.keys(heights));
-            return downMembers(quorum, health);
+      if (quorum)
+        await waitForHealth(
+          {
+            title: "cannot list the orderers' channels",
+            goal: "the orderers list their channels",
+            quorum,
+            evaluate(health) {
+              reported = Object.values(health.members).flatMap(({ heights = {} }) => Object.keys(heights));
+              return downMembers(quorum, health);
+            },
           },
-        },
-        () => observeMembers(ordererProbe, quorum.members, runtime),
-        runtime,
-      );
+          () => observeMembers(ordererProbe, quorum.members, runtime),
+          runtime,
+        );
       await publishTo(reported, spec, secrets, runtime);
     }),
 };
@@ -62,15 +65,26 @@ export async function publishTo(
   secrets: ConfigureChannelSecrets,
   runtime: Runtime,
 ): Promise<void> {
-  const clients = spec.orderers.map((orderer) => new OrdererClient(orderer, secrets.sender, runtime));
   const failures: string[] = [];
-  for (const channel of new Set([...spec.managed, ...reported])) {
+  for (const channel of new Set([...spec.managed, ...reported, ...Object.keys(spec.relays ?? {})])) {
+    const relays = relaysOf(channel, spec);
+    const isFormer = !spec.managed.includes(channel);
     try {
-      if (!spec.managed.includes(channel) && (await isRemoved(channel, clients))) continue;
+      if (isFormer && (await isRemoved(channel, channelClients({ ...spec, relays }, secrets, runtime))))
+        continue;
       await addCrls(await orderersOf(channel, spec, secrets, runtime), spec.organizations, spec.retiredCas);
       process.stderr.write(`${channel}: the CAs and CRLs are up to date\n`);
     } catch (error) {
-      failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
+      // The peers of a removed organisation do not receive the block that removes it.
+      if (
+        isFormer &&
+        relays &&
+        /The orderers rejected the update: .*(FORBIDDEN|permission denied)/.test(messageOf(error))
+      )
+        process.stderr.write(
+          `warning: ${channel} is not updated, because its orderers reject ${relays.mspId}\n`,
+        );
+      else failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
     }
   }
   if (failures.length > 0)
@@ -79,10 +93,13 @@ export async function publishTo(
     );
 }
 
+const relaysOf = (channel: string, { relays = {} }: Pick<PublishCrlsSpec, "relays">) =>
+  Object.hasOwn(relays, channel) ? relays[channel] : undefined;
+
 /** Returns the client for any channel on the orderers. @throws Error if its genesis block cannot be verified */
 export async function orderersOf(
   channel: string,
-  spec: Pick<PublishCrlsSpec, "orderers" | "deadlineSeconds" | "genesisHashes">,
+  spec: Pick<PublishCrlsSpec, "orderers" | "relays" | "deadlineSeconds" | "genesisHashes">,
   secrets: ConfigureChannelSecrets,
   runtime: Runtime,
 ): Promise<ChannelOrderers> {
@@ -96,7 +113,11 @@ export async function orderersOf(
       ).witnessedGenesisHash();
   if (genesisHash === undefined)
     throw new Error("its genesis block is not in the state, and too few servers run an orderer to verify it");
-  return new ChannelOrderers({ ...spec, channel, genesisHash }, secrets, runtime);
+  return new ChannelOrderers(
+    { ...spec, channel, genesisHash, relays: relaysOf(channel, spec) },
+    secrets,
+    runtime,
+  );
 }
 
 /** Checks whether a channel was removed. An orderer's metrics list a removed channel until the orderer restarts. */
@@ -104,7 +125,11 @@ async function isRemoved(channel: string, clients: readonly OrdererClient[]): Pr
   const responses = await Promise.all(
     clients.map((client) => client.block(channel, 0).catch(() => undefined)),
   );
-  return responses.every((response) => !(response instanceof Uint8Array) && response?.status === "NOT_FOUND");
+  // A peer also denies access after its organisation was removed.
+  const gone = ["NOT_FOUND", ...(clients[0]?.orderer.isRelay ? ["FORBIDDEN"] : [])];
+  return responses.every(
+    (response) => !(response instanceof Uint8Array) && gone.includes(response?.status ?? ""),
+  );
 }
 
 /** Adds these organisations' CRLs to a channel and applies their CA rotations. It changes nothing else. */

@@ -1,8 +1,8 @@
 import { readChannelConfig } from "../../topology/fabric/blocks/index.js";
 import type { ObservedChannel, ObservedPeer } from "../../topology/fabric/drift/channel.js";
+import { asUser } from "./as-user.js";
 import { listInstalledPackages } from "./install.js";
 import { queryCommitted } from "./lifecycle.js";
-import { OrganizationClient } from "./organization-client.js";
 import { joinedChannels, queryEachPeer } from "./peers.js";
 import type { OperatedOrganization, Operations } from "./specs.js";
 import { targetsIn } from "./targets.js";
@@ -27,13 +27,8 @@ export function readChannels(
   channels: readonly ChannelQuery[],
   peers: readonly string[],
 ): Promise<ObservedByOrganization> {
-  const admin = organization.identities.Admin;
-  if (!admin) throw new Error(`the stack has no admin for ${organization.name}`);
-  const { stack, image, orderers } = operations;
-  const place = { stack, organization, server: organization.server, image, orderers, deadlineSeconds: 60 };
-  const secrets = { adminCert: admin.certificate, adminKey: admin.key };
   const targets = targetsIn(organization).filter(({ node }) => peers.includes(node.name));
-  return OrganizationClient.use(place, secrets, async (client) => {
+  return asUser({ operations, deadlineSeconds: 60, user: "Admin" }, organization, async (client) => {
     const facts = await queryEachPeer(targets, async (target) => ({
       joined: await joinedChannels(client, target),
       packages: await listInstalledPackages(client, target),

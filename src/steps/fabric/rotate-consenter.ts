@@ -9,7 +9,7 @@ import { orderersOf, type PublishCrlsSpec } from "./publish-crls.js";
 import type { ConfigureChannelSecrets } from "./specs.js";
 
 interface RotateConsenterSpec
-  extends Pick<PublishCrlsSpec, "orderers" | "deadlineSeconds" | "genesisHashes"> {
+  extends Pick<PublishCrlsSpec, "orderers" | "relays" | "deadlineSeconds" | "genesisHashes"> {
   /** The orderer's name. */
   readonly name: string;
   /** Its new TLS certificate, PEM. */

@@ -13,7 +13,10 @@ export const smoke = adminStep(async (client, spec: SmokeSpec) => {
   const targets = spec.organizations.flatMap(targetsIn);
   const height = await waitForSameHeight(client, targets, spec.channel);
   const responses: Record<string, Record<string, string>> = {};
-  for (const { name, sequence, check } of spec.chaincodes) {
+  for (const { name, sequence, check, isWaiting } of spec.chaincodes) {
+    const committed =
+      spec.shared && targets[0] && (await queryCommitted(client, targets[0], spec.channel, name));
+    if (spec.shared && (committed?.sequence !== sequence || isWaiting)) continue;
     await requireDefinition(client, targets, spec.channel, name, sequence);
     if (!check) continue;
     const given = await queryEachPeer(targets, (target) =>

@@ -60,6 +60,8 @@ export interface AdminContext {
     readonly tlsCaCertificate: string;
     readonly nodes: readonly FabricNode[];
   };
+  /** The organisation's peers in each channel that another owner created. They relay to that channel's orderers. */
+  readonly relays?: Readonly<Record<string, readonly FabricNode[]>>;
   /** Timeout of the whole operation, including waits. */
   readonly deadlineSeconds: number;
 }
@@ -112,6 +114,18 @@ export interface DialledOrderer extends ServiceLocation {
   readonly port: number;
   /** Certificate of its organisation's TLS CA, PEM. */
   readonly tlsCaCertificate: string;
+  /** Set if this is a peer, which delivers its own blocks, and whose gateway submits to the orderers. */
+  readonly isRelay?: true;
+}
+
+/**
+ * The peers through which a stack reads and changes a channel that another owner created. They follow changes of the
+ * orderers' addresses and CAs, and the operator needs no route to another owner's network.
+ */
+export interface Relays {
+  /** The organisation whose admin connects. */
+  readonly mspId: string;
+  readonly peers: readonly DialledOrderer[];
 }
 
 /** An orderer, with the details that channel updates need. */
@@ -143,7 +157,9 @@ export interface ManagedSpec {
 export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "baseline" | "anchors"> {
   /** The result of the preceding `managed` step. */
   readonly managed: Managed;
+  /** The stack's own orderers in the channel. */
   readonly orderers: readonly ChannelOrderer[];
+  readonly relays?: Relays | undefined;
   /** Timeout of the whole step. */
   readonly deadlineSeconds: number;
 }
@@ -217,6 +233,8 @@ export interface JoinSpec extends PinnedChannel {
   readonly place: AdminContext;
   readonly peers: readonly FabricNode[];
   readonly refilled?: RebuiltPeers;
+  /** Set if another owner created the channel: block 0 in base64, and the height that the peers must reach. */
+  readonly invitation?: { readonly genesisBlock: string; readonly height: number };
 }
 
 /** `anchors`: sets the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
@@ -244,21 +262,26 @@ export interface ApproveSpec {
   readonly packageId: string;
   /** A peer of the organisation that has joined the channel. */
   readonly peer: FabricNode;
+  readonly shared?: SharedDefinition;
 }
+
+/** The role of a definition in a channel with other owners: the only one, the one that `next` follows, or `next`. */
+export type SharedDefinition = "only" | "current" | "next";
 
 /**
  * `commit-chaincode`: commits a definition that all organisations approved and calls `init` once. Result `{ committed,
  * initialized }`.
  */
-export interface CommitSpec {
+export interface CommitSpec extends PinnedChannel {
   readonly place: AdminContext;
-  readonly channel: string;
   readonly chaincode: ChaincodeDefinition;
   /**
    * All organisations of the channel. The acting organisation comes first, and its first peer is queried. One peer of
    * each organisation endorses the commit.
    */
   readonly organizations: readonly OrganizationPeers[];
+  /** If set, `organizations` has only the acting one, and the approvals need only satisfy the channel's policy. */
+  readonly shared?: SharedDefinition;
 }
 
 /** `smoke`: runs a read-only check. Result `{ height, answers }`, with the responses by chaincode and peer. */
@@ -271,8 +294,12 @@ export interface SmokeSpec {
     readonly sequence: number;
     /** The step ignores this input. It triggers a rerun if the package changes but the definition does not. */
     readonly packageId: string;
+    /** Set while its commit waits for other owners. */
+    readonly isWaiting?: true;
     readonly check?: Call;
   }[];
+  /** Set in a channel with other owners, where a definition that is not the committed one is skipped. */
+  readonly shared?: true;
   readonly refilled?: RebuiltPeers;
 }
 
@@ -299,8 +326,10 @@ export interface OperatedChannel {
   readonly name: string;
   /** Hash of its block 0. Absent in outputs of earlier releases. */
   readonly genesisHash?: string;
-  /** Names of its organisations. */
+  /** Names of the stack's organisations in it. */
   readonly organizations: readonly string[];
+  /** Set if another owner created it. */
+  readonly relays?: Relays;
   /** Names of the channel's peers. Absent in outputs of earlier releases, in which all peers joined every channel. */
   readonly peers?: readonly string[];
   readonly chaincodes: readonly { readonly name: string; readonly check?: Call }[];

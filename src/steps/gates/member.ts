@@ -42,13 +42,17 @@ export function serverOf({ servers, cluster }: Plan, service: Pick<PlannedServic
 }
 
 /** Converts a planned quorum to the input of a gate. */
-export function watchedQuorum(plan: Plan, { name, kind, members, minInSync }: PlannedQuorum): WatchedQuorum {
+export function watchedQuorum(
+  plan: Plan,
+  { name, kind, members, minInSync, shared }: PlannedQuorum,
+): WatchedQuorum {
   return {
     name,
     kind,
     members: members.map((service) => gateMember(service, serverOf(plan, service))),
     deadlineSeconds,
     ...(minInSync === undefined ? {} : { minInSync }),
+    ...(shared && { shared }),
   };
 }
 

@@ -1,4 +1,5 @@
-import { byName } from "../names.js";
+import { byName, sortedEntries } from "../names.js";
+import { sha256 } from "../sha256.js";
 import type { FabricContext } from "./context.js";
 import { endpointText } from "./endpoints.js";
 import type { OrdererMember } from "./ordering/orderer.js";
@@ -10,6 +11,8 @@ export interface AddressOverride {
   readonly to: string;
   /** The organisation whose TLS CA signed the certificate at `to`. */
   readonly organization: string;
+  /** The certificates of that CA (PEM), if it is another owner's. */
+  readonly ca?: string;
 }
 
 /**
@@ -49,6 +52,9 @@ export function addressOverrides(
         organization: owner,
       })),
     ),
+    ...sortedEntries(packages.invitations ?? {})
+      .flatMap(([, { overrides }]) => overrides)
+      .map((one) => ({ ...one, organization: sha256(one.ca).slice(0, 16) })),
     ...[...new Set(former)].sort(byName).flatMap((from, index) => {
       const target = targets.find(({ name }) => name === from) ?? targets[index % targets.length];
       return target ? [{ from, to: target.to, organization: target.owner }] : [];

@@ -111,11 +111,16 @@ const alwaysIgnored = [".git", ".idea", ".vscode", "**/.DS_Store", "**/.env"];
 export interface NamedChaincode {
   readonly channel: string;
   readonly name: string;
+  /** Whether it is the definition under `next`. */
+  readonly isNext?: boolean;
 }
 
 /** Returns the name of a chaincode's image in the catalogue. */
-export function chaincodeImage({ channel, name }: NamedChaincode, { image }: ChaincodeSettings): string {
-  return image ?? `${name}.${channel}`;
+export function chaincodeImage(
+  { channel, name, isNext }: NamedChaincode,
+  { image }: ChaincodeSettings,
+): string {
+  return image ?? `${name}${isNext ? ".next" : ""}.${channel}`;
 }
 
 function recipeOf({ build }: ChaincodeSettings): Recipe | undefined {
@@ -136,6 +141,7 @@ export function chaincodeImages(chaincode: NamedChaincode, settings: ChaincodeSe
     chaincode.channel,
     "chaincodes",
     chaincode.name,
+    ...(chaincode.isNext ? ["next"] : []),
     key,
   ];
   const own = { name: chaincodeImage(chaincode, settings), byContent: true } as const;

@@ -4,7 +4,7 @@ import type { PlannedBridge } from "../model/server.js";
 import type { Limits, PlannedService } from "../model/service.js";
 import { byName, defaultMspId, sortedEntries } from "../names.js";
 import { sha256 } from "../sha256.js";
-import { chaincodeImage, minimumMemoryMiB } from "./chaincode-build.js";
+import { chaincodeImage, minimumMemoryMiB, type NamedChaincode } from "./chaincode-build.js";
 import { chaincodePort } from "./chaincode-port.js";
 import type { FabricContext } from "./context.js";
 import { chaincodeHostPlaceholder, chaincodePackage } from "./package.js";
@@ -19,11 +19,12 @@ function sizesOfBuild(context: FabricContext, { memory }: ChaincodeSettings): Li
 
 function planChaincode(
   context: FabricContext,
-  { channel, name, peers }: { channel: string; name: string; peers: readonly PeerOnServer[] },
+  { peers, ...named }: NamedChaincode & { readonly peers: readonly PeerOnServer[] },
   settings: ChaincodeSettings,
 ): PlannedChaincode {
   const { version, indexes } = settings;
-  const image = chaincodeImage({ channel, name }, settings);
+  const { channel, name, isNext } = named;
+  const image = chaincodeImage(named, settings);
   const label = `${name}_${version}`;
   const build = {
     ...{ channel, name, version },
@@ -46,6 +47,7 @@ function planChaincode(
   return {
     name,
     channel,
+    ...(isNext && { isNext }),
     label,
     version,
     ...(settings.sequence === undefined ? {} : { sequence: settings.sequence }),
@@ -79,14 +81,24 @@ function serviceName(
 export function planChannels(context: FabricContext, peers: readonly PeerOnServer[]): PlannedChannel[] {
   return sortedEntries(context.fabric.channels).map(([channel, settings]) => {
     const joining = peers.filter((peer) => joins(peer, settings));
+    const isPartner = (name: string) => Object.hasOwn(context.fabric.partners, name);
+    const partners = settings.organizations.filter(isPartner).sort();
+    const invitation = new Map(Object.entries(context.packages.invitations ?? {})).get(channel);
     return {
       name: channel,
-      organizations: [...settings.organizations].sort(),
+      organizations: settings.organizations.filter((name) => !isPartner(name)).sort(),
+      ...(partners.length > 0 && { partners }),
+      ...(invitation && { invitation }),
+      ...(settings.addOrderers && { addOrderers: true }),
       peers: joining.map(({ name }) => name),
       ...agreementIn(settings),
-      chaincodes: sortedEntries(settings.chaincodes).map(([name, chaincode]) =>
-        planChaincode(context, { channel, name, peers: joining }, chaincode),
-      ),
+      chaincodes: sortedEntries(settings.chaincodes).flatMap(([name, chaincode]) => {
+        const current = planChaincode(context, { channel, name, peers: joining }, chaincode);
+        if (!chaincode.next) return [current];
+        const next = planChaincode(context, { channel, name, isNext: true, peers: joining }, chaincode.next);
+        // A definition with the same build uses the same servers.
+        return [current, next.packageId === current.packageId ? { ...next, services: [] } : next];
+      }),
     };
   });
 }
@@ -158,10 +170,11 @@ export function planChaincodeServices(
   const limits = limitsOf(context, "chaincode");
   return channels.flatMap((channel) =>
     channel.chaincodes.flatMap((chaincode) => {
-      const settings = context.fabric.channels[channel.name]?.chaincodes[chaincode.name];
+      const written = context.fabric.channels[channel.name]?.chaincodes[chaincode.name];
+      const settings = chaincode.isNext ? written?.next : written;
       if (!settings) throw new Error(`chaincode ${chaincode.name} is not in the settings of ${channel.name}`);
       return peers
-        .filter((peer) => channel.peers.includes(peer.name))
+        .filter((peer) => chaincode.services.includes(serviceName(chaincode, settings, peer)))
         .map((peer): PlannedService => {
           const name = serviceName(chaincode, settings, peer);
           const { port, packageId } = chaincode;

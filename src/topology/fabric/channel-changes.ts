@@ -14,7 +14,8 @@ import {
   unknownKey,
   withoutImplied,
 } from "./blocks/index.js";
-import { type Applied, nextRevisions, pendingSettings, type Revisions } from "./managed.js";
+import { alignedWith } from "./blocks/partners.js";
+import { type Applied, managedSettings, nextRevisions, pendingSettings, type Revisions } from "./managed.js";
 import { usesBrokers } from "./ordering/traits.js";
 import { isFabric3 } from "./versions.js";
 
@@ -67,8 +68,14 @@ export function previewUpdate(
 ): { readonly lines: string[]; readonly signers: string[] } {
   const [before, desired] = [channelRoot(history.wanted, kind), channelRoot(now, kind)];
   const [was, written] = [settingsOf(before), settingsOf(desired)];
-  const pending = pendingSettings(nextRevisions(history.revisions, written), history.applied);
-  const changes = planChanges(before, desired, (name) => pending.includes(name));
+  const pending = pendingSettings(
+    nextRevisions(history.revisions, managedSettings(now, kind)),
+    history.applied,
+  );
+  const partners = now.partners?.map(({ mspId }) => mspId) ?? [];
+  const changes = planChanges(before, alignedWith(before, desired, partners), (name) =>
+    pending.includes(name),
+  );
   const will = settingsOf(changes.at(-1)?.to ?? before);
   const changed = withoutImplied(changedSettings(was, will), { ...was, ...will }).map((name) => {
     const renewal = name in was && will[name]?.includes(unknownKey) ? " (a renewal keeps the key)" : "";
@@ -76,8 +83,10 @@ export function previewUpdate(
   });
   const reverted = pending
     .filter((name) => was[name] === written[name] && !name.includes("/CRL/"))
-    .map(
-      (name) => `${name}: reset to ${written[name] ?? "none"} (an interrupted update may have changed it)`,
+    .map((name) =>
+      history.applied.revisions?.[name] === ""
+        ? `${name}: ${written[name] ?? "none"}, if the other owners have signed`
+        : `${name}: reset to ${written[name] ?? "none"} (an interrupted update may have changed it)`,
     );
   const unknownCrls = [...now.organizations, ...now.ordering.organizations]
     .filter(({ crls }) => crls?.includes(unknownCertificate))
@@ -86,7 +95,7 @@ export function previewUpdate(
   const signers = changes.flatMap(({ from, to }) => {
     const update = configUpdate(now.channel, from, to);
     const chosen = minimalSigners(Object.values(update ? signersOf(update, from) : {}), candidates);
-    return chosen?.map(({ mspId }) => mspId) ?? ["an external admin (private key not managed by this stack)"];
+    return chosen?.map(({ mspId }) => mspId) ?? ["admins of other owners (written as a proposal)"];
   });
   return { lines: [...changed, ...reverted, ...new Set(unknownCrls)], signers: [...new Set(signers)] };
 }

@@ -1,5 +1,6 @@
 import type { CollectionSettings } from "../../config/fabric/schema.js";
 import { parseSignaturePolicy, type SignatureTree } from "./blocks/policy-text.js";
+import { formatPolicy } from "./blocks/satisfied.js";
 import type { PlannedChaincode } from "./types.js";
 
 /** A chaincode definition as the stack file states it, possibly without a sequence. */
@@ -97,7 +98,7 @@ export function cannotFollow(desired: Definition, committed: Definition | undefi
 }
 
 /** Returns the keys in which two normal forms differ. */
-function difference(a: string | undefined, b: string): string {
+export function difference(a: string | undefined, b: string): string {
   const [one, other] = [a ?? "{}", b].map((text) => JSON.parse(text) as Record<string, unknown>);
   const keys = Object.keys({ ...one, ...other });
   return keys.filter((key) => JSON.stringify(one?.[key]) !== JSON.stringify(other?.[key])).join(", ");
@@ -144,4 +145,31 @@ function differing<Compared extends object>(
   return keys
     .filter((key) => shown(before[key]) !== shown(now[key]))
     .map((key) => `${key}: ${shown(before[key])} → ${shown(now[key])}`);
+}
+
+/** Returns the fields of a definition for display. Collections are listed by name. */
+export function contentOf(definition: Definition) {
+  const {
+    version,
+    initRequired: init,
+    policy,
+  } = JSON.parse(definition.content) as {
+    readonly version: string;
+    readonly initRequired: boolean;
+    readonly policy: NormalPolicy;
+  };
+  return {
+    version,
+    policy: typeof policy === "object" && "channel" in policy ? policy.channel : formatPolicy(policy),
+    collections: collectionsIn(definition).map(({ name }) => name),
+    init,
+  };
+}
+
+/** Describes a definition in one line, with the policy in the syntax of a stack file. */
+export function definitionText(definition: Definition): string {
+  const { version, policy, collections, init } = contentOf(definition);
+  const written = policy.replace(/(\d+) of \(/g, "OutOf($1, ").replace(/[\w.-]+\.[a-z]+(?=[,)])/g, "'$&'");
+  const rest = [...(init ? ["init"] : []), ...collections.map((name) => `collection ${name}`)];
+  return [`version ${version}`, `sequence ${definition.sequence}`, `policy ${written}`, ...rest].join(", ");
 }

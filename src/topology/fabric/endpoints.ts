@@ -3,17 +3,37 @@
 import { isIP } from "node:net";
 import { storedPaths } from "../../runtime/stored-names.js";
 import type { PlannedService } from "../model/service.js";
-import { nodeName } from "../names.js";
+import { nodeName, sortedEntries } from "../names.js";
 import type { NetworkPart } from "../network-type.js";
 import type { FabricContext } from "./context.js";
 import { usesBrokers } from "./ordering/traits.js";
 import { everyOrganization, type WrittenNode } from "./organizations.js";
-import type { Endpoint, FabricPlan } from "./types.js";
+import type { Endpoint, FabricPlan, Partner } from "./types.js";
 
 type Node = Pick<PlannedService, "name" | "server">;
 
 /** Formats an endpoint as `host:port`. */
 export const endpointText = ({ host, port }: Endpoint): string => `${host}:${port}`;
+
+/** Parses `host:port`. */
+export function parseEndpoint(text: string): Endpoint {
+  const [host = "", port] = text.split(":");
+  return { host, port: Number(port) };
+}
+
+/** Returns the IPv4 addresses of other owners' host names. No file can redirect a name of the stack's own nodes. */
+export function foreignHosts({ fabric, packages, placement }: FabricContext): Record<string, string> {
+  const files = [packages.invitations, packages.partners].flatMap((all) =>
+    sortedEntries<Pick<Partner, "hosts">>(all ?? {}),
+  );
+  const own = everyOrganization(fabric).flatMap(({ domain, nodes }) =>
+    nodes.flatMap(({ name, server }) => [nodeName(name, domain).toLowerCase(), placement.addressOf(server)]),
+  );
+  const all = Object.assign({}, ...files.map(([, { hosts }]) => hosts), fabric.hostAliases);
+  return Object.fromEntries(
+    sortedEntries<string>(all).filter(([host]) => host !== "localhost" && !isIP(host) && !own.includes(host)),
+  );
+}
 
 /**
  * Checks whether nodes resolve each other through the stack's hosts file. Unlike Docker's host entries, the file is not
@@ -37,7 +57,7 @@ export function nameResolution(
 ): Pick<PlannedService, "hosts" | "binds"> {
   return usesHostsFile(context)
     ? { hosts: {}, binds: [{ from: storedPaths(context.stack).hosts, path: "/etc/hosts", access: "read" }] }
-    : { hosts: context.placement.hostEntries(dialled) };
+    : { hosts: { ...context.placement.hostEntries(dialled), ...foreignHosts(context) } };
 }
 
 /** Returns the hosts file entries: every node needs the orderers, and a peer also needs its organisation's peers. */
@@ -46,13 +66,17 @@ export function hostsFileEntries(
   nodes: readonly PlannedService[],
 ): NonNullable<NetworkPart["hostsFiles"]> {
   if (!usesHostsFile(context)) return [];
-  return nodes.flatMap((node) => {
+  const foreign = [...new Set(nodes.map(({ server }) => server))].flatMap((on) =>
+    Object.entries(foreignHosts(context)).map(([host, address]) => ({ on, host, address })),
+  );
+  const own = nodes.flatMap((node) => {
     const address = context.placement.addressOf(node.server);
     const callers = nodes
       .filter(({ role, owner }) => node.role === "orderer" || (role === "peer" && owner === node.owner))
       .filter(({ server }) => server === node.server || isIP(address));
     return [...new Set(callers.map(({ server }) => server))].map((on) => ({ on, host: node.name, address }));
   });
+  return [...own, ...foreign];
 }
 
 /** Returns a node's endpoint for applications, or undefined if they use its server's advertised address. */

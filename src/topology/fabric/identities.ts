@@ -124,7 +124,8 @@ export function channelRenames(
   const committed = storedSteps<Spec>(state, "commit-chaincode").map(({ spec }) =>
     chaincodeIdentity(spec.channel, spec.chaincode.name),
   );
-  return identityChanges([...[...joined].map(channelIdentity), ...committed], channelIdentities(channels));
+  const distinct = new Map(committed.map((one) => [one.id, one])).values();
+  return identityChanges([...[...joined].map(channelIdentity), ...distinct], channelIdentities(channels));
 }
 
 /** Returns the identities of channels and their chaincodes. */
@@ -138,13 +139,15 @@ export function channelIdentities(channels: readonly PlannedChannel[]): PlannedI
         "renaming it creates a permanent, empty channel and deletes the old channel's chaincode containers",
       instead: inTwoUpdates("channel"),
     },
-    ...chaincodes.map(({ name }) => ({
-      ...chaincodeIdentity(channel, name),
-      path: formatPath(["fabric", "channels", channel, "chaincodes", name]),
-      within: [],
-      reason:
-        "renaming it commits a permanent definition with an empty state and deletes the old chaincode's containers",
-      instead: inTwoUpdates("chaincode"),
-    })),
+    ...chaincodes
+      .filter(({ isNext }) => !isNext)
+      .map(({ name }) => ({
+        ...chaincodeIdentity(channel, name),
+        path: formatPath(["fabric", "channels", channel, "chaincodes", name]),
+        within: [],
+        reason:
+          "renaming it commits a permanent definition with an empty state and deletes the old chaincode's containers",
+        instead: inTwoUpdates("chaincode"),
+      })),
   ]);
 }

@@ -1,5 +1,6 @@
 import type { Finding } from "../../config/findings.js";
 import { summarize } from "../certificate-summary.js";
+import { identityRule } from "../identities.js";
 import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { type Rule, runRules } from "../rules/rule.js";
@@ -18,6 +19,8 @@ export interface KnownChannel {
   readonly genesisHash?: string;
   /** Domains of its organisations, by MSP id. */
   readonly members: Readonly<Record<string, string>>;
+  /** Set if another owner created it. */
+  readonly invited?: true;
 }
 
 type Channels = Readonly<Record<string, KnownChannel>>;
@@ -55,10 +58,26 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
     );
     channels[channel] = {
       ...(genesisHash === undefined ? {} : { genesisHash }),
+      ...(wanted.invited && { invited: true }),
       members: Object.fromEntries([...unmanagedMembers(state, channel), ...members]),
     };
   }
   return Object.fromEntries(Object.entries(channels).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** Returns errors for deployed channels whose `invitation` was added or removed. */
+export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
+  return fabric.channels.flatMap(({ name, invitation }) => {
+    const known = updatesIn(state).find(({ channel }) => channel === name)?.wanted ?? recordIn(state)[name];
+    if (!known || Boolean(known.invited) === Boolean(invitation)) return [];
+    return {
+      ...{ path: `fabric.channels.${name}.invitation`, rule: identityRule.id, severity: "error" },
+      message: known.invited ? "another owner created this channel" : "this stack created this channel",
+      found: invitation ? "an invitation" : "nothing",
+      allowed: invitation ? "nothing" : "the invitation",
+      remedy: invitation ? "remove the key" : "restore the key",
+    };
+  });
 }
 
 /** Returns the stored hash of a channel's block 0. A re-added channel keeps its original block, not the new one. */
@@ -153,4 +172,25 @@ export const clientCaInChannel: Rule<{ readonly plan: PlanWithFabric; readonly s
 /** Checks that the stack file still lists the organisations of channels that were removed from it. */
 export function checkFormerChannels(plan: PlanWithFabric, state: State): readonly Finding[] {
   return runRules([organizationInChannel, clientCaInChannel], { plan, state }, ["fabric"]);
+}
+
+/** Returns the channels that the stack's orderers serve, and that have or once had other owners as members. */
+export function sharedOrdering(
+  { networks: { fabric } }: PlanWithFabric,
+  state: readonly Partial<StoredResource>[],
+): string[] {
+  const applied = storedSteps<ChannelUpdate>(state, "configure-channel").filter(
+    ({ spec: { wanted, managed } }) => {
+      const members = Object.keys(managed?.revisions ?? {}).flatMap(
+        (name) => /^MSP\/([^/]+)\//.exec(name)?.[1] ?? [],
+      );
+      const admitted = Object.keys(managed?.revisions ?? {}).flatMap(
+        (name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? [],
+      );
+      const hasPartner = admitted.some((one) => !["ACLs", "Capabilities", ...members].includes(one));
+      return wanted.invited ? wanted.ordering.organizations.length > 0 : hasPartner;
+    },
+  );
+  const planned = fabric.channels.filter(({ partners, addOrderers }) => partners ?? addOrderers);
+  return [...new Set([...planned.map(({ name }) => name), ...applied.map(({ spec }) => spec.channel)])];
 }

@@ -1,5 +1,14 @@
+import type { Waiting } from "../model/state.js";
 import { sha256 } from "../sha256.js";
-import { consenterSetting, organizationGroups, type Scope, type Settings } from "./blocks/index.js";
+import {
+  channelRoot,
+  consenterSetting,
+  type Genesis,
+  organizationGroups,
+  type Scope,
+  type Settings,
+  settingsOf,
+} from "./blocks/index.js";
 
 /**
  * Maps each current or former stack file setting to `COUNT:CHECKSUM` (change count, checksum of the latest value). The
@@ -17,8 +26,24 @@ export interface Managed {
 }
 
 /** The result of a channel's last successful update. Earlier releases recorded no revisions. */
-export interface Applied {
+export interface Applied extends Waiting {
   readonly revisions?: Revisions;
+  /** The files of the waiting updates. */
+  readonly proposals?: readonly string[];
+  /** The MSP IDs of the stack's organisations that are still waiting for admission. */
+  readonly absent?: readonly string[];
+}
+
+/** Returns the settings of a channel that a stack manages. A partner manages everything in its own group. */
+export function managedSettings(wanted: Genesis, kind: "system" | "application"): Settings {
+  const foreign = (wanted.partners ?? []).flatMap(({ mspId }) => [`MSP/${mspId}/`, `Application/${mspId}/`]);
+  return Object.fromEntries(
+    Object.entries(settingsOf(channelRoot(wanted, kind))).filter(([name, value]) =>
+      wanted.invited
+        ? value === "member" || /^MSP\/|^Orderer\/(Consenters|[^/]+\/Endpoints)\//.test(name)
+        : !foreign.some((prefix) => name.startsWith(prefix)),
+    ),
+  );
 }
 
 const checksum = (value: string | undefined) => (value === undefined ? "" : sha256(value).slice(0, 12));

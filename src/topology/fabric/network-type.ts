@@ -1,4 +1,4 @@
-import type { FabricSettings } from "../../config/fabric/schema.js";
+import { definitionsIn, type FabricSettings } from "../../config/fabric/schema.js";
 import { oldestEngine } from "../engine-range.js";
 import type { KnownReason, NetworkType } from "../network-type.js";
 import { placedOn } from "../placed-on.js";
@@ -8,6 +8,7 @@ import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-po
 import { endpointChanges, endpointHistory } from "./endpoint-history.js";
 import { fabricGenesisSettings } from "./genesis-settings.js";
 import { channelIdentities, channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
+import { creatorChanges } from "./known-channels.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { brokerRules } from "./ordering/kafka/broker-rules.js";
@@ -82,6 +83,7 @@ export const fabricNetworkType: NetworkType = {
     return [
       ...endpointChanges(plan, state),
       ...channelRenames(channels, state),
+      ...creatorChanges(plan, state),
       ...replacedInPlace(chaincodes, state),
       ...uncheckedBuilds(chaincodes, state),
     ];
@@ -102,7 +104,7 @@ export const fabricNetworkType: NetworkType = {
 
 /** Returns the images that a Fabric network needs. */
 function imagesOf(fabric: FabricSettings): RequiredImage[] {
-  const { ordering, organizations, channels } = fabric;
+  const { ordering, organizations } = fabric;
   const peers = Object.values(organizations).filter(
     (organization) => Object.keys(organization.peers).length > 0,
   );
@@ -119,9 +121,7 @@ function imagesOf(fabric: FabricSettings): RequiredImage[] {
     ...roles
       .filter(({ used }) => used)
       .map(({ name }) => referenced(name, publishedImage(name, fabric.version))),
-    ...Object.entries(channels).flatMap(([channel, { chaincodes }]) =>
-      Object.entries(chaincodes).flatMap(([name, settings]) => chaincodeImages({ channel, name }, settings)),
-    ),
+    ...definitionsIn(fabric).flatMap((one) => chaincodeImages(one, one.settings)),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { AddressOverride } from "./address-overrides.js";
 import type { FabricContext } from "./context.js";
 import { type CouchDB, couchdbUser } from "./couchdb.js";
 import { endpointText, externalEndpointOf, hostOf, nameResolution } from "./endpoints.js";
-import { material, nodeFiles, publicFile, secretFile } from "./material.js";
+import { material, nodeFiles, publicFile, secretFile, textFile } from "./material.js";
 import { type OrdererMember, ordererQuorum } from "./ordering/orderer.js";
 import { rolePorts } from "./roles.js";
 import type { PeerOnServer } from "./types.js";
@@ -97,8 +97,11 @@ function withOverrides(command: readonly string[], overrides: readonly AddressOv
   ].join(" && ");
   return {
     command: ["sh", "-c", script, "sh", ...command],
-    files: [...new Set(overrides.map(({ organization }) => organization))].map((organization) =>
-      publicFile(caPath(organization), material.tlsCa(organization)),
+    files: [...new Map(overrides.map(({ organization, ca }) => [organization, ca]))].map(
+      ([organization, ca]) =>
+        ca
+          ? textFile(caPath(organization), ca)
+          : publicFile(caPath(organization), material.tlsCa(organization)),
     ),
   };
 }
@@ -108,7 +111,11 @@ export function planPeer(
   context: FabricContext,
   peer: PeerOnServer,
   all: readonly PeerOnServer[],
-  orderers: { readonly dialled: readonly OrdererMember[]; readonly overrides: readonly AddressOverride[] },
+  orderers: {
+    readonly names: readonly string[];
+    readonly dialled: readonly OrdererMember[];
+    readonly overrides: readonly AddressOverride[];
+  },
   couchdb: CouchDB | undefined,
 ): PeerMember {
   const { placement } = context;
@@ -123,7 +130,7 @@ export function planPeer(
     name: peer.name,
     container: containerOf(context, peer.name),
     owner: peer.organization,
-    after: [ordererQuorum, ...(couchdb ? [couchdb.name] : [])],
+    after: [...(orderers.names.length > 0 ? [ordererQuorum] : []), ...(couchdb ? [couchdb.name] : [])],
     role: "peer",
     phase: "peer",
     server: peer.server,

@@ -9,13 +9,14 @@ import { addressOverrides } from "./address-overrides.js";
 import { chaincodeBridges, planChaincodeServices, planChannels } from "./chaincode.js";
 import type { FabricContext } from "./context.js";
 import { planCouchDB } from "./couchdb.js";
-import { hostsFileEntries, planExternal } from "./endpoints.js";
+import { foreignHosts, hostsFileEntries, planExternal } from "./endpoints.js";
 import { clustersOf } from "./ordering/clusters.js";
 import type { Consensus } from "./ordering/consensus.js";
 import { planConsensus } from "./ordering/kinds.js";
 import { type OrdererMember, ordererEndpoints, ordererQuorum, planOrderers } from "./ordering/orderer.js";
 import { usesBrokers } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
+import { planPartners } from "./partners.js";
 import { type PeerMember, placePeers, planPeer } from "./peer.js";
 import { domainOf } from "./pki/issued.js";
 import { withLocalMsps } from "./pki/revocation.js";
@@ -39,7 +40,6 @@ function planOrganizations(
       name,
       mspId,
       domain,
-      owner: "ours",
       anchors: own.filter((peer) => peer.anchor).map((peer) => peer.published),
       peers: own.map((peer) => peer.name),
       orderers: orderers.filter(({ owner }) => owner === name).map((orderer) => orderer.name),
@@ -74,6 +74,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   );
   const endpoints = ordererEndpoints(context, consensus, orderers);
   const ordering = {
+    names: orderers.map(({ name }) => name),
     dialled: consensus.orderersDialEachOther ? [] : orderers,
     overrides: addressOverrides(context, orderers, endpoints, planExternal(context, orderers).external),
   };
@@ -87,9 +88,16 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
   const all = planOrganizations(context, orderers, placed);
   const organizations = all.filter(({ name }) => Object.hasOwn(fabric.organizations, name));
 
+  const partners = sortedEntries(context.packages.partners ?? {}).map(([, partner]) => partner);
+  const hostAliases = foreignHosts(context);
+  const shared =
+    channels.some(({ addOrderers }) => addOrderers) || partners.some((one) => one.orderers.length > 0);
+
   const quorums: PlannedQuorum[] = [
     ...consensus.quorums,
-    { name: ordererQuorum, kind: consensus.quorumKind, members: orderers },
+    ...(orderers.length > 0
+      ? [{ name: ordererQuorum, kind: consensus.quorumKind, members: orderers, ...(shared && { shared }) }]
+      : []),
     ...organizations
       .map(({ name }) => ({
         name: `peers-${name}`,
@@ -106,6 +114,7 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
     bridges: chaincodeBridges(context, chaincodes),
     ...(consensus.orderersDialEachOther ? { dials: dialsOfOrderers(orderers, peers) } : {}),
     hostsFiles: hostsFileEntries(context, [...orderers, ...peers]),
+    partners: planPartners(context),
     own: {
       fabric: {
         version: minorVersion(fabric.version),
@@ -117,6 +126,8 @@ function planFabric(context: FabricContext, consensus: Consensus): NetworkPart {
           ...(inheritsAddresses && context.placement.usesHostNetwork ? { inheritsAddresses } : {}),
         },
         organizations,
+        ...(partners.length > 0 && { partners }),
+        ...(Object.keys(hostAliases).length > 0 && { hostAliases }),
         channels,
         ...planExternal(context, [...orderers, ...peers]),
         certificates: lifetimeOf(fabric),
@@ -157,8 +168,11 @@ function entriesOf(
   );
   const chaincodes = channels
     .flatMap((channel) => channel.chaincodes)
-    .flatMap(({ channel, name: chaincode, services }) =>
-      services.map((name) => ({ name, path: ["channels", channel, "chaincodes", chaincode] })),
+    .flatMap(({ channel, name: chaincode, isNext, services }) =>
+      services.map((name) => ({
+        name,
+        path: ["channels", channel, "chaincodes", chaincode, ...(isNext ? ["next"] : [])],
+      })),
     );
   return new Map(
     [...members, ...nodes, ...chaincodes].map(({ name, path }) => [

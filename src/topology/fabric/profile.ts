@@ -1,4 +1,6 @@
 import type { PlannedService } from "../model/service.js";
+import { parseEndpoint } from "./endpoints.js";
+import { foreignMembers } from "./partners.js";
 import type { PlannedOrganization, PlanWithFabric } from "./types.js";
 
 /** Client timeouts in seconds, as in the SDKs' sample profiles. */
@@ -45,14 +47,16 @@ export interface ConnectionProfile {
 
 interface ProfileChannel {
   readonly orderers: readonly string[];
-  readonly peers: Readonly<Record<string, typeof everyUse>>;
+  readonly peers: Readonly<Record<string, Record<keyof typeof everyUse, boolean>>>;
 }
 
 const everyUse = { endorsingPeer: true, chaincodeQuery: true, ledgerQuery: true, eventSource: true } as const;
+const onlyEndorsing = { endorsingPeer: true, chaincodeQuery: false, ledgerQuery: false, eventSource: false };
 
 /**
  * Builds the public part of an organisation's connection profile: its own peers and the orderers, with their TLS CA
- * certificates. Peers of other organisations are found by service discovery.
+ * certificates, and the known nodes of other owners. Peers of the stack's other organisations are found by service
+ * discovery.
  */
 export function connectionProfile(
   plan: Pick<PlanWithFabric, "stack" | "services" | "networks">,
@@ -66,27 +70,51 @@ export function connectionProfile(
   const orderers = plan.services.filter(({ role }) => role === "orderer");
   const peerNames = peers.map(({ name }) => name);
   const ordererNames = orderers.map(({ name }) => name);
+  const { fabric } = plan.networks;
+  const channels = fabric.channels.filter(({ organizations }) => organizations.includes(organization.name));
+  const foreign = channels.flatMap((channel) => foreignMembers(fabric, channel));
+  const foreignNodes = (role: "peers" | "orderers", members = foreign) =>
+    Object.fromEntries(
+      members.flatMap((member) =>
+        member[role].map((endpoint): [string, ProfileNode] => {
+          const { host, port } = parseEndpoint(endpoint);
+          const grpcOptions = { "ssl-target-name-override": host, hostnameOverride: host };
+          const url = `grpcs://${fabric.hostAliases?.[host] ?? host}:${port}`;
+          return [endpoint, { url, tlsCACerts: { pem: member.tlsCas }, grpcOptions }];
+        }),
+      ),
+    );
   return {
     name: `${plan.stack}-${organization.name}`,
     version: "1.0.0",
     client: { organization: organization.name, connection: { timeout } },
     organizations: {
+      ...Object.fromEntries(
+        foreign.map(({ mspId, peers: own }) => [
+          mspId,
+          { mspid: mspId, peers: own, certificateAuthorities: [] },
+        ]),
+      ),
       [organization.name]: { mspid: organization.mspId, peers: peerNames, certificateAuthorities: [] },
     },
-    orderers: nodes(orderers, orderersTlsCaCertificate),
-    peers: nodes(peers, tlsCaCertificate),
+    orderers: { ...nodes(orderers, orderersTlsCaCertificate), ...foreignNodes("orderers") },
+    peers: { ...nodes(peers, tlsCaCertificate), ...foreignNodes("peers") },
     channels: Object.fromEntries(
-      plan.networks.fabric.channels
-        .filter(({ organizations }) => organizations.includes(organization.name))
-        .map(({ name, peers: joined }) => [
-          name,
+      channels.map((channel) => {
+        const members = foreignMembers(fabric, channel);
+        const own = peerNames.filter((peer) => channel.peers.includes(peer));
+        return [
+          channel.name,
           {
-            orderers: ordererNames,
-            peers: Object.fromEntries(
-              peerNames.filter((peer) => joined.includes(peer)).map((peer) => [peer, everyUse]),
-            ),
+            // A partner's bundle does not say which channels its orderers serve.
+            orderers: channel.invitation ? Object.keys(foreignNodes("orderers", members)) : ordererNames,
+            peers: Object.fromEntries([
+              ...own.map((peer) => [peer, everyUse]),
+              ...Object.keys(foreignNodes("peers", members)).map((peer) => [peer, onlyEndorsing]),
+            ]),
           },
-        ]),
+        ];
+      }),
     ),
   };
 }

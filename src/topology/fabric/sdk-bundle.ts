@@ -18,7 +18,6 @@ export const keyFile = "msp/keystore/key.pem";
 /** Returns an application's files by path. Peer and orderer certificates are separate (Huawei BCS guide, 2.8). */
 export function sdkBundle(application: Application): Record<string, string> {
   const { profile, certificate, key, caCertificate } = application;
-  const authorityOf = (nodes: ConnectionProfile["peers"]) => Object.values(nodes)[0]?.tlsCACerts.pem ?? "";
   const json = (value: ConnectionProfile) => `${JSON.stringify(value, undefined, 2)}\n`;
   const inside = {
     ...profile,
@@ -33,8 +32,10 @@ export function sdkBundle(application: Application): Record<string, string> {
     ...mspCaFiles(caCertificate),
     "msp/signcerts/cert.pem": certificate,
     ...(key === "" ? {} : { [keyFile]: key }),
-    "peers/tlsca.pem": authorityOf(profile.peers),
-    "orderers/tlsca.pem": authorityOf(profile.orderers),
+    "peers/tlsca.pem": Object.values(profile.peers)[0]?.tlsCACerts.pem ?? "",
+    "orderers/tlsca.pem": [...new Set(Object.values(profile.orderers).map((one) => one.tlsCACerts.pem))].join(
+      "",
+    ),
   };
 }
 
@@ -88,7 +89,8 @@ const profile = JSON.parse(readFileSync("connection.json"));
 const tls = grpc.credentials.createSsl(readFileSync("peers/tlsca.pem"));
 // Use the first peer that accepts a connection.
 let client;
-for (const peer of Object.keys(profile.channels[channel].peers)) {
+for (const [peer, { eventSource }] of Object.entries(profile.channels[channel].peers)) {
+  if (!eventSource) continue; // another owner's peer
   client = new grpc.Client(new URL(profile.peers[peer].url).host, tls, { "grpc.ssl_target_name_override": peer });
   if (await new Promise((resolve) => client.waitForReady(Date.now() + 5000, (error) => resolve(!error)))) break;
   client.close();

@@ -8,6 +8,7 @@ import type {
   Enrollment,
   FabricPlan,
   OrderingPlan,
+  Partner,
   PlannedChannel,
   PlannedOrganization,
   RaftPlan,
@@ -19,15 +20,16 @@ export function fabricText(fabric: FabricPlan): NetworkText {
     title: `Fabric ${fabric.version}`,
     sections: [
       ["Organisations", organizations(fabric)],
-      ["Ordering", ordering(fabric.ordering)],
+      ...(fabric.partners ? [["Partners", partnersText(fabric.partners)] as const] : []),
+      ...(fabric.ordering.organizations.length > 0 ? [["Ordering", ordering(fabric.ordering)] as const] : []),
       ...fabric.channels.map((channel): [string, string] => [
         `Channel ${channel.name}`,
         channelText(channel),
       ]),
     ],
     afterPhases: fabric.channels.map(
-      ({ name, chaincodes }) =>
-        `Channel ${name}: created after \`orderers-formed\`, joined by each organisation's bootstrapped peers, then anchors${chaincodes.map((chaincode) => `, ${chaincode.name}`).join("")}, verified by \`${name}-smoke\`.\n`,
+      ({ name, invitation, chaincodes }) =>
+        `Channel ${name}: created ${invitation ? "by another owner" : "after `orderers-formed`"}, joined by each organisation's bootstrapped peers, then anchors${chaincodes.map((chaincode) => `, ${chaincode.name}`).join("")}, verified by \`${name}-smoke\`.\n`,
     ),
   };
 }
@@ -40,11 +42,11 @@ function organizations({ ordering, organizations: members }: FabricPlan): string
   ];
   return markdownTable(
     ["organisation", "MSP", "domain", "keys", "orderers", "peers", "anchors", "users"],
-    all.map(({ name, mspId, domain, owner, orderers, peers, anchors, users, enrollments, clientCas }) => [
+    all.map(({ name, mspId, domain, orderers, peers, anchors, users, enrollments, clientCas }) => [
       name,
       mspId,
       domain,
-      owner,
+      "ours",
       orderers.join(", "),
       peers.join(", "),
       anchors.map(({ host, port }) => `${host}:${port}`).join(", "),
@@ -54,6 +56,19 @@ function organizations({ ordering, organizations: members }: FabricPlan): string
           .map(summarize)
           .map(({ name, key }) => `clients of CA ${code(name)} (${key.slice(0, 19)})`),
       ].join(", "),
+    ]),
+  );
+}
+
+function partnersText(partners: readonly Partner[]): string {
+  return markdownTable(
+    ["partner", "MSP", "bundle fingerprint", "orderers", "peers"],
+    partners.map((one) => [
+      one.name,
+      one.mspId,
+      one.fingerprint,
+      one.orderers.join(", "),
+      one.peers.join(", "),
     ]),
   );
 }
@@ -100,7 +115,12 @@ function raftText(options: RaftPlan["options"]): string {
   ].join(", ");
 }
 
-function channelText({ organizations: members, chaincodes }: PlannedChannel): string {
+function channelText({
+  organizations: members,
+  partners = [],
+  invitation,
+  chaincodes,
+}: PlannedChannel): string {
   const table = markdownTable(
     ["chaincode", "version", "sequence", "policy", "init", "check", "collections", "package"],
     chaincodes.map(({ name, version, sequence, policy, init, check, collections, packageId }) => [
@@ -114,7 +134,10 @@ function channelText({ organizations: members, chaincodes }: PlannedChannel): st
       code(packageId),
     ]),
   );
-  return `Organisations: ${members.join(", ")}\n${chaincodes.length > 0 ? `\n${table}` : ""}`;
+  const joined = invitation
+    ? `\n\nJoined by invitation, with the genesis block ${code(invitation.genesisHash)}.`
+    : "";
+  return `Organisations: ${[...members, ...partners].join(", ")}${joined}\n${chaincodes.length > 0 ? `\n${table}` : ""}`;
 }
 
 function call(called: { readonly function: string; readonly args: readonly string[] } | undefined): string {

@@ -5,6 +5,7 @@ import type { CollectionSettings } from "../../config/fabric/schema.js";
 import type { Lifetime } from "../model/lifetime.js";
 import type { Networks, Plan } from "../model/plan.js";
 import type { Batch, ClientCas, PolicyOverrides } from "./blocks/index.js";
+import type { PartnerOrganization } from "./blocks/partners.js";
 import type { CertificateNames } from "./certificate-names.js";
 
 /** A host name or IP address with a port. */
@@ -13,13 +14,45 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** The public data of an organisation. For an external organisation, the stack has only this data. */
+/** The nodes of another owner's organisation. Each is `host:port`, as the channels and gossip name it. */
+export interface ForeignNodes {
+  readonly mspId: string;
+  readonly peers: readonly string[];
+  readonly orderers: readonly string[];
+  /** Where other orderers reach its orderers. Default: among `orderers`. */
+  readonly consenters?: readonly string[];
+  /** The certificates of its TLS CAs, PEM. */
+  readonly tlsCas: string;
+}
+
+/** An organisation of another owner, from its bundle. */
+export interface Partner extends ForeignNodes, PartnerOrganization {
+  readonly name: string;
+  readonly fingerprint: string;
+  /** IPv4 addresses by host name. */
+  readonly hosts: Readonly<Record<string, string>>;
+}
+
+/** A channel that another owner created, as of its invitation. */
+export interface Invitation extends Pick<Partner, "hosts"> {
+  readonly channel: string;
+  /** Block 0 in base64, and its hash. */
+  readonly genesisBlock: string;
+  readonly genesisHash: string;
+  readonly height: number;
+  readonly consensus: string;
+  readonly capabilities: readonly string[];
+  /** All organisations, including the stack's own. */
+  readonly members: readonly ForeignNodes[];
+  /** Replacements for the orderer endpoints of block 0, if none of them is usable. `ca` is PEM. */
+  readonly overrides: readonly { readonly from: string; readonly to: string; readonly ca: string }[];
+}
+
+/** An organisation whose keys are in this stack's state. */
 export interface PlannedOrganization {
   readonly name: string;
   readonly mspId: string;
   readonly domain: string;
-  /** Whether its keys are in this stack's state. */
-  readonly owner: "ours" | "foreign";
   /** Anchor peers, which other organisations' peers contact first. Each host is in the peer certificate's SAN. */
   readonly anchors: readonly Endpoint[];
   /** Names of its peer services. */
@@ -72,6 +105,8 @@ export interface PeerOnServer {
 export interface PlannedChaincode {
   readonly name: string;
   readonly channel: string;
+  /** Set for the definition under `next`. */
+  readonly isNext?: true;
   readonly label: string;
   readonly version: string;
   /** Absent if it is derived from the definition that is committed on the channel. */
@@ -96,7 +131,14 @@ export interface PlannedChaincode {
 
 export interface PlannedChannel {
   readonly name: string;
+  /** The stack's own organisations. */
   readonly organizations: readonly string[];
+  /** The names of the partners that the stack admits. Absent if there are none. */
+  readonly partners?: readonly string[];
+  /** Set if another owner created the channel. */
+  readonly invitation?: Invitation;
+  /** Set if the stack's orderers are consenters although another owner created the channel. */
+  readonly addOrderers?: true;
   /** Services of the peers that join it. */
   readonly peers: readonly string[];
   /** Absent: the defaults of Fabric's sample configuration apply. */
@@ -152,6 +194,10 @@ export interface FabricPlan {
   readonly version: string;
   readonly ordering: OrderingPlan;
   readonly organizations: readonly PlannedOrganization[];
+  /** Absent if there are none. */
+  readonly partners?: readonly Partner[];
+  /** IPv4 addresses for the host names of other owners' nodes. Absent if there are none. */
+  readonly hostAliases?: Readonly<Record<string, string>>;
   readonly channels: readonly PlannedChannel[];
   /** The endpoints for applications, by node. Lists only nodes that have a separate one. */
   readonly external?: Readonly<Record<string, Endpoint>>;
@@ -204,6 +250,10 @@ declare module "../context.js" {
     readonly fabric?: EndpointHistory;
     /** The public keys (PEM) of users' CSRs, by the path in the stack file. */
     readonly requestedKeys?: Readonly<Record<string, string>>;
+    /** By their names in the stack file. */
+    readonly partners?: Readonly<Record<string, Partner>>;
+    /** By channel. */
+    readonly invitations?: Readonly<Record<string, Invitation>>;
     /** By organisation. */
     readonly clientCas?: Readonly<Record<string, ClientCas>>;
     /** By common name. */

@@ -1,3 +1,4 @@
+import { isIPv4 } from "node:net";
 import type { ClusterSettings } from "../../config/cluster-schema.js";
 import { limitsFor } from "../../config/tiers.js";
 import { objectName } from "../../runtime/kubernetes/names.js";
@@ -22,7 +23,10 @@ export interface PlannedPod extends Pod {
 }
 
 /** Returns the named pod. @throws Error if it is not in the plan */
-export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: string): PlannedPod {
+export function podOf(
+  { stack, cluster, services, quorums, partners = [] }: ClusterPlan,
+  name: string,
+): PlannedPod {
   const pod = cluster.pods.find((one) => one.name === name);
   const inside = servicesOn(services, name);
   const sidecars = inside.flatMap((service) => sidecarsOf(service, inside));
@@ -37,7 +41,14 @@ export function podOf({ stack, cluster, services, quorums }: ClusterPlan, name: 
     podAnnotations: merged(...layers.map((one) => one.podAnnotations)),
     priorityClass: last("priorityClass"),
     serviceAccount: last("serviceAccount"),
-    egress: layers.flatMap((one) => one.egress),
+    egress: [
+      ...layers.flatMap((one) => one.egress),
+      // A NetworkPolicy cannot name a DNS host, so such an endpoint needs an entry in `egress`.
+      ...partners
+        .filter(({ dials }) => dials.some(({ role }) => role === main.role))
+        .flatMap(({ endpoints }) => endpoints.filter(({ address }) => isIPv4(address)))
+        .map(({ address, port }) => ({ to: `${address}/32`, ports: [port] })),
+    ],
   };
   const labels = {
     ...settings.labels,

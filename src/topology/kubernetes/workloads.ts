@@ -6,6 +6,7 @@ import type { PlannedQuorum } from "../model/quorum.js";
 import type { PlannedService } from "../model/service.js";
 import { sortedEntries } from "../names.js";
 import { traitsOf } from "../networks.js";
+import { groupedBy } from "../services-on.js";
 import { containerOf, initContainerFor, mountName, type PodImage } from "./containers.js";
 import { labelValue, type PlannedPod, volumeMiB } from "./pods.js";
 import { sizeQuantity } from "./quantity.js";
@@ -36,6 +37,10 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
     ...plan.cluster.tolerations,
   ] as V1Toleration[];
   const logins = [...(images.login ? [loginSecret] : []), ...pullSecrets];
+  const aliases = [...groupedBy(sortedEntries(pod.main.hosts), ([, ip]) => ip)].map(([ip, entries]) => ({
+    ip,
+    hostnames: entries.map(([host]) => host),
+  }));
   return {
     automountServiceAccountToken: false,
     // Services would read injected variables such as KAFKA_PORT as their own settings.
@@ -55,6 +60,7 @@ export function podSpec(plan: ClusterPlan, pod: PlannedPod, images: PodImages) {
     ...(priorityClass ? { priorityClassName: priorityClass } : {}),
     // The API server restores a removed serviceAccountName from the deprecated field, unless we own both.
     ...(serviceAccount ? { serviceAccountName: serviceAccount, serviceAccount } : {}),
+    ...(aliases.length > 0 ? { hostAliases: aliases } : {}),
     affinity: affinityOf(plan.cluster, pod),
     ...(initContainers.length > 0 ? { initContainers } : {}),
     containers: [containerOf(pod.main, images.of(pod.main))],

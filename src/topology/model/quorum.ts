@@ -9,6 +9,8 @@ export interface PlannedQuorum {
   readonly members: readonly PlannedService[];
   /** Kafka: minimum number of in-sync replicas per partition. */
   readonly minInSync?: number;
+  /** Set if other owners have members too. */
+  readonly shared?: true;
 }
 
 /** Returns a member's client port, and its operations or RPC port. @throws Error if it has no client port */

@@ -24,3 +24,15 @@ export function networkIdIn(state: readonly Partial<StoredResource>[]): string |
   const hex = id?.outputs?.hex;
   return typeof hex === "string" ? hex : undefined;
 }
+
+/** The result of a step that can wait for other owners. Such a step succeeds, and runs again in the next update. */
+export interface Waiting {
+  /** One line for each thing that it waits for. Absent if the step is complete. */
+  readonly waiting?: readonly string[];
+}
+
+/** Returns what a step waits for, given its output. */
+export function waitingIn(stdout: unknown): Waiting["waiting"] {
+  const isWaiting = typeof stdout === "string" && stdout.startsWith("{") && stdout.includes('"waiting":[');
+  return isWaiting ? (JSON.parse(stdout) as Waiting).waiting : undefined;
+}

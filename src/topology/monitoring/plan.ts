@@ -84,8 +84,8 @@ export function planMonitoring(
   const network: MonitoredNetwork = {
     exporters: sites.map(({ probed, ...site }) => ({ ...site, services: probed.map((one) => one.labels) })),
     ...(onServers && { client: client.paths }),
-    quorums: networks.quorums.map(({ name, kind, minInSync, members }) => ({
-      ...{ name, kind, ...(minInSync === undefined ? {} : { minInSync }) },
+    quorums: networks.quorums.map(({ name, kind, minInSync, shared, members }) => ({
+      ...{ name, kind, ...(minInSync === undefined ? {} : { minInSync }), ...(shared && { shared }) },
       members: members.map((one) => ({
         name: one.name,
         ...(one.memberId === undefined ? {} : { id: one.memberId }),

@@ -110,6 +110,8 @@ export function obstaclesToStopping(quorum: Quorum, health: Health, name: string
 
 /** Returns an outage warning if a quorum of this size cannot stay available while one member is replaced. */
 export function unavoidableOutage(quorum: Quorum, rules: QuorumRules): string | undefined {
+  // The size of a shared quorum is known only to its running members.
+  if (quorum.shared) return undefined;
   const names = quorum.members.map(({ name }) => name);
   const simulation = { quorum, health: { rules, members: {} }, up: new Set(names), idle: new Map() };
   return (

@@ -17,6 +17,8 @@ export interface Quorum {
   readonly members: readonly Member[];
   /** Minimum number of in-sync replicas, if members replicate. Default: 1. */
   readonly minInSync?: number;
+  /** Set if other owners have members too. They are not in `members`, and are not probed. */
+  readonly shared?: true;
 }
 
 /** Block heights by ledger: a channel, or `group 1` of a chain. */

@@ -4,6 +4,7 @@ import { tlsExpiry } from "../../../steps/gates/client-port.js";
 import { gateMember, serverOf } from "../../../steps/gates/member.js";
 import { stateChange } from "../../../topology/fabric/migration/changes.js";
 import type { Phase } from "../../../topology/fabric/migration/phases.js";
+import { isShared } from "../../../topology/fabric/partners.js";
 import type { PlannedService } from "../../../topology/model/service.js";
 import { highest } from "../../../topology/quorum/heights.js";
 import type { Heights } from "../../../topology/quorum/rules.js";
@@ -200,6 +201,8 @@ async function setChannelState(
 /** Returns the obstacles to starting a migration. */
 export async function findMigrationObstacles(migration: Migration): Promise<string[]> {
   const { context, target } = migration;
+  const shared = target.networks.fabric.channels.filter(isShared).map(({ name }) => name);
+  if (shared.length > 0) return [`a migration cannot coordinate the other owners of ${shared.join(", ")}`];
   const { running } = await queryContainerStates(context.plan.services, context);
   const down = context.plan.services.filter((service) => !running.includes(service));
   if (down.length > 0) return [`not running: ${down.map(({ name }) => name).join(", ")}`];

@@ -16,7 +16,12 @@ export interface OwnIdentities<Admin extends Identity> {
 
 /** An update with a minimal set of admins to sign it, or the reason for refusing it. */
 export type Authorization<Admin> =
-  | { readonly update: common.ConfigUpdate; readonly signers: readonly Admin[] }
+  | {
+      readonly update: common.ConfigUpdate;
+      readonly signers: readonly Admin[];
+      /** Set if admins of other owners must sign too. */
+      readonly needsOthers?: true;
+    }
   | { readonly refused: string };
 
 /**
@@ -31,8 +36,7 @@ export function authorizeUpdate<Admin extends Identity>(
 ): Authorization<Admin> {
   const update = configUpdate(channel, from, to);
   if (!update) return { refused: "The update changes nothing" };
-  const identities = [...own.admins, ...(own.nodes ?? [])];
-  const lockout = invalidatedIdentity(from, to, identities) ?? unsatisfiablePolicy(from, to, identities);
+  const lockout = lockoutBy(from, to, [...own.admins, ...(own.nodes ?? [])]);
   if (lockout !== undefined)
     return { refused: `The update was refused, because ${lockout}. Correct or revert the change` };
 
@@ -40,6 +44,10 @@ export function authorizeUpdate<Admin extends Identity>(
   const policies = signersOf(update, from);
   const signers = minimalSigners(Object.values(policies), admins);
   if (signers) return { update, signers: signers.map(({ identity }) => identity) };
+  const foreign = foreignSigners(from, own.admins, ["admin"]).map((one) => ({ ...one, identity: undefined }));
+  const together = minimalSigners(Object.values(policies), [...admins, ...foreign]);
+  if (together && admins.every(({ problem }) => !problem))
+    return { update, signers: together.flatMap(({ identity }) => identity ?? []), needsOthers: true };
   const reasons = [
     ...Object.entries(policies)
       .filter(([, tree]) => !minimalSigners([tree], admins))
@@ -49,6 +57,15 @@ export function authorizeUpdate<Admin extends Identity>(
     ),
   ];
   return { refused: `This stack cannot sign the update: ${reasons.join("; ")}` };
+}
+
+/** Returns how an update would lock these identities or the channel's admins out, if it would. */
+export function lockoutBy(
+  from: common.ConfigGroup,
+  to: common.ConfigGroup,
+  own: readonly Identity[],
+): string | undefined {
+  return invalidatedIdentity(from, to, own) ?? unsatisfiablePolicy(from, to, own);
 }
 
 /** Validates the identities against the channel's MSPs. Identities of other organisations are skipped. */
@@ -110,6 +127,14 @@ function unsatisfiablePolicy(
 
 /** Returns the available signers. Each external organisation is assumed to have one identity in each role. */
 function existingSigners(root: common.ConfigGroup, own: readonly Identity[]): Signer[] {
+  return [...validateAll(root, own), ...foreignSigners(root, own, roles)];
+}
+
+function foreignSigners(
+  root: common.ConfigGroup,
+  own: readonly Identity[],
+  inRoles: readonly string[],
+): Signer[] {
   const foreign = [...mspsOf(root).keys()].filter((mspId) => !own.some((one) => one.mspId === mspId));
-  return [...validateAll(root, own), ...foreign.flatMap((id) => roles.map((role) => signerInRole(id, role)))];
+  return foreign.flatMap((id) => inRoles.map((role) => signerInRole(id, role)));
 }

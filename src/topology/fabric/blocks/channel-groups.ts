@@ -5,6 +5,7 @@ import { type ConsensusContent, consensusPart } from "./consensus.js";
 import { group } from "./group.js";
 import { create, type Message } from "./message.js";
 import { mspConfig, type PublicOrganization } from "./msp.js";
+import { type PartnerOrganization, partnerGroup } from "./partners.js";
 import {
   acceptAll,
   collectivePolicies,
@@ -46,6 +47,10 @@ export interface Genesis {
   readonly ordering: Ordering;
   /** The channel's organisations. In a system channel: those that may create channels. */
   readonly organizations: readonly PublicOrganization[];
+  /** Organisations of other owners. Default: none. */
+  readonly partners?: readonly PartnerOrganization[];
+  /** Set if another owner created the channel. Only the listed organisations and consenters then apply. */
+  readonly invited?: true;
   /** Policy and ACL overrides. Default: Fabric's sample configuration. */
   readonly agreement?: PolicyOverrides;
 }
@@ -65,11 +70,14 @@ const capabilitiesOf: Record<FabricVersion, { channel: string; orderer: string; 
  * @param kind the channel type. The default is `system` on Kafka and `application` otherwise
  */
 export function channelRoot(
-  { version, ordering, organizations, agreement }: Genesis,
+  { version, ordering, organizations, partners = [], agreement }: Genesis,
   kind: "system" | "application" = hasSystemChannel(ordering.consensus) ? "system" : "application",
 ): common.ConfigGroup {
   const Orderer = ordererGroup(version, ordering);
-  const members = peerOrganizationGroups(organizations);
+  const members = {
+    ...peerOrganizationGroups(organizations),
+    ...Object.fromEntries(partners.map((partner) => [partner.mspId, partnerGroup(partner)])),
+  };
   const groups =
     kind === "system"
       ? { Orderer, Consortiums: consortiumsGroup(members) }

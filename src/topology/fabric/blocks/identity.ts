@@ -110,6 +110,11 @@ export function serialsInCrl(crl: string, caCertificate: string): string[] {
   return ca && parsed ? serialsRevokedBy(ca, [parsed]) : [];
 }
 
+/** Checks that Fabric can use a CRL. With any other, it rejects every identity of the MSP. */
+export function isValidCrl(bytes: Uint8Array): boolean {
+  return hasAuthorityKey(parseCrl(bytes));
+}
+
 /** Verifies a signature against a certificate's key. */
 export function verifySignature(content: Uint8Array, signature: Uint8Array, certificate: string): boolean {
   const signer = parse(certificate);

@@ -1,4 +1,5 @@
 import { common, orderer } from "@hyperledger/fabric-protos";
+import { hasRaftLog } from "../ordering/traits.js";
 import { signedByQuorum } from "./bft.js";
 import { configOf } from "./block.js";
 import { bytesOf } from "./group.js";
@@ -167,6 +168,14 @@ export function rekeyed(root: common.ConfigGroup, desired: common.ConfigGroup): 
   const membership = membershipIn(root);
   const now = new Map(membership === membershipIn(desired) ? membership?.keys(desired) : []);
   return (membership?.keys(root) ?? []).flatMap(([at, keys]) => ((now.get(at) ?? keys) === keys ? [] : [at]));
+}
+
+/** Returns each consenter's `host:port` and TLS certificate. */
+export function consenterCertificates(root: common.ConfigGroup): (readonly [string, Uint8Array])[] {
+  const all = hasRaftLog({ type: consensusTypeIn(root).getType() })
+    ? raftIn(root).getConsentersList()
+    : mappingIn(root).getConsenterMappingList();
+  return all.map((one) => [addressOf(one), one.getServerTlsCert_asU8()]);
 }
 
 /** Returns the identities that sign blocks on BFT. Other consensus types list none. */

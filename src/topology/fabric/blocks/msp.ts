@@ -75,7 +75,7 @@ export function mspConfig({
       ordererOuIdentifier: unit("orderer"),
     }),
   });
-  return wrap(config);
+  return wrapMsp(config);
 }
 
 /**
@@ -111,7 +111,7 @@ export function mergeMsp(present: Uint8Array, desired: Uint8Array, inScope: Scop
     ...kept,
     ...planned.getRevocationListList_asB64().filter((crl) => !kept.includes(crl)),
   ]);
-  return before.equals(merged.serializeBinary()) ? present : wrap(merged).serializeBinary();
+  return before.equals(merged.serializeBinary()) ? present : wrapMsp(merged).serializeBinary();
 }
 
 /** Returns an MSP's settings. They are named by MSP id, because Fabric requires all copies of an MSP to be equal. */
@@ -201,7 +201,8 @@ function certificateSetting(config: msp.FabricMSPConfig, list: string, certifica
   return `MSP/${config.getName()}/${list}/${keyFingerprint(certificate)}`;
 }
 
-function wrap(config: msp.FabricMSPConfig): msp.MSPConfig {
+/** Wraps an X.509 MSP as a channel stores it. */
+export function wrapMsp(config: msp.FabricMSPConfig): msp.MSPConfig {
   return create(msp.MSPConfig, { type: fabricProvider, config: config.serializeBinary() });
 }
 
@@ -211,7 +212,7 @@ export function mspIdOf(serialized: Uint8Array): string {
 }
 
 /** Decodes an MSP. For an Idemix MSP, only the name is read. */
-function readMsp(serialized: Uint8Array): msp.FabricMSPConfig {
+export function readMsp(serialized: Uint8Array): msp.FabricMSPConfig {
   const wrapped = msp.MSPConfig.deserializeBinary(serialized);
   if (wrapped.getType() === fabricProvider)
     return msp.FabricMSPConfig.deserializeBinary(wrapped.getConfig_asU8());

@@ -12,6 +12,7 @@ import {
 } from "./membership.js";
 import type { Scope } from "./merge.js";
 import { mspValues } from "./msp.js";
+import { organizationsIn, removeOrganization } from "./partners.js";
 import { policyText } from "./policies.js";
 import { consenterSetting, mergeValue, optionSetting, policySetting } from "./settings.js";
 
@@ -36,16 +37,18 @@ type Phase = (
  * Returns the next change that a channel needs. The order keeps the channel available: organisations are added before
  * their orderers, consenters are added and removed one at a time, and organisations are removed last. Settings out of
  * scope and every `mod_policy` are preserved.
+ * @param skipped the phases of changes that cannot be applied now
  */
 export function nextChange(
   present: common.ConfigGroup,
   desired: common.ConfigGroup,
   inScope: Scope,
-): ChannelChange | undefined {
-  for (const phase of phases) {
+  skipped: readonly number[] = [],
+): (ChannelChange & { readonly phase: number }) | undefined {
+  for (const [phase, apply] of phases.entries()) {
     const to = present.cloneMessage();
-    const done = phase(to, desired, inScope);
-    if (done) return { ...done, to };
+    const done = !skipped.includes(phase) && apply(to, desired, inScope);
+    if (done) return { ...done, to, phase };
   }
   return undefined;
 }
@@ -55,9 +58,10 @@ export function planChanges(
   from: common.ConfigGroup,
   desired: common.ConfigGroup,
   inScope: Scope,
-): (ChannelChange & { readonly from: common.ConfigGroup })[] {
-  const change = nextChange(from, desired, inScope);
-  return change ? [{ ...change, from }, ...planChanges(change.to, desired, inScope)] : [];
+  skipped: readonly number[] = [],
+): (ChannelChange & { readonly from: common.ConfigGroup; readonly phase: number })[] {
+  const change = nextChange(from, desired, inScope, skipped);
+  return change ? [{ ...change, from }, ...planChanges(change.to, desired, inScope, skipped)] : [];
 }
 
 /** Groups whose members are organisations. */
@@ -219,10 +223,27 @@ const policies: Phase = (to, desired, inScope) => {
   return describeChange(changed, "change");
 };
 
+/** Returns the leaving organisations for which their owners have added orderers, or chosen the group's name. */
+function leavingPartners(to: common.ConfigGroup, desired: common.ConfigGroup, inScope: Scope) {
+  const ordering = organizationsIn(to, "Orderer").map(({ mspId }) => mspId);
+  return organizationsIn(to, "Application")
+    .filter(({ mspId }) => !mspValues(desired).has(mspId) && inScope(`Application/${mspId}`))
+    .filter(
+      ({ name, mspId }) => name !== mspId || (ordering.includes(mspId) && !inScope(`Orderer/${mspId}`)),
+    );
+}
+
+const removePartner: Phase = (to, desired, inScope) => {
+  const [leaving] = leavingPartners(to, desired, inScope);
+  return leaving && { what: removeOrganization(to, leaving.mspId) };
+};
+
 const removeOrganizations: Phase = (to, desired, inScope) => {
+  const partners = leavingPartners(to, desired, inScope).map(({ name }) => name);
   const left = inOrganizationGroups(to, desired, (here, there, path) => {
     const removed = [...here.getGroupsMap().keys()].filter(
-      (name) => !there.getGroupsMap().has(name) && inScope([...path, name].join("/")),
+      (name) =>
+        !there.getGroupsMap().has(name) && !partners.includes(name) && inScope([...path, name].join("/")),
     );
     for (const name of removed) here.getGroupsMap().del(name);
     return removed;
@@ -245,6 +266,7 @@ const phases: readonly Phase[] = [
   valuesNamed((name) => name === "MSP"),
   consensusOptions,
   capabilities,
+  removePartner,
   removeOrganizations,
 ];
 

@@ -16,16 +16,18 @@ export interface SigningIdentity {
 
 /**
  * Signs an update with an identity. The same arguments give the same bytes.
+ * @param update an update, or the bytes of one that another tool has encoded
  * @param nonce 24 random bytes.
  * @throws Error if the key does not match the certificate or is not on P-256
  */
 export function configSignature(
-  update: common.ConfigUpdate,
+  update: common.ConfigUpdate | Uint8Array,
   identity: SigningIdentity,
   nonce: Uint8Array,
 ): common.ConfigSignature {
   const signatureHeader = headerOf(identity, nonce).serializeBinary();
-  const signature = signContent(Buffer.concat([signatureHeader, update.serializeBinary()]), identity);
+  const bytes = update instanceof Uint8Array ? update : update.serializeBinary();
+  const signature = signContent(Buffer.concat([signatureHeader, bytes]), identity);
   return create(common.ConfigSignature, { signatureHeader, signature });
 }
 

@@ -5,6 +5,16 @@ import { bftChannel, genesis, organization, raftChannel } from "../blocks/testin
 import { configDrift } from "./configuration.js";
 
 const managed = { organizations: [], consenters: [] };
+const drift = (present: ReturnType<typeof channelRoot>, wanted: Genesis) =>
+  configDrift(
+    {
+      channel: "c",
+      kind: wanted.ordering.consensus.type === "kafka" ? "system" : "application",
+      wanted,
+      managed,
+    },
+    present,
+  );
 const foreign = Buffer.from(organization("Org5MSP").caCertificate);
 const { ordering } = raftChannel;
 const [reset, manual] = ["pulumi up --replace '**::c-config'", "undo it with a channel update"];
@@ -12,7 +22,7 @@ const [reset, manual] = ["pulumi up --replace '**::c-config'", "undo it with a c
 test.each([raftChannel, bftChannel, genesis])(
   "an untouched channel on $ordering.consensus.type has no drift",
   (channel) => {
-    expect(configDrift("c", channelRoot(channel), channelRoot(channel), managed)).toEqual([]);
+    expect(drift(channelRoot(channel), channel)).toEqual([]);
   },
 );
 
@@ -59,7 +69,7 @@ test.each<[string, string, string, Edit | Partial<Genesis>]>([
   const desired = { ...raftChannel, agreement: { policies: {}, acls: {} } };
   const present = channelRoot({ ...desired, ...change });
   if (typeof change === "function") change(present);
-  expect(configDrift("c", present, channelRoot(desired), managed)).toMatchObject([
+  expect(drift(present, desired)).toMatchObject([
     {
       name: expect.stringContaining(`c ${name}`),
       found: expect.stringContaining(found),
@@ -74,8 +84,14 @@ test.each([raftChannel, bftChannel])(
     const all = channelRoot(channel);
     const fewer = withoutOrderer(all, "10.0.1.31:7050")?.to ?? all;
     const name = "c Orderer/Consenters/10.0.1.31:7050";
-    expect(configDrift("c", fewer, all, managed)[0]).toMatchObject({ name, found: "none", remedy: reset });
-    expect(configDrift("c", all, fewer, managed)[0]).toMatchObject({ name, expected: "none" });
+    expect(drift(fewer, channel)[0]).toMatchObject({ name, found: "none", remedy: reset });
+    const { consensus } = channel.ordering;
+    const consenters = "consenters" in consensus ? consensus.consenters.slice(1) : [];
+    const smaller = {
+      ...channel,
+      ordering: { ...channel.ordering, consensus: { ...consensus, consenters } },
+    };
+    expect(drift(all, smaller as Genesis)[0]).toMatchObject({ name, expected: "none" });
   },
 );
 
@@ -90,7 +106,5 @@ test("a consenter with an expected address but an unknown certificate is reporte
     ...raftChannel,
     ordering: { ...ordering, consensus: { ...consensus, consenters } },
   });
-  expect(configDrift("c", present, channelRoot(raftChannel), managed)).toMatchObject([
-    { name: "c Orderer/Consenters/10.0.1.31:7050" },
-  ]);
+  expect(drift(present, raftChannel)).toMatchObject([{ name: "c Orderer/Consenters/10.0.1.31:7050" }]);
 });

@@ -29,7 +29,8 @@ export const chaincodePolicy: Rule<FabricSettings> = {
         (name) => `/Channel/Application/${name}`,
       );
       const validateOwn = () => {
-        if (named.includes(policy)) return [];
+        if (named.includes(policy) || (channel.invitation !== undefined && policy.startsWith("/Channel/")))
+          return [];
         if (!parseImplicitMeta(policy) && !/^[\w/]+$/.test(policy))
           return validate(policy, endorsing, "policy");
         const rule = channel.policies.Endorsement ?? "MAJORITY Endorsement";

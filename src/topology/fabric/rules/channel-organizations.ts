@@ -9,8 +9,8 @@ export const channelOrganizations: Rule<FabricSettings> = {
   severity: "error",
   holds: "a channel must list only organisations of the network, without duplicates",
   source: "project rule",
-  check({ channels, organizations }, at) {
-    const known = Object.keys(organizations);
+  check({ channels, organizations, partners }, at) {
+    const known = Object.keys({ ...organizations, ...partners });
     return Object.entries(channels).flatMap(([name, channel]) =>
       channel.organizations.flatMap((organization, index) => {
         const missing = known.filter((one) => !channel.organizations.includes(one));

@@ -30,6 +30,7 @@ import {
   nameReserved,
 } from "./names.js";
 import { bftQuorum, consensusVersion, consenterSurplus, ordererCount, ordererNames } from "./orderers.js";
+import { invitationUsable, partnerRules } from "./partners.js";
 import { anchorMissing, anchorUnknown, organizationPeers, stateDatabaseMixed } from "./peers.js";
 import { explicitPortRequired, sharedServer } from "./placement.js";
 import { policySatisfiable } from "./policy-satisfiable.js";
@@ -71,9 +72,15 @@ const networkRules: readonly Rule<FabricSettings>[] = [
   chaincodeIndex,
   collectionShape,
   policySatisfiable,
+  ...partnerRules,
 ];
 
-const planRules: readonly Rule<Plan>[] = [certificateName, externalEndpointTwice, ordererNames];
+const planRules: readonly Rule<Plan>[] = [
+  certificateName,
+  externalEndpointTwice,
+  ordererNames,
+  invitationUsable,
+];
 
 const stateRules: readonly RuleDescription[] = [
   genesisSettingsRule,

@@ -6,7 +6,7 @@ import { isByzantine, usesBrokers } from "../ordering/traits.js";
 import { everyOrderer } from "../organizations.js";
 import { hasFabric } from "../types.js";
 import { type MinorVersion, minorVersion } from "../versions.js";
-import type { FabricStack } from "./stack.js";
+import { type FabricStack, onlyJoins } from "./stack.js";
 
 const path = ["fabric", "ordering", "orderers"];
 
@@ -20,7 +20,7 @@ export const ordererCount: Rule<FabricStack> = {
     const count = everyOrderer(fabric).length;
     const least = tier === "trial" ? 1 : 3;
     // BFT has a higher minimum, which `bft-quorum` reports.
-    if (count >= least || isByzantine(fabric.ordering)) return [];
+    if (count >= least || isByzantine(fabric.ordering) || onlyJoins(fabric)) return [];
     return at(path, {
       message: "too few orderers",
       found: String(count),
@@ -98,7 +98,7 @@ export const consenterSurplus: Rule<FabricStack> = {
       BFT: count > 4 ? (count - 1) % 3 : 0,
     };
     const many = surplus[ordering.type];
-    if (many === 0) return [];
+    if (many === 0 || onlyJoins(fabric)) return [];
     return at(path, {
       message: `fault tolerance would be the same with ${count - many} orderers`,
       found: `${count} orderers in ${ordering.type}`,

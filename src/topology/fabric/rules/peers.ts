@@ -53,7 +53,7 @@ export const anchorMissing: Rule<FabricSettings> = {
   check({ organizations, channels }, at) {
     const sharing = new Set(
       Object.values(channels).flatMap((channel) =>
-        channel.organizations.length > 1 ? channel.organizations : [],
+        channel.organizations.length > 1 || channel.invitation !== undefined ? channel.organizations : [],
       ),
     );
     const without = Object.entries(organizations)

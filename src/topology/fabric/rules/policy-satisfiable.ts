@@ -17,7 +17,7 @@ import { chaincodePolicy } from "./chaincode-policy.js";
 import { channelOrganizations, channelPeers } from "./channel-organizations.js";
 import { channelAccess, channelPolicies } from "./channel-policies.js";
 import { collectionShape } from "./collections.js";
-import { mspIdOf } from "./stack.js";
+import { hasOtherOwners, mspIdOf } from "./stack.js";
 
 /** Rules that would report the same problems as this rule. */
 const prerequisites = [
@@ -39,7 +39,8 @@ export const policySatisfiable: Rule<FabricSettings> = {
   check(fabric, at) {
     return Object.entries(fabric.channels).flatMap(([name, channel]) => {
       const alone = { ...fabric, channels: { [name]: channel } };
-      if (runRules(prerequisites, alone).length > 0) return [];
+      // The identities of other owners are unknown. An update checks the policies against the channel's MSPs.
+      if (hasOtherOwners(fabric, channel) || runRules(prerequisites, alone).length > 0) return [];
       const members = membersOf(fabric, channel);
       if (members.firstPeers.length < members.admins.length) return [];
       return problemsOf(channel, members).map(({ path, ...finding }) =>

@@ -22,7 +22,9 @@ export function signersIn(fabric: FabricSettings, channel: ChannelSettings): Omi
   return {
     mspIds: members.map((name) => mspIdOf(fabric, name)),
     // If the channel lists an unknown or duplicate organisation, an unknown MSP id may belong to the intended one.
-    validated: members.length === channel.organizations.length ? "all" : "members",
+    // Other owners can admit organisations that the stack does not know.
+    validated:
+      members.length === channel.organizations.length && channel.invitation === undefined ? "all" : "members",
   };
 }
 

@@ -1,7 +1,9 @@
 import { unlessAssumed } from "../../../config/assumed.js";
-import type { FabricSettings } from "../../../config/fabric/schema.js";
+import { type ChannelSettings, definitionsIn, type FabricSettings } from "../../../config/fabric/schema.js";
 import type { LoadedSettings } from "../../../config/load.js";
 import { defaultMspId } from "../../names.js";
+import { hasRaftLog } from "../ordering/traits.js";
+import { everyOrderer } from "../organizations.js";
 
 /** A stack that has a Fabric network. */
 export type FabricStack = LoadedSettings & { readonly fabric: FabricSettings };
@@ -11,18 +13,32 @@ export function mspIdOf(fabric: FabricSettings, organization: string): string {
   return fabric.organizations[organization]?.mspId ?? defaultMspId(organization);
 }
 
-/** Returns every chaincode with its channel and its path below `fabric`. Omits those with an assumed value. */
+/** Checks whether a channel has partners, or was created by another owner. */
+export function hasOtherOwners(
+  { partners }: FabricSettings,
+  { invitation, organizations }: ChannelSettings,
+): boolean {
+  return invitation !== undefined || organizations.some((name) => Object.hasOwn(partners, name));
+}
+
+/** Checks whether a stack creates no channel, so that the size of the ordering service is not its decision. */
+export function onlyJoins(fabric: FabricSettings): boolean {
+  const channels = Object.values(fabric.channels);
+  const isInvited = channels.every(({ invitation }) => invitation !== undefined);
+  return (
+    isInvited && hasRaftLog(fabric.ordering) && (channels.length > 0 || everyOrderer(fabric).length === 0)
+  );
+}
+
+/** Returns every definition with its channel and its path below `fabric`. Omits those with an assumed value. */
 export function everyChaincode({ channels }: FabricSettings) {
   return Object.entries(channels).flatMap(([channelName, channel]) =>
     Object.entries(channel.chaincodes).flatMap(([name, chaincode]) =>
-      unlessAssumed(() => [
-        {
-          ...chaincode,
-          channel,
-          source: chaincode.path,
-          path: ["channels", channelName, "chaincodes", name],
-        },
-      ]),
+      unlessAssumed(() =>
+        definitionsIn({ channels: { [channelName]: { chaincodes: { [name]: chaincode } } } }).map(
+          ({ settings, path }) => ({ ...settings, channel, source: settings.path, path }),
+        ),
+      ),
     ),
   );
 }

@@ -27,13 +27,16 @@ export interface RaftStatus {
 export function raftOf(quorums: readonly ObservedQuorum[]): RaftStatus | undefined {
   const observed = orderersIn(quorums);
   if (!observed) return undefined;
-  const { members } = observed.quorum;
+  const { quorum } = observed;
+  const { members } = quorum;
   const responses = (observed.health as Health<RaftResponse>).members;
   const up = members.filter((member) => isUp(member, observed.health));
   const channels = new Map<string, RaftChannelStatus>();
   for (const { name } of up)
     for (const [channel, { leads, active, size }] of Object.entries(responses[name]?.consents ?? {}))
       if (leads) channels.set(channel, { leader: name, active, size });
+      else if (quorum.shared && active > 0 && !channels.get(channel)?.leader)
+        channels.set(channel, { leader: "another owner's orderer", active, size });
       else if (!channels.has(channel)) channels.set(channel, { active: 0, size });
   return {
     orderers: up.length,

@@ -2,8 +2,10 @@ import { downMembers, isBroken, toleranceAbove } from "../../../quorum/health.js
 import { majorityLoss } from "../../../quorum/majority.js";
 import {
   type Health,
+  interruption,
   type Loss,
   lowest,
+  noLoss,
   type Quorum,
   type RestartSimulation,
   refusal,
@@ -34,7 +36,7 @@ export interface ConsenterView extends ChannelView {
 export type RaftResponse = ConsenterResponse<ConsenterView>;
 
 /**
- * Returns the leader's view of a channel. If the leader is a consenter that is leaving the stack, it is not probed, so
+ * Returns the leader's view of a channel. If the leader is leaving the stack or has another owner, it is not probed, so
  * a follower's view is used instead.
  * @param down number of members that report no view because they are down
  */
@@ -111,9 +113,17 @@ export const raftRules = consenterRules<ConsenterView>(
       );
       // No consenter can report more tolerance than the members that are up allow.
       const planned = toleranceAbove(raftQuorum(quorum.members.length), quorum, health);
-      return first ? lowest(first, ...others, planned) : planned;
+      if (first) return lowest(first, ...others, ...(quorum.shared ? [] : [planned]));
+      return quorum.shared
+        ? { failures: 0, reason: "none of the stack's orderers reports a channel" }
+        : planned;
     },
     lossWithout(unreachable, walk) {
+      // The stack's own orderers need no majority among themselves if others vote too.
+      if (walk.quorum.shared) {
+        const size = Math.min(...connections(walk.quorum, walk.health).map((one) => one.size));
+        return withoutMajority(unreachable, walk) ?? (size < 3 ? interruption(size, "consenters") : noLoss);
+      }
       const loss = majorityLoss(unreachable, walk, "orderers");
       return loss.refused === undefined ? (withoutMajority(unreachable, walk) ?? loss) : loss;
     },

@@ -3,7 +3,7 @@ import type { Finding } from "../../../../config/findings.js";
 import { type Rule, type RuleGroup, runRules } from "../../../rules/rule.js";
 import { groupedBy } from "../../../services-on.js";
 import { everyOrderer } from "../../organizations.js";
-import type { FabricStack } from "../../rules/stack.js";
+import { type FabricStack, onlyJoins } from "../../rules/stack.js";
 import { quorumSize } from "../traits.js";
 
 const path = ["fabric", "ordering", "orderers"];
@@ -16,7 +16,7 @@ const ordererSingle: Rule<FabricStack> = {
   source: "Fabric docs, raft_configuration.md: channels need a majority of their consenters",
   check({ fabric }, at) {
     const count = everyOrderer(fabric).length;
-    if (count === 0 || count > 2) return [];
+    if (count === 0 || count > 2 || onlyJoins(fabric)) return [];
     return at(path, {
       message: "ordering stops when any orderer is down, even for a restart",
       found: String(count),
@@ -36,7 +36,7 @@ export const ordererZones: Rule<FabricStack> = {
   check({ tier, servers, fabric }, at) {
     const orderers = everyOrderer(fabric);
     const needed = quorumSize(fabric.ordering, orderers.length);
-    if (tier === "trial" || orderers.length < 3) return [];
+    if (tier === "trial" || orderers.length < 3 || onlyJoins(fabric)) return [];
     const zones = groupedBy(orderers, ({ server }) => servers[server]?.zone ?? "");
     return [...zones]
       .filter(([, { length }]) => orderers.length - length < needed)

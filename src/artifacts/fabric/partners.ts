@@ -1,0 +1,60 @@
+import { resolve } from "node:path";
+import { type Finding, formatPath, type Path } from "../../config/findings.js";
+import { InvalidFileError } from "../../topology/exchange.js";
+import { everyOrganization } from "../../topology/fabric/organizations.js";
+import type { Invitation, Partner } from "../../topology/fabric/types.js";
+import { sortedEntries } from "../../topology/names.js";
+import { readExchangedFile } from "../exchanged-file.js";
+import type { PackageReader } from "../reader.js";
+
+/** Reads the bundles and invitations of other owners. */
+export const partnerFiles: PackageReader = {
+  path: () => undefined,
+  async read({ fabric }, directory) {
+    const invited = sortedEntries(fabric?.channels ?? {}).filter(([, one]) => one.invitation !== undefined);
+    if (!fabric || Object.keys(fabric.partners).length + invited.length === 0) return undefined;
+    const { partnerOf, readBundle, readInvitation } = await import("../../topology/fabric/bundle.js");
+    const partners: Record<string, Partner> = {};
+    const invitations: Record<string, Invitation> = {};
+    const findings: Finding[] = [];
+    const read = (path: Path, file: string, command: string, use: (text: string) => void) => {
+      try {
+        use(readExchangedFile(resolve(directory, file)).toString());
+      } catch (error) {
+        if (!(error instanceof InvalidFileError)) throw error;
+        findings.push({
+          ...{ path: formatPath(["fabric", ...path]), rule: "file", severity: "error" },
+          ...{ message: error.message, found: file, allowed: `a file that npx consortium ${command} wrote` },
+          remedy: "restore the file from version control, or import a new one",
+        });
+      }
+    };
+    for (const [name, { bundle }] of sortedEntries(fabric.partners))
+      read(["partners", name, "bundle"], bundle, "org import", (text) => {
+        const partner = partnerOf(name, readBundle(text));
+        requireDistinct(partner, [...everyOrganization(fabric), ...Object.values(partners)]);
+        partners[name] = partner;
+      });
+    for (const [name, { invitation: file = "" }] of invited)
+      read(["channels", name, "invitation"], file, "channel accept", (text) => {
+        const { invitation } = readInvitation(text);
+        if (invitation.channel !== name)
+          throw new InvalidFileError(`it is for channel ${invitation.channel}`);
+        invitations[name] = invitation;
+      });
+    return { packages: { partners, invitations }, findings };
+  },
+};
+
+/** @throws InvalidFileError if a partner claims the MSP ID or a host name of another organisation */
+export function requireDistinct(
+  partner: Partner,
+  others: readonly (Pick<Partner, "name" | "mspId"> & Partial<Pick<Partner, "hosts">>)[],
+): void {
+  for (const { name, mspId, hosts = {} } of others) {
+    if (mspId.toLowerCase() === partner.mspId.toLowerCase())
+      throw new InvalidFileError(`its MSP ID ${partner.mspId} is that of ${name}`);
+    const host = Object.keys(partner.hosts).find((one) => Object.hasOwn(hosts, one));
+    if (host) throw new InvalidFileError(`its host ${host} is a node of ${name}`);
+  }
+}

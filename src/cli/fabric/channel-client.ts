@@ -1,0 +1,42 @@
+import type { Runtime } from "../../runtime/runtime.js";
+import { ChannelOrderers } from "../../steps/fabric/channel-orderers.js";
+import { proposalsDirectory } from "../../steps/fabric/proposals.js";
+import type { Operations } from "../../steps/fabric/specs.js";
+import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
+import type { Plan } from "../../topology/model/plan.js";
+import { UsageError } from "../cli-command.js";
+import { projectPath } from "../operations/exchange.js";
+import type { StackRef } from "../operations/stack-ref.js";
+import { ordererConnections } from "./orderer-connections.js";
+
+/** Timeout for a channel update to be committed. */
+const deadlineSeconds = 120;
+
+/** A deployed stack with connections to its servers. */
+export interface ConnectedStack {
+  readonly place: StackRef;
+  readonly plan: Plan;
+  readonly runtime: Runtime;
+  readonly operations: Operations;
+}
+
+/** Returns the client that reads and changes a channel's configuration. @param without an orderer to leave out */
+export function channelClient(
+  { place, plan, runtime, operations }: ConnectedStack,
+  channel: string,
+  without?: string,
+) {
+  const { administrators, channels, orderers: known } = operations;
+  if (!administrators) throw new UsageError("the stack outputs have no admin identity; run pulumi up");
+  const { genesisHash, relays } = channels.find(({ name }) => name === channel) ?? {};
+  const orderers = plan.quorums
+    .filter(({ name }) => name === ordererQuorum)
+    .flatMap((quorum) => ordererConnections(quorum, plan, known.tlsCaCertificate))
+    .filter(({ name }) => name !== without);
+  return new ChannelOrderers(
+    { channel, genesisHash, orderers, relays, deadlineSeconds },
+    { ...administrators, clients: {} },
+    runtime,
+    projectPath(place, proposalsDirectory),
+  );
+}

@@ -1,0 +1,229 @@
+/** Writes and accepts invitations to channels. */
+import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { queryAllCommitted } from "../../steps/fabric/lifecycle.js";
+import { queryPeerHeight } from "../../steps/fabric/peers.js";
+import { InvalidFileError, requireUnexpired, seal } from "../../topology/exchange.js";
+import { validateAll } from "../../topology/fabric/blocks/authorize.js";
+import { configOf } from "../../topology/fabric/blocks/index.js";
+import { irremovableOwners, organizationsIn } from "../../topology/fabric/blocks/partners.js";
+import { type InvitationFile, invitationKind, readInvitation } from "../../topology/fabric/bundle.js";
+import { definitionText } from "../../topology/fabric/definition.js";
+import { parseEndpoint } from "../../topology/fabric/endpoints.js";
+import { foreignMembers } from "../../topology/fabric/partners.js";
+import { invitationUsable } from "../../topology/fabric/rules/partners.js";
+import { runRules } from "../../topology/rules/rule.js";
+import { sha256 } from "../../topology/sha256.js";
+import { UsageError } from "../cli-command.js";
+import type { Outcome } from "../command.js";
+import { writeSetting } from "../operations/edit-stack-file.js";
+import {
+  exportOutcome,
+  fingerprintPrompt,
+  fromFile,
+  partnersDirectory,
+  projectPath,
+  sealedText,
+  writePublicFile,
+} from "../operations/exchange.js";
+import type { StackRef } from "../operations/stack-ref.js";
+import { joinLines, listText, logProgress } from "../output/output.js";
+import { asCaller, selectCaller, selectNamed } from "./caller.js";
+import { readOperations } from "./operations.js";
+import { aliasesIn, loadFabric, type NodeOptions, publishedNodes } from "./org.js";
+
+/** Writes an invitation for an organisation that is a member. @throws UsageError */
+export async function invite(
+  place: StackRef,
+  name: string,
+  organization: string,
+  out = `${name}.invitation.json`,
+): Promise<Outcome> {
+  const [{ plan }, operations] = await Promise.all([loadFabric(place), readOperations(place)]);
+  const { fabric } = plan.networks;
+  const channel = selectNamed(operations.channels, "deployed channel", name);
+  const read = await asCaller(
+    selectCaller(operations, channel, { user: "Admin" }),
+    async (client, target) => {
+      const reader = client.reader({ channel: name, genesisHash: channel.genesisHash });
+      return {
+        genesis: await reader.genesisBlock(),
+        config: await reader.configBlock(),
+        height: await queryPeerHeight(client, target, name),
+        committed: await queryAllCommitted(client, target, name),
+      };
+    },
+  );
+  if (!read.genesis || !read.config) throw new UsageError(`channel ${name} does not exist on the orderers`);
+  const { root, number } = configOf(read.config);
+  const mspId = fabric.partners?.find((one) => one.name === organization)?.mspId ?? organization;
+  if (organizationsIn(root, "Application").every((one) => one.mspId !== mspId))
+    throw new UsageError(
+      `${mspId} is not a member of channel ${name}. Admit it first: npx consortium org import, pulumi up, and the signatures that npx consortium proposal list names`,
+    );
+  const members = fabric.organizations.filter((one) => channel.organizations.includes(one.name));
+  const published = await publishedNodes(
+    place,
+    plan,
+    [...members, ...fabric.ordering.organizations].map((one) => one.name),
+  );
+  const foreign = foreignMembers(fabric, selectNamed(fabric.channels, "channel", name));
+  const own = await Promise.all(
+    members.map(async (one) => [one.mspId, (await publishedNodes(place, plan, [one.name])).peers]),
+  );
+  // Omits the addresses of partners in other channels.
+  const inChannel = foreign.flatMap(({ peers, orderers, consenters = [] }) => [
+    ...peers,
+    ...orderers,
+    ...consenters,
+  ]);
+  const aliases = Object.entries(fabric.hostAliases ?? {}).filter(
+    ([host]) =>
+      inChannel.some((endpoint) => parseEndpoint(endpoint).host === host) ||
+      Buffer.from(read.config ?? []).includes(host),
+  );
+  const content: InvitationFile = {
+    genesisBlock: Buffer.from(read.genesis).toString("base64"),
+    configBlock: Buffer.from(read.config).toString("base64"),
+    height: Math.max(number + 1, read.height ?? 0),
+    peers: Object.fromEntries([...foreign.map((one) => [one.mspId, one.peers]), ...own]),
+    hosts: { ...Object.fromEntries(aliases), ...published.hosts },
+    chaincodes: Object.fromEntries(
+      [...read.committed].map(([chaincode, one]) => [chaincode, definitionText(one)]),
+    ),
+  };
+  const ownIds = [...fabric.organizations, ...fabric.ordering.organizations].map((one) => one.mspId);
+  for (const warning of irremovableOwners(root, ownIds)) logProgress(`warning: ${warning}`);
+  for (const warning of published.warnings) logProgress(warning);
+  if (!out.endsWith(".block"))
+    return exportOutcome(`the invitation to ${name}`, out, seal(invitationKind, content, new Date()));
+  const report = { file: out, fingerprint: sha256(read.genesis), hosts: content.hosts };
+  const lines = [
+    ...Object.entries(content.hosts).map(([host, address]) => `its nodes must resolve ${host} to ${address}`),
+    `fingerprint (sha256sum): ${report.fingerprint}`,
+  ];
+  const apply = async () => {
+    writePublicFile(out, Buffer.from(content.genesisBlock, "base64"));
+    return { report, text: joinLines(listText(`wrote the genesis block of ${name} to ${out}`, lines)) };
+  };
+  return {
+    report,
+    text: `write the genesis block of ${name} to ${out}\n`,
+    change: { confirm: false, audit: { channel: name, mspId }, apply },
+  };
+}
+
+/** The options of `channel accept`. */
+export interface AcceptOptions extends NodeOptions {
+  readonly fingerprint?: string;
+  readonly genesisBlock?: string;
+}
+
+/** Returns an invitation's text, or that of one made from blocks, with the SHA-256 of their files. */
+function readFiles(
+  path: string,
+  options: AcceptOptions,
+): { readonly text: string; readonly fingerprint?: string } {
+  const bytes = readExchangedFile(path);
+  if (/^\W*\{\s*"/.test(bytes.subarray(0, 20).toString())) {
+    if (options.genesisBlock ?? options.hostAlias)
+      throw new UsageError(
+        "--genesis-block and --host-alias apply only to a block; set fabric.hostAliases instead",
+      );
+    return { text: bytes.toString() };
+  }
+  const { genesisBlock: first } = options;
+  const genesis = first === undefined ? undefined : fromFile(first, () => readExchangedFile(first));
+  let number: number;
+  try {
+    ({ number } = configOf(bytes));
+  } catch {
+    throw new InvalidFileError(
+      "the file is truncated, or is neither an invitation nor a configuration block",
+    );
+  }
+  if (number > 0 && !genesis)
+    throw new UsageError(
+      `${path} is block ${number}, but a peer joins with block 0. Pass --genesis-block with the file from: peer channel fetch 0`,
+    );
+  const content: InvitationFile = {
+    ...{ genesisBlock: (genesis ?? bytes).toString("base64"), configBlock: bytes.toString("base64") },
+    ...{ height: number + 1, peers: {}, hosts: aliasesIn(options), chaincodes: {} },
+  };
+  const fingerprint = sha256(Buffer.concat([genesis ?? Buffer.of(), bytes]));
+  return { text: sealedText(seal(invitationKind, content, new Date())), fingerprint };
+}
+
+/** Adds the channel of an invitation to the stack file. @throws UsageError */
+export async function accept(
+  place: StackRef,
+  path: string,
+  options: AcceptOptions,
+  show: (text: string) => void,
+): Promise<Outcome> {
+  const { plan, fabric } = await loadFabric(place);
+  const { text, fingerprint, invitation, chaincodes, configBlock } = fromFile(path, () => {
+    const given = readFiles(path, options);
+    const file = readInvitation(given.text);
+    requireUnexpired(file, new Date());
+    return { ...file, ...given };
+  });
+  const { channel } = invitation;
+  const operations = await readOperations(place);
+  const { root } = configOf(Buffer.from(configBlock, "base64"));
+  const admins = operations.organizations
+    .filter(({ mspId }) => organizationsIn(root, "Application").some((one) => one.mspId === mspId))
+    .map(({ name, mspId, identities }) => ({
+      name,
+      mspId,
+      certificate: identities.Admin?.certificate ?? "",
+    }));
+  const known = plan.networks.fabric.channels.find(({ name }) => name === channel);
+  fromFile(path, () => {
+    const invalid = validateAll(root, admins).find(({ problem }) => problem);
+    if (invalid)
+      throw new InvalidFileError(
+        `its ${invalid.identity.mspId} does not accept the stack's admin: ${invalid.problem}`,
+      );
+    if (admins.length === 0)
+      throw new InvalidFileError(`no organisation of this stack is a member of its channel ${channel}`);
+    if (known && known.invitation?.genesisHash !== invitation.genesisHash)
+      throw new InvalidFileError(`the stack has another channel named ${channel}`);
+    if (invitation.height < (known?.invitation?.height ?? 0))
+      throw new InvalidFileError("it is older than the invitation that the stack has");
+  });
+  const organizations = admins.map(({ name }) => name);
+  const channels = [{ name: channel, organizations, invitation, peers: [], chaincodes: [] }];
+  const [unusable] = runRules([invitationUsable], {
+    ...plan,
+    networks: { fabric: { ...plan.networks.fabric, channels } },
+  });
+  if (unusable) throw new UsageError(`${unusable.path}: ${unusable.message}; ${unusable.remedy}`);
+  const confirm = fingerprintPrompt(path, fingerprint, options.fingerprint);
+  const definitions = Object.entries(chaincodes).map(
+    ([name, definition]) => `chaincode ${name}: ${definition}`,
+  );
+  const lines = [
+    `members: ${invitation.members.map(({ mspId }) => mspId).join(", ")}`,
+    `orderers: ${invitation.members.flatMap(({ orderers }) => orderers).join(", ")}`,
+    ...Object.entries(invitation.hosts).map(([host, address]) => `${host} is at ${address}`),
+    ...definitions,
+    `fingerprint: ${fingerprint}`,
+  ];
+  show(joinLines(listText(`join channel ${channel} as ${organizations.join(", ")}`, lines)));
+  const file = fabric.channels[channel]?.invitation ?? `${partnersDirectory}/${channel}.invitation.json`;
+  const report = { file, fingerprint, channel, organizations, chaincodes };
+  const apply = async () => {
+    writePublicFile(projectPath(place, file), text);
+    if (known) writeSetting(place, "fabric", ["channels", channel, "organizations"], organizations);
+    else writeSetting(place, "fabric", ["channels", channel], { organizations, invitation: file });
+    const first =
+      definitions.length > 0 && !known
+        ? `add the chaincodes that you endorse to fabric.channels.${channel}.chaincodes, then `
+        : "";
+    return {
+      report,
+      text: `wrote ${file} and the stack file\nNext: ${first}pulumi up --stack ${place.stack}\n`,
+    };
+  };
+  return { report, change: { confirm, audit: { channel, fingerprint }, apply } };
+}

@@ -1,0 +1,192 @@
+/** The commands `channel` and `proposal`. Their implementations are loaded on demand, with Fabric's protobuf modules. */
+import type { CliCommand, ParentCommand } from "../command.js";
+import { fingerprintOption } from "../operations/exchange.js";
+import type { AcceptOptions } from "./invitations.js";
+import { hostAliasOption } from "./org.js";
+
+const invitations = () => import("./invitations.js");
+const proposals = () => import("./proposals.js");
+
+const invite: CliCommand<{ readonly out?: string }> = {
+  name: "invite",
+  summary: "Write the file with which an admitted organisation joins a channel",
+  details: `
+The file has the channel's genesis block, its latest configuration, the known nodes and the chaincode definitions. Any
+member can write it. The organisation must have been admitted.
+
+Examples:
+  npx consortium channel invite trade Org2 --stack prod
+  npx consortium channel invite trade Org3 --stack prod --out trade.block
+
+Exit status:
+  0  the file was written
+  2  the organisation is not a member, or the channel could not be read`,
+  needs: "stack",
+  configure: (command) =>
+    command
+      .argument("<channel>")
+      .argument("<organization>", "a partner's name or MSP ID")
+      .option(
+        "--out <file>",
+        "output file. A name that ends in .block gets only the genesis block, for peer channel join (default: CHANNEL.invitation.json)",
+      ),
+  dryRun: "check the membership without writing the file",
+  json: "print the result as JSON {file, fingerprint, expires}",
+  run: async ({ place, options }, channel: string, organization: string) =>
+    (await invitations()).invite(place, channel, organization, options.out),
+};
+
+const accept: CliCommand<AcceptOptions> = {
+  name: "accept",
+  summary: "Add a channel that another owner created to the stack",
+  details: `
+Validates an invitation, copies it to partners/ in the project directory, and adds the channel to the stack file. Commit
+both. pulumi up then joins the peers. For a channel that other tools created, pass its latest configuration block.
+
+Examples:
+  npx consortium channel accept trade.invitation.json --stack prod
+  npx consortium channel accept config.block --stack prod --genesis-block 0.block --host-alias orderer.example.com=192.0.2.10
+
+Exit status:
+  0  the channel was added
+  1  it was not confirmed
+  2  the file is invalid, or does not admit an organisation of the stack`,
+  needs: "stack",
+  configure: (command) =>
+    command
+      .argument("<file>", "an invitation, or a configuration block")
+      .addOption(fingerprintOption())
+      .option("--genesis-block <file>", "block 0, if the file is a later configuration block")
+      .addOption(hostAliasOption()),
+  dryRun: "validate the file and show its content",
+  json: "print the result as JSON {file, fingerprint, channel, organizations, chaincodes}",
+  run: async ({ place, options, show }, file: string) =>
+    (await invitations()).accept(place, file, options, show),
+};
+
+const remove: CliCommand = {
+  name: "remove",
+  summary: "Propose to remove an organisation from a channel",
+  details: `
+Any member can propose this, also to leave, or to remove the channel's creator. The command writes a proposal; nothing
+changes before npx consortium proposal submit. Fabric removes one consenter per update, so repeat the command for an
+organisation with several. For a partner in your stack file, remove it from the channel there instead.
+
+Examples:
+  npx consortium channel remove trade Org3MSP --stack prod
+
+Exit status:
+  0  the proposal was written
+  2  the organisation is not a member, or the channel could not be read`,
+  needs: "connections",
+  configure: (command) => command.argument("<channel>").argument("<msp-id>"),
+  dryRun: "show the change without writing the proposal",
+  json: "print the proposal as JSON",
+  run: async ({ place, context, show }, channel: string, mspId: string) =>
+    (await proposals()).proposeRemoval({ place, ...context }, channel, mspId, show),
+};
+
+export const channel: ParentCommand = {
+  name: "channel",
+  summary: "Invite to, join or leave a channel with other owners",
+  details: `
+See docs/guides/partners.md.
+
+Examples:
+  npx consortium channel invite trade Org2 --stack prod
+  npx consortium channel accept trade.invitation.json --stack prod`,
+  subcommands: [invite, accept, remove],
+};
+
+const list: CliCommand = {
+  name: "list",
+  summary: "List the proposals in proposals/, and whose signatures they lack",
+  details: `
+Examples:
+  npx consortium proposal list --stack prod
+
+Exit status:
+  0  success
+  2  a channel could not be read`,
+  needs: "connections",
+  json: "print the proposals as JSON [{file, channel, state, missing}]",
+  run: async ({ place, context }) => (await proposals()).list({ place, ...context }),
+};
+
+const json = "print the proposal as JSON {file, id, channel, changes, signed, missing, unmet, warnings}";
+const invalid = "  2  the file is invalid, stale or for another channel, or the channel could not be read";
+
+const show: CliCommand = {
+  name: "show",
+  summary: "Show what a proposal changes, and whose signatures it lacks",
+  details: `
+Applies the signed bytes to the channel's configuration as your own nodes have it, and lists every difference.
+
+Examples:
+  npx consortium proposal show proposals/trade-5f0c2a7e91b3d846.pb --stack prod
+
+Exit status:
+  0  the proposal can be applied to the channel
+${invalid}`,
+  needs: "connections",
+  configure: (command) => command.argument("<file>"),
+  json,
+  run: async ({ place, context }, file: string) => (await proposals()).show({ place, ...context }, file),
+};
+
+const sign: CliCommand<{ readonly org?: readonly string[] }> = {
+  name: "sign",
+  summary: "Sign a proposal as the admin of your organisations",
+  details: `
+Shows the changes, and adds the signatures to the file. Send it on to the next signer. A signature cannot be withdrawn.
+
+Examples:
+  npx consortium proposal sign trade-5f0c2a7e91b3d846.pb --stack prod
+
+Exit status:
+  0  the file has your signatures
+  1  it was not confirmed, or would lock you out or add an unreachable consenter
+${invalid}`,
+  needs: "connections",
+  configure: (command) =>
+    command
+      .argument("<file>")
+      .option("--org <name...>", "sign only as these (default: all whose signature is missing)"),
+  dryRun: "show the changes without signing",
+  json,
+  run: async ({ place, context, options, show: print }, file: string) =>
+    (await proposals()).sign({ place, ...context }, file, options.org, print),
+};
+
+const submit: CliCommand = {
+  name: "submit",
+  summary: "Submit a proposal that has enough signatures",
+  details: `
+Shows the changes, sends the update to the orderers, and waits until the channel has it. It adds no signature.
+
+Examples:
+  npx consortium proposal submit trade-5f0c2a7e91b3d846.pb --stack prod
+
+Exit status:
+  0  the channel was updated
+  1  signatures are missing, it was not confirmed, or the orderers rejected it
+${invalid}`,
+  needs: "connections",
+  configure: (command) => command.argument("<file>"),
+  dryRun: "check the proposal without submitting it",
+  json,
+  run: async ({ place, context, show: print }, file: string) =>
+    (await proposals()).submit({ place, ...context }, file, print),
+};
+
+export const proposal: ParentCommand = {
+  name: "proposal",
+  summary: "Review, sign and submit channel updates that need several owners",
+  details: `
+pulumi up writes such an update to proposals/ in the project directory, and never signs another owner's. The files have
+the format of peer channel signconfigtx and peer channel update. See docs/guides/partners.md.
+
+Examples:
+  npx consortium proposal list --stack prod`,
+  subcommands: [list, show, sign, submit],
+};

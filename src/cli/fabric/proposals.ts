@@ -1,0 +1,298 @@
+/** Reviews, signs and submits the channel updates that owners exchange. */
+import { randomBytes } from "node:crypto";
+import { existsSync, readdirSync } from "node:fs";
+import { join, relative } from "node:path";
+import type { common } from "@hyperledger/fabric-protos";
+import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { shortReason } from "../../runtime/exchange.js";
+import {
+  proposalFile,
+  proposalsDirectory,
+  withStoredSignatures,
+  writeProposal,
+} from "../../steps/fabric/proposals.js";
+import { serverOf } from "../../steps/gates/member.js";
+import { probeTls } from "../../steps/tls-over.js";
+import { InvalidFileError } from "../../topology/exchange.js";
+import { lockoutBy } from "../../topology/fabric/blocks/authorize.js";
+import { configDiff } from "../../topology/fabric/blocks/config-diff.js";
+import {
+  configOf,
+  configSignature,
+  configUpdate,
+  membershipIn,
+  mspsOf,
+  type SigningIdentity,
+  updateEnvelope,
+} from "../../topology/fabric/blocks/index.js";
+import { irremovableOwners, removeOrganization } from "../../topology/fabric/blocks/partners.js";
+import {
+  readProposal,
+  reviewProposal,
+  type UpdateProposal,
+  updateProposal,
+} from "../../topology/fabric/blocks/proposal.js";
+import { parseEndpoint, refersTo } from "../../topology/fabric/endpoints.js";
+import { UsageError } from "../cli-command.js";
+import type { Outcome } from "../command.js";
+import { fromFile, projectPath } from "../operations/exchange.js";
+import { firstLine, joinLines, listText } from "../output/output.js";
+import { table } from "../output/table.js";
+import { selectNamed } from "./caller.js";
+import { type ConnectedStack, channelClient } from "./channel-client.js";
+import { readOperations } from "./operations.js";
+
+type Stack = Omit<ConnectedStack, "operations">;
+type Print = (text: string) => void;
+
+const connect = async (stack: Stack): Promise<ConnectedStack> => ({
+  ...stack,
+  operations: await readOperations(stack.place),
+});
+
+const adminsOf = ({ operations }: ConnectedStack) => operations.administrators?.admins ?? [];
+
+/** @throws InvalidFileError */
+function readFile({ operations: { channels } }: ConnectedStack, file: string): UpdateProposal {
+  const proposal = readProposal(readExchangedFile(file));
+  if (channels.some(({ name }) => name === proposal.channel)) return proposal;
+  throw new InvalidFileError(
+    `it is for the channel ${JSON.stringify(proposal.channel.slice(0, 250))}, which the stack does not have`,
+  );
+}
+
+/** Evaluates a proposal against the channel. @throws UsageError if it is stale or invalid */
+async function review(
+  stack: ConnectedStack,
+  file: string,
+  proposal = fromFile(file, () => readFile(stack, file)),
+) {
+  const { id, channel } = proposal;
+  const client = channelClient(stack, channel);
+  const { config, root } = configOf(await client.configBlock());
+  const own = adminsOf(stack);
+  return fromFile(file, () => {
+    try {
+      const found = reviewProposal(proposal, root);
+      if (!found)
+        throw new InvalidFileError(
+          `it is stale: it was applied already, or channel ${channel} has changed since`,
+        );
+      const { to, ...signatures } = found;
+      const [before, after] = [mspsOf(root), mspsOf(to)];
+      const lockout = lockoutBy(root, to, own);
+      const warnings = [
+        ...own
+          .filter(({ mspId }) => before.has(mspId) && !after.has(mspId))
+          .map(({ mspId }) => `your organisation ${mspId} is removed`),
+        ...(lockout ? [lockout] : []),
+        ...irremovableOwners(
+          to,
+          own.map(({ mspId }) => mspId),
+        ).map((one) => `afterwards, ${one}`),
+      ];
+      const report = { file, id, channel, changes: configDiff(root, to), ...signatures, warnings };
+      return { proposal, client, config, root, to, lockout, report };
+    } catch (error) {
+      throw error instanceof InvalidFileError
+        ? error
+        : new InvalidFileError("it would make the configuration invalid");
+    }
+  });
+}
+
+type Review = Awaited<ReturnType<typeof review>>;
+
+function reviewText({
+  report: { id, channel, changes, signed, ignored, missing, unmet, warnings },
+}: Review): string {
+  return joinLines(
+    listText(
+      `proposal ${id} for channel ${channel}`,
+      changes.length > 0 ? changes : ["changes only versions"],
+    ),
+    `signed by: ${signed.join(", ") || "nobody"}${ignored > 0 ? ` (other signatures, which are not an admin's: ${ignored})` : ""}`,
+    unmet.length > 0 ? listText(`not signed by: ${missing.join(", ")}`, unmet) : "it has enough signatures",
+    warnings.map((warning) => `warning: ${warning}`),
+  );
+}
+
+/** Returns why an update would lock the stack out, or add a consenter that its orderers cannot reach. */
+async function refusalsOf(
+  { plan, runtime }: ConnectedStack,
+  { root, to, lockout, proposal }: Review,
+): Promise<string[]> {
+  const { hostAliases = {}, ordering } = plan.networks.fabric ?? {};
+  const consenters = (config: common.ConfigGroup) => membershipIn(config)?.of(config) ?? [];
+  const isOwn = (name: string, address: string) => {
+    const own = ordering?.endpoints[name];
+    return own !== undefined && refersTo(address, { name, ...own });
+  };
+  const voters = plan.services.filter(({ name }) => consenters(root).some((one) => isOwn(name, one)));
+  const added = consenters(to).filter((one) => !consenters(root).includes(one));
+  const checks = added.flatMap((endpoint) =>
+    voters.map(async (voter) => {
+      const { host, port } = parseEndpoint(endpoint);
+      const own = plan.services.find(({ name }) => isOwn(name, endpoint));
+      const alias = new Map(Object.entries(hostAliases)).get(host);
+      try {
+        if (own) return [];
+        const service = await runtime.to({ ...voter, server: serverOf(plan, voter) });
+        const { stdout } = await service.run(["sh", "-c", "cat /etc/hosts"]);
+        if (alias && !stdout.split(/\s+/).includes(host)) throw new Error("its address is not applied yet");
+        // A port forward cannot leave a cluster.
+        if (!plan.cluster) await probeTls(await service.dial(alias ?? host, port), "h2");
+        return [];
+      } catch (error) {
+        return `${voter.name} cannot reach the new consenter ${endpoint} of ${proposal.channel}: ${shortReason(error)}. Import its owner's current bundle, run pulumi up, and check the firewalls`;
+      }
+    }),
+  );
+  return [...(lockout ? [lockout] : []), ...(await Promise.all(checks)).flat()];
+}
+
+const refuse = ({ report }: Review, reasons: readonly string[]): Outcome => ({
+  report: { ...report, refused: reasons },
+  notice: joinLines(listText("refused; nothing was changed", reasons)),
+  status: 1,
+});
+
+export async function list(given: Stack): Promise<Outcome> {
+  const directory = projectPath(given.place, proposalsDirectory);
+  const files = (existsSync(directory) ? readdirSync(directory) : [])
+    .filter((name) => name.endsWith(".pb"))
+    .sort();
+  if (files.length === 0) return { report: [], text: `${directory} has no proposal\n` };
+  const stack = await connect(given);
+  const report = [];
+  for (const file of files.map((name) => relative(".", join(directory, name)))) {
+    let [channel, state, missing]: [string, string, readonly string[]] = ["-", "stale", []];
+    try {
+      const proposal = readFile(stack, file);
+      ({ channel } = proposal);
+      const found = reviewProposal(
+        proposal,
+        configOf(await channelClient(stack, channel).configBlock()).root,
+      );
+      if (found) [state, missing] = [found.unmet.length > 0 ? "waiting" : "ready", found.missing];
+    } catch (error) {
+      if (!(error instanceof InvalidFileError)) throw error;
+      state = `invalid: ${error.message}`;
+    }
+    report.push({ file, channel, state, missing });
+  }
+  const rows = report.map((one) => Object.values(one).map((value) => [value].flat().join(", ") || "-"));
+  return { report, text: joinLines(table([["FILE", "CHANNEL", "STATE", "NOT SIGNED BY"], ...rows])) };
+}
+
+export async function show(given: Stack, file: string): Promise<Outcome> {
+  const found = await review(await connect(given), file);
+  return { report: found.report, text: reviewText(found) };
+}
+
+/** Returns the outcome that adds these admins' signatures to a proposal, and writes its file. */
+function signed(stack: ConnectedStack, found: Review, admins: readonly SigningIdentity[]): Outcome {
+  const { proposal, root, report } = found;
+  const mspIds = admins.map(({ mspId }) => mspId);
+  const apply = async () => {
+    const { envelope } = proposal;
+    for (const admin of admins)
+      envelope.addSignatures(configSignature(envelope.getConfigUpdate_asU8(), admin, randomBytes(24)));
+    writeProposal(report.file, proposal);
+    const { to: _, ...now } = { ...report, ...reviewProposal(proposal, root) };
+    const next =
+      now.unmet.length > 0
+        ? `send it to ${now.missing.join(" or ")}`
+        : `npx consortium proposal submit ${report.file} --stack ${stack.place.stack}`;
+    return {
+      report: now,
+      text: `${report.file} is signed by ${now.signed.join(", ") || "nobody"}\nNext: ${next}\n`,
+    };
+  };
+  const confirm = { question: `Sign as ${mspIds.join(", ") || "nobody"}? Type yes:`, answer: "yes" };
+  return {
+    report,
+    change: { confirm, audit: { proposal: report.id, channel: report.channel, mspIds }, apply },
+  };
+}
+
+export async function sign(
+  given: Stack,
+  file: string,
+  names: readonly string[] | undefined,
+  print: Print,
+): Promise<Outcome> {
+  const stack = await connect(given);
+  const { organizations, ordering = [] } = stack.operations;
+  const chosen = names?.map(
+    (name) => selectNamed([...organizations, ...ordering], "organisation", name).mspId,
+  );
+  const found = await review(stack, file);
+  print(reviewText(found));
+  const admins = adminsOf(stack).filter(
+    ({ mspId }) => found.report.missing.includes(mspId) && (chosen?.includes(mspId) ?? true),
+  );
+  if (admins.length === 0) return { report: found.report, text: "no signature of yours is missing\n" };
+  const refusals = await refusalsOf(stack, found);
+  return refusals.length > 0 ? refuse(found, refusals) : signed(stack, found, admins);
+}
+
+export async function submit(given: Stack, file: string, print: Print): Promise<Outcome> {
+  const stack = await connect(given);
+  const found = await review(stack, file);
+  const { client, config, root, proposal, report } = found;
+  print(reviewText(found));
+  if (report.unmet.length > 0)
+    return refuse(found, [`it lacks signatures; send it to ${report.missing.join(" or ")}`]);
+  const refusals = await refusalsOf(stack, found);
+  if (refusals.length > 0) return refuse(found, refusals);
+  const apply = async () => {
+    // Another update may get in first, which need not make this one stale.
+    for (
+      let now = { config, root };
+      reviewProposal(proposal, now.root);
+      now = configOf(await client.configBlock())
+    )
+      await client.submit(now.config, `proposal ${report.id}`, proposal.envelope);
+    const applied = configDiff(root, configOf(await client.configBlock()).root);
+    if (report.changes.some((change) => !applied.includes(change)))
+      throw new Error("another update changed the channel first, so the proposal is stale");
+    return { report, text: `channel ${report.channel} is updated\n` };
+  };
+  const onError = (message: string) => ({
+    report: { ...report, failed: message },
+    notice: `${firstLine(message)}\n`,
+  });
+  return { report, change: { audit: { proposal: report.id, channel: report.channel }, apply, onError } };
+}
+
+/** Writes the next proposal for removing an organisation, signed by the stack's admins whose signatures count. */
+export async function proposeRemoval(
+  given: Stack,
+  channel: string,
+  mspId: string,
+  print: Print,
+): Promise<Outcome> {
+  const stack = await connect(given);
+  selectNamed(stack.operations.channels, "deployed channel", channel);
+  const { root } = configOf(await channelClient(stack, channel).configBlock());
+  selectNamed(
+    [...mspsOf(root).keys()].map((name) => ({ name })),
+    `organisation in ${channel} with the MSP ID`,
+    mspId,
+  );
+  const to = root.cloneMessage();
+  removeOrganization(to, mspId);
+  const update = configUpdate(channel, root, to);
+  if (!update) throw new UsageError(`${mspId} is not a member of ${channel}`);
+  const proposal = updateProposal(updateEnvelope(update, []));
+  const file = relative(".", proposalFile(projectPath(stack.place, proposalsDirectory), proposal));
+  const found = await review(stack, file, withStoredSignatures(proposal, file));
+  print(reviewText(found));
+  if (found.lockout) return refuse(found, [found.lockout]);
+  return signed(
+    stack,
+    found,
+    adminsOf(stack).filter((one) => found.report.missing.includes(one.mspId)),
+  );
+}

@@ -1,0 +1,185 @@
+/**
+ * The complete difference between two channel configurations. Unlike `settingsOf`, which lists what a stack manages, it
+ * omits nothing: whatever cannot be decoded is shown as bytes.
+ */
+import { X509Certificate } from "node:crypto";
+import { common, msp, orderer, peer } from "@hyperledger/fabric-protos";
+import { sha256 } from "../../sha256.js";
+import { commonName, revokedSerials } from "./identity.js";
+import type { Message } from "./message.js";
+import { policyText } from "./policies.js";
+
+type Entries = (readonly [path: string, value: string])[];
+
+interface MessageType {
+  deserializeBinary(bytes: Uint8Array): Message & { toObject(): object };
+}
+
+const valueTypes = new Map<string, MessageType>(
+  Object.entries({
+    ACLs: peer.ACLs,
+    AnchorPeers: peer.AnchorPeers,
+    BatchSize: orderer.BatchSize,
+    BatchTimeout: orderer.BatchTimeout,
+    BlockDataHashingStructure: common.BlockDataHashingStructure,
+    Capabilities: common.Capabilities,
+    ChannelRestrictions: orderer.ChannelRestrictions,
+    ConsensusType: orderer.ConsensusType,
+    Consortium: common.Consortium,
+    Endpoints: common.OrdererAddresses,
+    HashingAlgorithm: common.HashingAlgorithm,
+    KafkaBrokers: orderer.KafkaBrokers,
+    MSP: msp.MSPConfig,
+    OrdererAddresses: common.OrdererAddresses,
+    Orderers: common.Orderers,
+  }),
+);
+
+/** Checks that decoding lost nothing. Encoders order map entries differently, so the order of bytes is ignored. */
+export function isFullyDecoded(bytes: Uint8Array, decoded: Message): boolean {
+  return Buffer.from(bytes).sort().equals(Buffer.from(decoded.serializeBinary()).sort());
+}
+
+/** Returns one line per change: `+ PATH: VALUE`, `- PATH: VALUE` or `~ PATH: OLD → NEW`. */
+export function configDiff(from: common.ConfigGroup, to: common.ConfigGroup): string[] {
+  const [before, after] = [new Map(groupEntries(from, "Channel")), new Map(groupEntries(to, "Channel"))];
+  const paths = [...new Set([...before.keys(), ...after.keys()])].sort();
+  const changed = paths.filter((path) => before.get(path) !== after.get(path));
+  return changed
+    .filter((path) => {
+      // An element's checksum is shown only if nothing else explains its change.
+      const element = /^(.*) checksum$/.exec(path)?.[1];
+      return !element || !changed.some((one) => one.startsWith(`${element}.`) || one === element);
+    })
+    .map((path) => {
+      const [was, is] = [before.get(path), after.get(path)];
+      if (was === undefined || is === undefined)
+        return `${was === undefined ? "+" : "-"} ${path}: ${was ?? is}`;
+      return `~ ${path}: ${was} → ${is}`;
+    });
+}
+
+/** Quotes a name or value that could imitate other lines or paths. */
+const shown = (text: string, plain = /^[\w@:/.,=() -]+$/) =>
+  plain.test(text)
+    ? text
+    : JSON.stringify(text).replace(
+        /[^ -~]/g,
+        (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, "0")}`,
+      );
+
+function groupEntries(group: common.ConfigGroup, path: string): Entries {
+  const at = (kind: string, name: string) => `${path}/${kind}${shown(name, /^[\w-]+$/)}`;
+  const element = (name: string, modPolicy: string, bytes: Uint8Array): Entries => [
+    [`${name} checksum`, sha256(bytes)],
+    ...(modPolicy === "Admins" ? [] : [[`${name} mod_policy`, shown(modPolicy)] as const]),
+  ];
+  return [
+    [`${path}/`, `group, mod_policy ${shown(group.getModPolicy())}`],
+    ...[...group.getValuesMap().entries()].flatMap(([key, value]) => [
+      ...element(at("", key), value.getModPolicy(), value.getValue_asU8()),
+      ...messageEntries(at("", key), valueTypes.get(key), value.getValue_asU8()),
+    ]),
+    ...[...group.getPoliciesMap().entries()].flatMap(([key, value]): Entries => {
+      const policy = value.getPolicy() ?? new common.Policy();
+      return [
+        ...element(at("policy ", key), value.getModPolicy(), policy.serializeBinary()),
+        [at("policy ", key), policyEntry(policy)],
+      ];
+    }),
+    ...[...group.getGroupsMap().entries()].flatMap(([key, child]) => groupEntries(child, at("", key))),
+  ];
+}
+
+const rawText = (bytes: Uint8Array) => `CANNOT BE DECODED, base64 ${Buffer.from(bytes).toString("base64")}`;
+
+function decode(type: MessageType | undefined, bytes: Uint8Array) {
+  try {
+    const decoded = type?.deserializeBinary(bytes);
+    return decoded && isFullyDecoded(bytes, decoded) ? decoded : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function policyEntry(policy: common.Policy): string {
+  const isSignature = policy.getType() === common.Policy.PolicyType.SIGNATURE;
+  const decoded = decode(
+    isSignature ? common.SignaturePolicyEnvelope : common.ImplicitMetaPolicy,
+    policy.getValue_asU8(),
+  );
+  const principals = decoded instanceof common.SignaturePolicyEnvelope ? decoded.getIdentitiesList() : [];
+  const isPlain = (one: msp.MSPPrincipal) =>
+    decode(
+      [msp.MSPRole, undefined, msp.SerializedIdentity][one.getPrincipalClassification()],
+      one.getPrincipal_asU8(),
+    );
+  try {
+    const text = decoded && principals.every(isPlain) ? policyText(policy) : "invalid";
+    if (text !== "invalid") return shown(text);
+  } catch {}
+  return rawText(policy.serializeBinary());
+}
+
+function messageEntries(path: string, type: MessageType | undefined, bytes: Uint8Array): Entries {
+  const decoded = decode(type, bytes);
+  if (!decoded) return [[path, rawText(bytes)]];
+  if (decoded instanceof msp.MSPConfig && decoded.getType() === 0)
+    return messageEntries(path, msp.FabricMSPConfig, decoded.getConfig_asU8());
+  if (decoded instanceof orderer.ConsensusType) {
+    const types = new Map<string, MessageType>([
+      ["etcdraft", orderer.etcdraft.ConfigMetadata],
+      ["BFT", orderer.smartbft.Options],
+    ]);
+    const metadata = decoded.getMetadata_asU8();
+    return [
+      ...fieldEntries(path, { type: decoded.getType(), state: decoded.getState() }),
+      ...(metadata.length > 0
+        ? messageEntries(`${path}.metadata`, types.get(decoded.getType()), metadata)
+        : []),
+    ];
+  }
+  const revoked = decoded instanceof msp.FabricMSPConfig ? revokedSerials(decoded) : [];
+  return [
+    ...fieldEntries(path, decoded.toObject()),
+    ...revoked.map((serial) => [`${path}.revoked[${serial}]`, "revoked"] as const),
+  ];
+}
+
+/** Lists the fields of a decoded message. The items of a list are named by content, so that a removal shows as one. */
+function fieldEntries(path: string, value: unknown): Entries {
+  if (value === undefined || value === "") return [];
+  if (typeof value !== "object" || value === null) return [[path, scalarText(String(value))]];
+  if (!Array.isArray(value))
+    return Object.entries(value).flatMap(([key, one]) =>
+      fieldEntries(`${path}.${key.replace(/(List|Map)$/, "")}`, one),
+    );
+  const seen: string[] = [];
+  return value.flatMap((item): Entries => {
+    const [key, content] = Array.isArray(item) ? item : [itemName(item), item];
+    const count = seen.filter((one) => one === key).length;
+    seen.push(key);
+    const name = `${path}[${shown(key)}]${count > 0 ? `#${count + 1}` : ""}`;
+    const entries = fieldEntries(name, content);
+    return entries.length > 0 ? entries : [[name, "set"]];
+  });
+}
+
+function itemName(item: { readonly host?: string; readonly port?: number }): string {
+  return item.host === undefined ? sha256(JSON.stringify(item)).slice(0, 16) : `${item.host}:${item.port}`;
+}
+
+/** Describes a certificate or a CRL, which a decoded message has as base64. */
+function scalarText(text: string): string {
+  const pem = text.startsWith("LS0tLS1CRUdJTi") ? Buffer.from(text, "base64") : undefined;
+  if (!pem) return shown(text);
+  if (pem.includes("-----BEGIN X509 CRL-----")) return `CRL, SHA-256 ${sha256(pem)}`;
+  try {
+    const { fingerprint256, validTo } = new X509Certificate(pem);
+    if (pem.toString().split("-----BEGIN").length > 2) return rawText(pem);
+    const fingerprint = fingerprint256.replaceAll(":", "").toLowerCase();
+    return `${shown(commonName(pem))}, until ${new Date(validTo).toISOString().slice(0, 10)}, SHA-256 ${fingerprint}`;
+  } catch {
+    return rawText(pem);
+  }
+}

@@ -1,0 +1,249 @@
+/** The public files of Fabric organisations and channels that owners exchange. */
+import { X509Certificate } from "node:crypto";
+import { common, msp } from "@hyperledger/fabric-protos";
+import { z } from "zod";
+import { endpointSchema, mspId } from "../../config/fabric/common-schemas.js";
+import { name } from "../../config/server-schema.js";
+import { hostAliases, InvalidFileError, type Sealed, unseal } from "../exchange.js";
+import { bytesOf } from "./blocks/group.js";
+import { isValidCrl } from "./blocks/identity.js";
+import { configOf, hasValidDataHash, mspsOf, readBlock, readChannelConfig } from "./blocks/index.js";
+import { create } from "./blocks/message.js";
+import { wrapMsp } from "./blocks/msp.js";
+import { consentersOfOrganization, organizationsIn } from "./blocks/partners.js";
+import { anchorsOf } from "./blocks/read.js";
+import { endpointText, parseEndpoint } from "./endpoints.js";
+import type { ForeignNodes, Invitation, Partner } from "./types.js";
+
+const pemText = (base64: string) => Buffer.from(base64, "base64").toString();
+
+function parseCertificate(base64: string): X509Certificate | undefined {
+  try {
+    return pemText(base64).split("-----BEGIN").length === 2
+      ? new X509Certificate(pemText(base64))
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const certificate = z.base64().refine(parseCertificate, "not one PEM certificate in base64");
+const cas = z.array(
+  z.base64().refine((one) => parseCertificate(one)?.ca, "not one PEM CA certificate in base64"),
+);
+const unit = z
+  .strictObject({ organizational_unit_identifier: z.string().min(1), certificate: certificate.optional() })
+  .optional();
+const endpoints = z.array(endpointSchema.transform(endpointText)).max(1000);
+
+/** The MSP's fields have the names and the encoding that the Fabric operations console uses. */
+const bundleShape = {
+  name,
+  msp_id: mspId,
+  root_certs: cas.min(1),
+  intermediate_certs: cas,
+  tls_root_certs: cas.min(1),
+  tls_intermediate_certs: cas,
+  admins: z.array(certificate),
+  revocation_list: z.array(
+    z
+      .base64()
+      .refine((one) => isValidCrl(Buffer.from(one, "base64")), "not a CRL with an Authority Key Identifier"),
+  ),
+  fabric_node_ous: z.strictObject({
+    enable: z.boolean(),
+    admin_ou_identifier: unit,
+    client_ou_identifier: unit,
+    peer_ou_identifier: unit,
+    orderer_ou_identifier: unit,
+  }),
+  anchors: endpoints,
+  peers: endpoints,
+  orderers: endpoints,
+  hosts: hostAliases,
+};
+
+/** The public data of an organisation. */
+export type Bundle = z.output<z.ZodObject<typeof bundleShape>>;
+
+export const bundleKind = "fabric-bundle";
+
+/** Parses a bundle. @throws InvalidFileError */
+export function readBundle(text: string): Sealed<Bundle> {
+  const bundle = unseal(bundleKind, bundleShape, text);
+  const { admins, fabric_node_ous: units, anchors, peers, orderers, hosts } = bundle;
+  if (admins.length === 0 && !(units.enable && units.admin_ou_identifier))
+    throw new InvalidFileError("the MSP has neither an admin certificate nor an admin NodeOU");
+  const own = [...anchors, ...peers, ...orderers].map((one) => parseEndpoint(one).host);
+  const other = Object.keys(hosts).find((host) => !own.includes(host));
+  if (other) throw new InvalidFileError(`it has an address for ${other}, which is not one of its nodes`);
+  return bundle;
+}
+
+/** Returns the fields of a bundle that describe an MSP. */
+export function bundleFieldsOf(config: msp.FabricMSPConfig) {
+  const units = config.getFabricNodeOus();
+  const unitOf = (one: msp.FabricOUIdentifier | undefined) =>
+    one && {
+      organizational_unit_identifier: one.getOrganizationalUnitIdentifier(),
+      certificate: one.getCertificate_asB64() || undefined,
+    };
+  return {
+    msp_id: config.getName(),
+    root_certs: config.getRootCertsList_asB64(),
+    intermediate_certs: config.getIntermediateCertsList_asB64(),
+    tls_root_certs: config.getTlsRootCertsList_asB64(),
+    tls_intermediate_certs: config.getTlsIntermediateCertsList_asB64(),
+    admins: config.getAdminsList_asB64(),
+    revocation_list: config.getRevocationListList_asB64(),
+    fabric_node_ous: {
+      enable: units?.getEnable() ?? false,
+      admin_ou_identifier: unitOf(units?.getAdminOuIdentifier()),
+      client_ou_identifier: unitOf(units?.getClientOuIdentifier()),
+      peer_ou_identifier: unitOf(units?.getPeerOuIdentifier()),
+      orderer_ou_identifier: unitOf(units?.getOrdererOuIdentifier()),
+    },
+  } satisfies Partial<Bundle>;
+}
+
+/** Returns the partner that a bundle describes. @param local its name in the stack file */
+export function partnerOf(local: string, bundle: Sealed<Bundle>): Partner {
+  const { msp_id, fabric_node_ous: units, peers, orderers, hosts, expires, fingerprint } = bundle;
+  const unitOf = (one: z.output<typeof unit>) =>
+    one &&
+    create(msp.FabricOUIdentifier, {
+      organizationalUnitIdentifier: one.organizational_unit_identifier,
+      certificate: one.certificate,
+    });
+  const config = create(msp.FabricMSPConfig, {
+    name: msp_id,
+    rootCertsList: bundle.root_certs,
+    intermediateCertsList: bundle.intermediate_certs,
+    tlsRootCertsList: bundle.tls_root_certs,
+    tlsIntermediateCertsList: bundle.tls_intermediate_certs,
+    adminsList: bundle.admins,
+    revocationListList: bundle.revocation_list,
+    cryptoConfig: create(msp.FabricCryptoConfig, {
+      signatureHashFamily: "SHA2",
+      identityIdentifierHashFunction: "SHA256",
+    }),
+    fabricNodeOus: create(msp.FabricNodeOUs, {
+      enable: units.enable,
+      adminOuIdentifier: unitOf(units.admin_ou_identifier),
+      clientOuIdentifier: unitOf(units.client_ou_identifier),
+      peerOuIdentifier: unitOf(units.peer_ou_identifier),
+      ordererOuIdentifier: unitOf(units.orderer_ou_identifier),
+    }),
+  });
+  return {
+    ...{ name: local, mspId: msp_id, peers, orderers, hosts, expires, fingerprint },
+    msp: Buffer.from(wrapMsp(config).serializeBinary()).toString("base64"),
+    anchors: bundle.anchors.map(parseEndpoint),
+    tlsCas: tlsCasOf(config),
+  };
+}
+
+function tlsCasOf(config: msp.FabricMSPConfig | undefined): string {
+  const all = config
+    ? [...config.getTlsRootCertsList_asB64(), ...config.getTlsIntermediateCertsList_asB64()]
+    : [];
+  return all.map((one) => `${pemText(one).trim()}\n`).join("");
+}
+
+const invitationShape = {
+  genesisBlock: z.base64(),
+  /** The latest configuration block, in which the invited organisation is a member. */
+  configBlock: z.base64(),
+  /** The channel's height when the invitation was written. */
+  height: z.int().min(1),
+  /** The peers that the sender knows, by MSP ID. */
+  peers: z.record(mspId, endpoints),
+  hosts: hostAliases,
+  /** The committed definitions, as `chaincode list` shows them. */
+  chaincodes: z.record(z.string().regex(/^[\w-]+$/), z.string().regex(/^[ -~]*$/)),
+};
+
+/** What an organisation needs to join a channel that others order. */
+export type InvitationFile = z.output<z.ZodObject<typeof invitationShape>>;
+
+export const invitationKind = "fabric-invitation";
+
+/** Parses an invitation. @throws InvalidFileError */
+export function readInvitation(text: string): Sealed<InvitationFile> & { readonly invitation: Invitation } {
+  const file = unseal(invitationKind, invitationShape, text);
+  try {
+    return { ...file, invitation: invitationOf(file) };
+  } catch (error) {
+    if (error instanceof InvalidFileError) throw error;
+    throw new InvalidFileError("it has a block that is truncated, or is not a configuration block");
+  }
+}
+
+function invitationOf({ genesisBlock, configBlock, height, peers, hosts }: InvitationFile): Invitation {
+  const [first, latest] = [Buffer.from(genesisBlock, "base64"), Buffer.from(configBlock, "base64")];
+  const [genesis, config] = [configOf(first), configOf(latest)];
+  if (!hasValidDataHash(first) || !hasValidDataHash(latest))
+    throw new InvalidFileError("a block was altered: its data does not match its hash");
+  if (genesis.number !== 0)
+    throw new InvalidFileError(`its genesis block is block ${genesis.number}, not block 0`);
+  if (genesis.channel !== config.channel || !/^[a-z][a-z0-9.-]*$/.test(config.channel))
+    throw new InvalidFileError("its two blocks are not of one channel");
+  const { capabilities, ordering } = readChannelConfig(latest);
+  if (!capabilities.application.some((one) => /^V[2-9]/.test(one)))
+    throw new InvalidFileError(
+      "the channel has the legacy chaincode lifecycle; raise its capability to V2_0",
+    );
+  const [former, members] = [membersOf(genesis.root, {}), membersOf(config.root, peers)];
+  const current = members.flatMap(({ orderers, tlsCas }) => orderers.map((to) => ({ to, ca: tlsCas })));
+  if (current.length === 0 || current.some(({ ca }) => ca === ""))
+    throw new InvalidFileError("the channel lists no orderer, or its orderers have no TLS CA");
+  // A new peer starts with the endpoints and TLS CAs of block 0.
+  const initial = former.flatMap(({ orderers, tlsCas }) => orderers.map((from) => ({ from, ca: tlsCas })));
+  const isReachable = initial.some(({ from, ca }) =>
+    current.some((one) => one.to === from && ca.includes(one.ca)),
+  );
+  return {
+    channel: config.channel,
+    genesisBlock,
+    genesisHash: readBlock(first).hash,
+    height,
+    consensus: ordering.type,
+    capabilities: Object.values(capabilities).flat(),
+    members,
+    hosts,
+    overrides: (isReachable ? [] : initial).flatMap(({ from }, index) => {
+      const target = current.find(({ to }) => to === from) ?? current[index % current.length];
+      return target ? { from, ...target } : [];
+    }),
+  };
+}
+
+/** @throws InvalidFileError if a name or an endpoint is not safe to write into a node's files */
+function membersOf(root: common.ConfigGroup, peers: InvitationFile["peers"]): ForeignNodes[] {
+  const addresses = (group: common.ConfigGroup | undefined, key: string) =>
+    common.OrdererAddresses.deserializeBinary(bytesOf(group, key)).getAddressesList();
+  const ordering = organizationsIn(root, "Orderer");
+  const isListed = ordering.some(({ group }) => addresses(group, "Endpoints").length > 0);
+  return [...mspsOf(root)].map(([id, config]) => {
+    const ofOrderer = ordering.find((one) => one.mspId === id)?.group;
+    const ofPeers = organizationsIn(root, "Application").find((one) => one.mspId === id)?.group;
+    const known = [
+      ...(ofPeers ? anchorsOf(ofPeers).map(endpointText) : []),
+      ...(new Map(Object.entries(peers)).get(id) ?? []),
+    ];
+    const found = {
+      mspId: id,
+      peers: [...new Set(known)],
+      orderers:
+        ofOrderer && !isListed ? addresses(root, "OrdererAddresses") : addresses(ofOrderer, "Endpoints"),
+      consenters: consentersOfOrganization(root, id),
+      tlsCas: tlsCasOf(config),
+    };
+    const all = [...found.peers, ...found.orderers, ...found.consenters];
+    if (!mspId.safeParse(id).success || !endpoints.safeParse(all.map((one) => one.toLowerCase())).success)
+      throw new InvalidFileError(
+        `${JSON.stringify(id)} has an invalid MSP ID, or an endpoint that is not host:port`,
+      );
+    return found;
+  });
+}
