@@ -12,6 +12,7 @@ import { presentHosts } from "../lab/hosts.js";
 import { kubeconfigFile } from "../lab/kubernetes/folder.js";
 import { currentLab } from "../lab/lab.js";
 import { stateFolder } from "../tools/environment.js";
+import { inspectPartners, partnersDown, partnersUp } from "./demo-partners.js";
 import { type DemoContext, findStack, removeSalt } from "./demo-stack.js";
 import { type Demo, demos } from "./demos.js";
 
@@ -78,23 +79,28 @@ async function up(name: string): Promise<void> {
   );
   const context = await demoContext();
   const { env } = context;
-  await timed("pulumi up: deploy the network", async () => {
-    await findStack(stack, context);
-    await show(["pulumi", "stack", "select", "--create", stack], env);
-    // The outputs include certificates and are meant for programs. `pulumi stack output` shows them.
-    await show(["pulumi", "up", "--yes", "--suppress-outputs", "--stack", stack], env);
-  });
-  await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
+  if (proof) {
+    await timed("pulumi up: deploy the network", async () => {
+      await findStack(stack, context);
+      await show(["pulumi", "stack", "select", "--create", stack], env);
+      // The outputs include certificates and are meant for programs. `pulumi stack output` shows them.
+      await show(["pulumi", "up", "--yes", "--suppress-outputs", "--stack", stack], env);
+    });
+    await timed(proof.title, () => show(["./consortium", ...proof.args, "--stack", stack], env));
+  } else await partnersUp(timed);
   report();
-  console.log(`\nInspect the network: eval "$(./consortium env)" && npx consortium status`);
+  console.log(
+    `\nInspect the network: ${proof ? 'eval "$(./consortium env)" && npx consortium status' : inspectPartners}`,
+  );
   console.log(`Remove the network:  npm run demo -- down${name === defaultDemo ? "" : ` ${name}`}`);
 }
 
 async function down(name: string): Promise<void> {
-  const { stack, hosts } = demoByName(name);
+  const { stack, hosts, proof } = demoByName(name);
   const context = await demoContext();
   const { env } = context;
   await timed("pulumi destroy", async () => {
+    if (!proof) return partnersDown();
     if (!(await findStack(stack, context))) return console.log(`there is no stack ${stack}`);
     await show(["pulumi", "destroy", "--yes", "--stack", stack], env);
     await show(["pulumi", "stack", "rm", "--yes", "--preserve-config", "--stack", stack], env);

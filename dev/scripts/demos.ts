@@ -17,8 +17,8 @@ export interface Demo {
   readonly images: "published" | "stubs" | "vendor package";
   /** Prerequisites beyond those of every demo. */
   readonly purposes: readonly Purpose[];
-  /** The final check: a title, and arguments for `npx consortium`. */
-  readonly proof: { readonly title: string; readonly args: readonly string[] };
+  /** The final check: a title, and arguments for `npx consortium`. Absent for the demo with several stacks, which has its own steps. */
+  readonly proof?: { readonly title: string; readonly args: readonly string[] };
 }
 
 const verified = {
@@ -51,6 +51,13 @@ export const demos: Readonly<Record<string, Demo>> = {
     images: "published",
     purposes: ["conda", "cluster"],
     proof: verified,
+  },
+  partners: {
+    shows: "Fabric with two owners, each with its own stack and keys, on 2 hosts",
+    stack: "partners",
+    hosts: ["n1", "n2"],
+    images: "published",
+    purposes: [],
   },
   fisco: {
     shows: "FISCO BCOS 2.9, 4 nodes on 4 hosts (node and console are stubs)",

@@ -137,6 +137,13 @@ export const environmentSpecs: Readonly<Record<EnvironmentName, EnvironmentSpec>
       organizationOf(config, "Org5").users = ["User1", "Eve"];
     },
   },
+  // Its scenarios create a project for each owner, and do not deploy this stack.
+  partners: {
+    ...onRaft,
+    stack: "faults-partners",
+    hosts: ["n1", "n2", "n3"],
+    missingPrerequisite: checkMicromamba,
+  },
   kafka13: { stack: "faults13", file: "test/snapshots/stacks/lab13.yaml", hosts: referenceHostNames },
   fisco,
   // Its scenario removes hosts, so no other scenario can follow it.

@@ -3,6 +3,8 @@ import { fiscoNodeKilled, fiscoSealersRestarted } from "./fisco/node-killed.js";
 import { fiscoRotated } from "./fisco/rotated.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
+import { foreignNetwork } from "./partners/foreign-network.js";
+import { threeOwners } from "./partners/three-owners.js";
 import { randomFabric } from "./random/fabric.js";
 import { randomFisco, randomFiscoLifecycle } from "./random/fisco.js";
 import type { Scenario } from "./scenario.js";
@@ -138,6 +140,8 @@ export const scenarios: readonly Scenario[] = [
   randomFisco,
   randomFiscoLifecycle,
   fiscoServerLost,
+  foreignNetwork,
+  threeOwners,
   ...backupScenarios,
   wefeBackup,
   ...monitoringScenarios,

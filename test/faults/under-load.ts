@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { Load } from "../support/load/load.js";
 import { countOutcomes, type LoadRecord, longestGap } from "../support/load/record.js";
 import type { ScenarioContext } from "./scenario.js";
-import { artifactDirectory } from "./test-environment.js";
+import { artifactDirectory, type TestEnvironment } from "./test-environment.js";
 
 /** Commits required from each application before and after the fault. */
 const commits = 4;
@@ -20,7 +20,10 @@ const catchUpSeconds = 180;
  */
 export async function underLoad(
   name: string,
-  { testEnv, findings }: ScenarioContext,
+  {
+    testEnv,
+    findings,
+  }: { readonly testEnv: Pick<TestEnvironment, "loadTarget"> } & Pick<ScenarioContext, "findings">,
   work: (load: Load) => Promise<void>,
 ): Promise<LoadRecord> {
   const load = await Load.start(`${name}-${Date.now().toString(36)}`, testEnv.loadTarget());

@@ -1,7 +1,10 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Deadline, pollUntil } from "../../../src/runtime/poll.js";
+import { run } from "../../../src/runtime/process.js";
 import { overlaps, parseNetwork } from "../../../src/topology/ipv4.js";
+import { docker } from "../docker.js";
+import { containerOf, type Lab } from "../lab.js";
 import { routedNetworks } from "../network.js";
 import { chooseSubnet } from "../subnet.js";
 import { cluster, clusterFolder, diskOf } from "./folder.js";
@@ -49,6 +52,34 @@ export async function startSwitch(): Promise<Switch> {
     const found = await findSwitch();
     return found ? { done: found } : { instead: `not started yet, see ${diskOf(switchName)}.log` };
   });
+}
+
+/** Adds routes between lab hosts and the cluster's machines, load balancers and pods, without changing this machine's. */
+export async function connectHosts(lab: Lab, hosts: readonly string[]): Promise<void> {
+  const found = await findSwitch();
+  if (!found) throw new Error("the lab's cluster is not running");
+  const prefix = found.subnet.replace(/\.0\/24$/, "");
+  const ip = (process: string | number, ...lines: string[]) =>
+    run(["nsenter", `--net=/proc/${process}/ns/net`, "ip", "-batch", "-"], { stdin: lines.join("\n") });
+  for (const [index, host] of hosts.entries()) {
+    const format = "{{.State.Pid}} {{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}";
+    const [process = "", address] = (await docker(["inspect", "--format", format, containerOf(lab, host)]))
+      .trim()
+      .split(" ");
+    const own = `${prefix}.${100 + index}`;
+    await ip(
+      found.process,
+      `link add ${host} type veth peer name cluster netns ${process}`,
+      `link set ${host} master lan up`,
+      `route add ${address} via ${own}`,
+    );
+    await ip(
+      process,
+      `address add ${own}/24 dev cluster`,
+      "link set cluster up",
+      `route add 10.244.0.0/16 via ${prefix}.1`,
+    );
+  }
 }
 
 async function ensureSubnet(): Promise<string> {

@@ -1,0 +1,162 @@
+import { appendFileSync, writeFileSync } from "node:fs";
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { Owner, type OwnerName } from "../../../dev/lab/partners/owner.js";
+import { run } from "../../../src/runtime/process.js";
+import type { Operations } from "../../../src/steps/fabric/specs.js";
+import { hasPrivateKey } from "../../../src/topology/exchange.js";
+import type { ConnectionProfile } from "../../../src/topology/fabric/profile.js";
+import { onHost } from "../../e2e/support/hosts.js";
+import { documented } from "../../support/guides.js";
+import { withExternalAddresses } from "../cluster.js";
+import type { Findings } from "../result.js";
+import { artifactDirectory } from "../test-environment.js";
+
+/** Creates an owner's project. Its commands and their output go to a log file among the scenario's artifacts. */
+export async function createOwner(name: OwnerName): Promise<Owner> {
+  const log = join(artifactDirectory, `${name}.log`);
+  writeFileSync(log, "");
+  const owner = new Owner(name, (line) => appendFileSync(log, `${line}\n`));
+  await owner.create();
+  return owner;
+}
+
+/** Runs a command of docs/guides/partners.md. @param replaced values for the words of the example */
+export function fromGuide(
+  owner: Owner,
+  pattern: RegExp,
+  replaced: Readonly<Record<string, string>> = {},
+  ...more: string[]
+) {
+  return owner.run("consortium", ...documented("partners.md", pattern, replaced), ...more);
+}
+
+/** The proposal's file in the examples. */
+export const exampleProposal = "trade-5f0c2a7e91b3d846.pb";
+
+/** Returns the file of the proposal that an update waits for. @throws Error unless it names these signers */
+export function waitingProposal(output: string, signers: string): string {
+  const file = new RegExp(`waits for ${signers} to sign (\\S+\\.pb)`).exec(output)?.[1];
+  if (file === undefined) throw new Error(`the update does not wait for ${signers}:\n${output.slice(-2000)}`);
+  return file;
+}
+
+/** Sends a proposal to another owner, who signs and submits it. @returns what the signer saw */
+export async function signAndSubmit(from: Owner, file: string, signer: Owner): Promise<string> {
+  const replaced = { [exampleProposal]: await from.send(file, signer) };
+  const shown = await fromGuide(signer, /^proposal show/, replaced);
+  await fromGuide(signer, /^proposal sign/, replaced, "--yes");
+  await fromGuide(signer, /^proposal submit/, replaced, "--yes");
+  return shown;
+}
+
+/** Returns the owners' networks as one, with the peers at the addresses that applications use. */
+export async function mergedOperations(owners: readonly Owner[]): Promise<Operations> {
+  const all: Operations[] = [];
+  for (const owner of owners) {
+    const { stdout } = await owner.attempt("pulumi", "stack", "output", "--json", "--show-secrets");
+    const outputs = JSON.parse(stdout) as {
+      operations: Operations;
+      connectionProfiles: Record<string, ConnectionProfile>;
+    };
+    const peers = Object.values(outputs.connectionProfiles).flatMap((profile) =>
+      Object.entries(profile.peers),
+    );
+    const addresses = Object.fromEntries(peers.map(([name, { url }]) => [name, new URL(url).host]));
+    all.push(withExternalAddresses(outputs.operations, addresses));
+  }
+  const [first] = all;
+  const channels = all.flatMap((one) => one.channels);
+  if (!first || !channels[0]) throw new Error("no owner has a channel");
+  const joined = {
+    organizations: channels.flatMap((one) => one.organizations),
+    peers: channels.flatMap((one) => one.peers ?? []),
+  };
+  return {
+    ...first,
+    organizations: all.flatMap((one) => one.organizations),
+    channels: [{ ...channels[0], ...joined }],
+  };
+}
+
+/** Runs `pulumi up` in each stack, twice in turn. @throws Error if it changes anything */
+export async function expectNoChanges(owners: readonly Owner[], findings: Findings): Promise<void> {
+  for (const owner of [...owners, ...owners]) {
+    const output = await owner.up("--expect-no-changes");
+    findings.expect(!output.includes("waits for"), `${owner.name} still waits for another owner`);
+  }
+  findings.rerun("0 changes in each stack, twice in turn");
+}
+
+/** Returns the private keys in a text, each as the part of its base64 form that encodes the secret. */
+function keysIn(text: string): Set<string> {
+  const bodies = text
+    .replaceAll(/\\+n|\\+r/g, "\n")
+    .matchAll(/PRIVATE KEY-----\s+([A-Za-z0-9+/=\s]{100,})-----END/g);
+  return new Set(
+    [...bodies].map(([, body = ""]) => {
+      const der = Buffer.from(body, "base64");
+      // In both SEC 1 and PKCS #8, the secret of a P-256 key follows the version.
+      const at = der.indexOf(Buffer.from("0201010420", "hex"));
+      return der.subarray(Math.max(0, at), Math.max(0, at) + 37).toString("hex");
+    }),
+  );
+}
+
+/** Returns the content of all files with a PEM private key on a host, including those in containers and volumes. */
+export const keysOnHost = (host: string) =>
+  onHost(
+    host,
+    "grep -rlaZ -e 'PRIVATE KEY-----' /opt /var/lib/consortium /var/lib/docker 2>/dev/null | xargs -0r grep -ah -A 8 'BEGIN.*PRIVATE KEY-----' | tr -d '\\000' || true",
+  );
+
+/** Returns an owner's decrypted state. */
+export async function stateOf(owner: Owner): Promise<string> {
+  return (await owner.attempt("pulumi", "stack", "export", "--show-secrets")).stdout;
+}
+
+/**
+ * Checks that no owner has a key of another, and that no file in the projects has a key.
+ * @param holdings by owner: the text of its state and of its machines' key files, by place
+ */
+export async function scanForKeys(
+  holdings: Readonly<Record<string, Readonly<Record<string, string>>>>,
+  owners: readonly Owner[],
+  findings: Findings,
+): Promise<void> {
+  // The images have Fabric's sample MSP, whose key is public.
+  const sample = keysIn(
+    await run([
+      "sh",
+      "-c",
+      `grep -ah -A 8 'BEGIN.*PRIVATE KEY-----' "$0"`,
+      join(artifactDirectory, "..", "images", "fabric-tools.tar"),
+    ]),
+  );
+  const places = Object.entries(holdings).flatMap(([owner, texts]) =>
+    Object.entries(texts).map(([place, text]) => ({
+      owner,
+      place,
+      keys: [...keysIn(text)].filter((key) => !sample.has(key)),
+    })),
+  );
+  for (const { owner, place, keys } of places) {
+    findings.expect(keys.length > 0, `the scan found no key of ${owner} in ${place}, so it proves nothing`);
+    for (const other of places.filter((one) => one.owner !== owner))
+      findings.expect(
+        !other.keys.some((key) => keys.includes(key)),
+        `${other.place} has a key from ${place}`,
+      );
+  }
+  let files = 0;
+  for (const { folder } of owners)
+    for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
+      if (!entry.isFile()) continue;
+      files++;
+      const path = join(entry.parentPath, entry.name);
+      findings.expect(!hasPrivateKey(await readFile(path, "latin1")), `${path} has a private key`);
+    }
+  findings.note(
+    `keys: ${places.map(({ place, keys }) => `${keys.length} in ${place}`).join(", ")}; ${files} project files searched`,
+  );
+}
