@@ -156,7 +156,9 @@ function fieldEntries(path: string, value: unknown): Entries {
     );
   const seen: string[] = [];
   return value.flatMap((item): Entries => {
-    const [key, content] = Array.isArray(item) ? item : [itemName(item), item];
+    const [key, content] = Array.isArray(item)
+      ? item
+      : [itemName(item), item.host === undefined ? item : { ...item, host: "", port: "" }];
     const count = seen.filter((one) => one === key).length;
     seen.push(key);
     const name = `${path}[${shown(key)}]${count > 0 ? `#${count + 1}` : ""}`;
