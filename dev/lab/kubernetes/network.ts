@@ -69,8 +69,8 @@ export async function connectHosts(lab: Lab, hosts: readonly string[]): Promise<
     const own = `${prefix}.${100 + index}`;
     await ip(
       found.process,
-      `link add ${host} type veth peer name cluster netns ${process}`,
-      `link set ${host} master lan up`,
+      `link add host-${host} type veth peer name cluster netns ${process}`,
+      `link set host-${host} master lan up`,
       `route add ${address} via ${own}`,
     );
     await ip(

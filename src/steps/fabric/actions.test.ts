@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Definition } from "../../topology/fabric/definition.js";
-import { approveAction, commitAction, joinAction } from "./actions.js";
+import { approveAction, commitAction, joinAction, sharedStage } from "./actions.js";
 
 test.each([
   { ledger: undefined, action: "join" },
@@ -103,5 +103,22 @@ test.each([
   "with the approvals $approvals, the commit step's action is $result.action",
   ({ committed, approvals, result }) => {
     expect(commitAction(definition(1), committed, approvals)).toEqual(result);
+  },
+);
+
+test.each([
+  { role: "only", sequence: 1, committed: undefined, is: "proceed" },
+  { role: "only", sequence: 2, committed: 2, is: "proceed" },
+  { role: "only", sequence: 1, committed: 2, is: "differs from the stack file in version" },
+  { role: "current", sequence: 1, committed: 2, is: "nothing" },
+  { role: "next", sequence: 2, committed: 1, is: "proceed" },
+  { role: "next", sequence: 2, committed: undefined, is: "waits until sequence 1 is committed" },
+  { role: "next", sequence: 2, committed: 2, is: "differs from the stack file in version" },
+] as const)(
+  "the $role definition at $sequence, when others committed $committed: $is",
+  ({ role, sequence, committed, is }) => {
+    const theirs = committed && { sequence: committed, content: '{"version":"theirs"}' };
+    const stage = sharedStage({ sequence, content: '{"version":"ours"}' }, theirs, role);
+    expect(stage.action === "wait" ? stage.reason : stage.action).toContain(is);
   },
 );

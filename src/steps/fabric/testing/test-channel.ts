@@ -28,7 +28,11 @@ export class TestChannel {
   readonly #firstBlock: Buffer;
   #managed = "";
 
-  constructor(network: LoopbackOrderers, orderers: number) {
+  readonly #own: readonly string[] | undefined;
+
+  /** @param own the MSP IDs whose keys the stack holds. Default: all */
+  constructor(network: LoopbackOrderers, orderers: number, own?: readonly string[]) {
+    this.#own = own;
     this.#network = network;
     this.genesis = network.genesis(this.name, orderers);
     this.#firstBlock = Buffer.from(genesisBlock(this.genesis, origin));
@@ -40,6 +44,8 @@ export class TestChannel {
     const managed = mergeManaged(this.#managed, file);
     this.#managed = JSON.stringify(managed);
     const orderers = this.#network.orderers.slice(0, file.wanted.ordering.organizations[0]?.endpoints.length);
+    const { admins, nodes = [], ...secrets } = this.#network.secrets;
+    const isOwn = ({ mspId }: { readonly mspId: string }) => this.#own?.includes(mspId) ?? true;
     this.applied = await updateChannel(
       {
         ...file,
@@ -49,7 +55,12 @@ export class TestChannel {
         genesisHash: readBlock(this.#firstBlock).hash,
         deadlineSeconds: 50,
       },
-      { ...this.#network.secrets, firstBlock: this.#firstBlock.toString("base64") },
+      {
+        ...secrets,
+        admins: admins.filter(isOwn),
+        nodes: nodes.filter(isOwn),
+        firstBlock: this.#firstBlock.toString("base64"),
+      },
       this.applied,
       direct,
     );

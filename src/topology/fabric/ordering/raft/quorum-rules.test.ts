@@ -234,3 +234,15 @@ test("an orderer without a leader in one of two channels restarts first, and is 
     remedy: "restore first: orderer2 (partly out of sync)",
   });
 });
+
+test.each([
+  { own: [orderer(9, { active: 4, size: 4 })], ok: true },
+  { own: [orderer(9, { active: 3, size: 4 })], ok: false },
+  { own: [orderer(9, { active: 0, size: 3 })], ok: false },
+  { own: [orderer(9, { leads: true, active: 2, size: 3 })], ok: false },
+  { own: [orderer(9, { active: 4, size: 5 }), down], ok: true },
+  { own: [orderer(9, { active: 3, size: 5 }), down], ok: false },
+])("with other owners, an orderer that reports $own.0.consents.mychannel may stop: $ok", ({ own, ok }) => {
+  const shared = { members: quorum.members.slice(0, own.length), shared: true } as const;
+  expect(mayRestart(shared, health(...own), ["orderer0"])).toMatchObject(ok ? { ok, warnings: [] } : { ok });
+});

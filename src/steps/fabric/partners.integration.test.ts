@@ -1,0 +1,107 @@
+import { randomBytes } from "node:crypto";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { configSignature, mspsOf, settingsOf } from "../../topology/fabric/blocks/index.js";
+import { readProposal } from "../../topology/fabric/blocks/proposal.js";
+import { asPartner } from "../../topology/fabric/blocks/testing/bundles.js";
+import { editMsp } from "../../topology/fabric/blocks/testing/edits.js";
+import { writeProposal } from "./proposals.js";
+import { LoopbackOrderers } from "./testing/loopback-orderers.js";
+import { TestChannel } from "./testing/test-channel.js";
+
+const network = new LoopbackOrderers();
+const [cwd, project] = [process.cwd(), mkdtempSync(join(tmpdir(), "project-"))];
+beforeAll(async () => {
+  await network.start();
+  process.chdir(project);
+});
+afterAll(() => {
+  network.stop();
+  process.chdir(cwd);
+  rmSync(project, { recursive: true });
+});
+
+const partner = (name: "Org1" | "Org3", now?: Date) => asPartner(network.organization(name), now);
+const members = async (channel: TestChannel) => [...mspsOf((await channel.config()).root).keys()].sort();
+
+function sign(channel: TestChannel, name: "Org1" | "Org2" | "Org3"): void {
+  for (const file of channel.applied?.proposals ?? []) {
+    const proposal = readProposal(readFileSync(file));
+    proposal.envelope.addSignatures(
+      configSignature(proposal.update, network.identity(name, "Admin"), randomBytes(24)),
+    );
+    writeProposal(file, proposal);
+  }
+}
+
+test("an admission waits for the other owner, while a revocation and a batch change go ahead", async () => {
+  const channel = new TestChannel(network, 1, ["OrdererMSP", "Org1MSP"]);
+  const present = {
+    organizations: [network.organization("Org1")],
+    partners: [asPartner(network.organization("Org2"))],
+  };
+  await channel.up(present);
+  const edits = {
+    ...channel.batch({ timeoutMs: 500 }),
+    organizations: [{ ...network.organization("Org1"), crls: [network.crl("User1")] }],
+    partners: [...present.partners, partner("Org3")],
+  };
+  await channel.up(edits);
+  const [file = ""] = channel.applied?.proposals ?? [];
+  expect(channel.applied?.waiting).toEqual([`Org3MSP joins: waits for Org2MSP to sign ${file}`]);
+  expect(settingsOf((await channel.config()).root)["Orderer/BatchTimeout/timeout"]).toBe("500ms");
+  expect(await channel.canRead(network.identity("Org1", "User1"))).toBe(false);
+
+  // A signature of the organisation that joins does not count.
+  sign(channel, "Org3");
+  expect((await channel.up(edits)).applied?.proposals).toEqual([file]);
+  sign(channel, "Org2");
+  expect((await channel.up(edits)).applied?.waiting).toBeUndefined();
+  expect(await members(channel)).toEqual(["OrdererMSP", "Org1MSP", "Org2MSP", "Org3MSP"]);
+  expect(existsSync(file)).toBe(false);
+});
+
+/** Returns a channel whose stack has Org2 and Org3, and in which the partner Org1 has changed its own MSP. */
+async function afterPartnerChanged(...changes: Parameters<typeof editMsp>[0][]) {
+  const channel = new TestChannel(network, 1, ["OrdererMSP", "Org2MSP", "Org3MSP"]);
+  const organizations = [network.organization("Org2"), network.organization("Org3")];
+  const up = (...partners: ReturnType<typeof partner>[]) => channel.up({ organizations, partners });
+  await up(partner("Org1"));
+  sign(channel, "Org1");
+  await up(partner("Org1"));
+  for (const change of changes)
+    await channel.updateManually(editMsp(change), [network.identity("Org1", "Admin")]);
+  return { channel, up };
+}
+
+test("a stale bundle undoes no revocation, not even when its organisation is admitted again", async () => {
+  const { channel, up } = await afterPartnerChanged((msp) =>
+    msp.addRevocationList(Buffer.from(network.crl("User1"))),
+  );
+  const { number } = await channel.config();
+  channel.applied = undefined;
+  await up(partner("Org1"));
+  expect((await channel.config()).number).toBe(number);
+  await up();
+  expect(await channel.canRead(network.identity("Org1", "User2"))).toBe(false);
+  await up(partner("Org1"));
+  expect(await channel.canRead(network.identity("Org1", "User2"))).toBe(true);
+  expect(await channel.canRead(network.identity("Org1", "User1"))).toBe(false);
+});
+
+test("a bundle that has expired, or has a CA that its owner removed, admits nobody", async () => {
+  const other = Buffer.from(network.organization("Org3").tlsCaCertificate);
+  const { channel, up } = await afterPartnerChanged((msp) => msp.setTlsRootCertsList([other]));
+  await up();
+  expect((await up(partner("Org1"))).applied?.waiting).toEqual([
+    expect.stringContaining("has since removed"),
+  ]);
+  expect((await up(partner("Org1", new Date(0)))).applied?.waiting).toEqual([
+    expect.stringContaining("expired"),
+  ]);
+  expect(await members(channel)).not.toContain("Org1MSP");
+  await up(asPartner({ ...network.organization("Org1"), tlsCaCertificate: String(other) }));
+  expect(await members(channel)).toContain("Org1MSP");
+});
