@@ -19,7 +19,7 @@ import type { DeploymentTarget } from "../deployment-target.js";
 import { runStep } from "../quorum/run-step.js";
 import { reportWaiting, runsOnce, step } from "../step.js";
 import { channelPreview } from "./channel-preview.js";
-import { genesisBlockIn, genesisOf } from "./genesis.js";
+import { genesisBlockIn, genesisOf, withoutPartners } from "./genesis.js";
 import { adminDeadlineSeconds, endpointOf, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
@@ -78,7 +78,12 @@ export function channelConfiguration(
   const orderers = ordererInputs(plan, orderedBy, target);
   const { first, genesisHash } = invitation
     ? { first: undefined, genesisHash: pulumi.output(invitation.genesisHash) }
-    : firstBlockOf(args, { desired, orderers, owner }, parent);
+    : firstBlockOf(args, { desired: withoutPartners(desired), orderers, owner }, parent);
+  const siblings = plan.networks.fabric.channels
+    .filter(
+      ({ name, partners }) => name !== channel && partners?.some((one) => planned?.partners?.includes(one)),
+    )
+    .map(({ name }) => name);
   const { baseline, history } = earlierUpdates(args);
   const { version } = plan.networks.fabric;
   const hooks = channelPreview({
@@ -111,6 +116,7 @@ export function channelConfiguration(
         wanted: desired,
         managed: managed.stdout.apply((printed) => JSON.parse(printed || "{}") as unknown),
         orderers,
+        ...(siblings.length > 0 && { siblings }),
         relays: invitation && relaysOf(plan, signers, planned),
         deadlineSeconds: adminDeadlineSeconds,
       },

@@ -38,6 +38,16 @@ export function genesisOf(
   };
 }
 
+/**
+ * Returns the content of a genesis block without other owners. An update admits them, which checks their bundles against
+ * their revocations in other channels. Until then, the stack's own admins must be able to change the channel.
+ */
+export function withoutPartners({ partners, ...own }: ReturnType<typeof genesisOf>) {
+  if (!partners || !own.agreement) return own;
+  const { Admins: _, ...policies } = own.agreement.policies;
+  return { ...own, agreement: { ...own.agreement, policies } };
+}
+
 /** Returns the block that the step created, in base64. */
 export function genesisBlockIn(result: pulumi.Output<string>): pulumi.Output<string> {
   return result.apply((printed) => (JSON.parse(printed) as { readonly block: string }).block);

@@ -1,4 +1,4 @@
-import { X509Certificate } from "node:crypto";
+import { generateKeyPairSync, X509Certificate } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,6 +10,15 @@ import type { BrokerServer } from "../runtime/ssh/broker.js";
 import type { OpenVolume } from "../runtime/volume.js";
 import { newChain, storedNetwork } from "../steps/fabric/testing/stored-network.js";
 import { readRecordScript } from "../steps/gates/server-record.js";
+import {
+  channelRoot,
+  configSignature,
+  configUpdate,
+  genesisBlock,
+  signedUpdate,
+} from "../topology/fabric/blocks/index.js";
+import { bundleText, invitationText } from "../topology/fabric/blocks/testing/bundles.js";
+import { organization, origin, raftChannel } from "../topology/fabric/blocks/testing/network.js";
 import { connectionProfile } from "../topology/fabric/profile.js";
 import { fabricPlanOf, referenceStack } from "../topology/testing/stack.js";
 import { createProgram } from "./program.js";
@@ -28,6 +37,8 @@ const { writes, stubs } = vi.hoisted(() => ({
     open: undefined as OpenVolume | undefined,
     /** Whether `status` reports no findings, whatever the fake servers answer. */
     healthy: false,
+    /** The configuration block of a channel with other owners. */
+    block: undefined as Uint8Array | undefined,
   },
 }));
 vi.mock("./images/remote-image.js", () => ({
@@ -76,6 +87,13 @@ vi.mock("./operations/collect-status.js", async (original) => {
       stubs.healthy ? { findings: [] } : collectStatus(...args),
   };
 });
+vi.mock("./fabric/channel-client.js", () => ({
+  channelClient: () => ({ configBlock: async () => stubs.block, submit: () => writes.push("submit") }),
+}));
+vi.mock("./fabric/caller.js", async (original) => ({
+  ...(await original<object>()),
+  asCaller: async () => ({ genesis: stubs.block, config: stubs.block, height: 1, committed: new Map() }),
+}));
 vi.mock("./operations/labelled.js", () => ({
   listLabelled: async (kind: string) =>
     kind === "volume" ? stubs.volumes.map((name) => ({ server: "k1", name, network: "3f9a" })) : [],
@@ -137,7 +155,19 @@ async function run(line: string) {
   const words = line.replace("$FOLDER", folder).split(" ");
   const name = words.splice(
     0,
-    ["backup", "certs", "chaincode", "images", "monitoring", "volumes"].includes(words[0] ?? "") ? 2 : 1,
+    [
+      "backup",
+      "certs",
+      "chaincode",
+      "channel",
+      "images",
+      "monitoring",
+      "org",
+      "proposal",
+      "volumes",
+    ].includes(words[0] ?? "")
+      ? 2
+      : 1,
   );
   const target = name[0] === "init" ? [] : ["--stack", "dev", "--file", stackFile()];
   const result = { status: -1, stdout: "", stderr: "" };
@@ -192,7 +222,7 @@ const commands = new Map(
 
 /** Read-only commands. `plan` and `firewall --out` write only their generated files. */
 const readOnly =
-  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,dashboard,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down".split(
+  "wefe-package,backup list,backup verify,block,tx,chaincode list,chaincode query,certs list,volumes list,validate,check,plan,firewall,status,dashboard,ps,logs,stats,images list,drift,events,github preview,github drift,github may-tear-down,proposal list,proposal show".split(
     ",",
   );
 
@@ -301,6 +331,38 @@ function enableBackups(): void {
   });
 }
 
+/** Gives Org1 a CA and an admin, and writes a bundle, an invitation and a proposal, signed or not. */
+function exchangeFiles(state: "signed" | "unsigned"): void {
+  const ca = issue({ commonName: "ca", unit: "ca", kind: "ec", ca: true });
+  const { pem, keyPem } = issue({
+    commonName: "Admin",
+    unit: "admin",
+    kind: "ec",
+    ca: false,
+    issuer: ca,
+    key: generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey,
+  });
+  const admin = { mspId: "Org1MSP", certificate: pem, privateKey: keyPem };
+  const own = { mspId: "Org1MSP", caCertificate: ca.pem, tlsCaCertificate: ca.pem };
+  const ordering = { ...raftChannel.ordering, organizations: raftChannel.ordering.organizations.slice(0, 1) };
+  const channel = { ...raftChannel, ordering, organizations: [own, organization("Org5MSP")] };
+  const lenient = { ...channel, agreement: { policies: { Admins: "ANY Admins" } } };
+  stubs.block = genesisBlock(lenient, origin);
+  const update = configUpdate("mychannel", channelRoot(lenient), channelRoot(channel));
+  assert(update);
+  const signatures = state === "signed" ? [configSignature(update, admin, origin.nonce)] : [];
+  writeFileSync(join(folder, "update.pb"), signedUpdate(update, signatures, origin));
+  writeFileSync(join(folder, "bundle.json"), bundleText(own, { msp_id: "PartnerMSP" }));
+  writeFileSync(join(folder, "invitation.json"), invitationText({ ...channel, channel: "trade" }));
+  stubs.pulumi.operations = {
+    ...operations,
+    administrators: { admins: [admin] },
+    organizations: [{ name: "Org1", ...own, identities: { Admin: admin }, peers: [] }],
+  };
+}
+
+const given = () => exchangeFiles("unsigned");
+
 /** A command line, a part of its dry run's output, and the set-up that lets the command reach its change. */
 interface Example {
   readonly args: string;
@@ -341,6 +403,37 @@ const mutating: Record<string, Example> = {
   "chaincode invoke": { args: "mycc pay 1", shows: "submit pay to mycc on mychannel, as Shop of Org1" },
   shell: { args: "Org1", shows: "as Admin of Org1, with peer0.org1.example.com and orderer0.example.com" },
   sdk: { args: "Org1 --out $FOLDER/shop", shows: "export Shop of Org1", given: exportCredentials },
+  "org export": { args: "Org1 --out $FOLDER/Org1.json", shows: "write the bundle of Org1", given },
+  "org import": {
+    args: "$FOLDER/bundle.json",
+    shows: "import Partner with MSP ID PartnerMSP",
+    prompts: true,
+    given,
+  },
+  "channel invite": {
+    args: "mychannel Org5MSP --out $FOLDER/new.json",
+    shows: "write the invitation",
+    given,
+  },
+  "channel accept": {
+    args: "$FOLDER/invitation.json",
+    shows: "join channel trade as Org1",
+    prompts: true,
+    given,
+  },
+  "channel remove": {
+    args: "mychannel Org5MSP",
+    shows: "- Channel/Application/Org5MSP/",
+    prompts: true,
+    given,
+  },
+  "proposal sign": { args: "$FOLDER/update.pb", shows: "ANY Admins → MAJORITY Admins", prompts: true, given },
+  "proposal submit": {
+    args: "$FOLDER/update.pb",
+    shows: "it has enough signatures",
+    prompts: true,
+    given: () => exchangeFiles("signed"),
+  },
   exec: { args: "kafka2 -- true", shows: "run true in kafka2" },
   restart: { args: chaincode, shows: chaincode, prompts: true },
   stop: { args: chaincode, shows: `stop ${chaincode}`, prompts: true },
@@ -545,6 +638,7 @@ describe("the help", () => {
     "sdk",
     "migrate",
     "recover-quorum",
+    ...["org export", "org import", "channel remove"],
   ];
 
   test("for generic commands mentions network types only in its examples", () => {
@@ -558,7 +652,7 @@ describe("the help", () => {
   test("for `events` lists the audited commands", () => {
     const [events] = [...commands.values()].filter((one) => one.name() === "events").map(helpOf);
     expect(events).toContain(
-      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  restart\n",
+      "\n  certs revoke\n  certs rotate\n  certs rotate-ca\n  images pin\n  images export\n  monitoring export\n  verify --write\n  chaincode invoke\n  shell\n  sdk\n  exec\n  org export\n  org import\n  channel invite\n  channel accept\n  channel remove\n  proposal sign\n  proposal submit\n  restart\n",
     );
   });
 });

@@ -32,6 +32,8 @@ export interface ServiceHandle {
   failedCheck(): Promise<string | undefined>;
   /** Opens a TCP connection from the service's server, e.g. to that server's loopback address. */
   dial(host: string, port: number): Promise<Duplex>;
+  /** Like `dial`, for an address outside the stack. A pod has none, because a port forward cannot leave its cluster. */
+  dialExternal?(host: string, port: number): Promise<Duplex>;
   /** Checks whether the service accepts connections on the port. */
   listens(port: number): Promise<boolean>;
   /** Connects from the container's network namespace. A non-zero status means that the address is unreachable. */

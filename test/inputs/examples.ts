@@ -36,15 +36,30 @@ const backup = {
 
 const intermediateCas = { org1: { certificateFile: "ca/org1.pem", key: secretPlaceholder } };
 
-/** The committed examples, and the demo with the settings that need secrets. */
+/** Adds another owner to the demo. A committed stack file cannot have one, because its bundle expires. */
+function withPartner(raw: Raw): Raw {
+  const channel = ["fabric", "channels", "mychannel"];
+  const mycc = Object(valueAt(raw, [...channel, "chaincodes", "mycc"]));
+  const changes: [Path, unknown][] = [
+    [["fabric", "partners"], { Org2: { bundle: "partners/Org2.json" } }],
+    [
+      [...channel, "organizations"],
+      ["Org1", "Org5", "Org2"],
+    ],
+    [[...channel, "chaincodes", "mycc", "next"], { ...mycc, version: "2.0", sequence: 2 }],
+  ];
+  return changes.reduce((changed, [path, value]) => withValue(changed, path, value), raw);
+}
+
+/** The committed examples, and the demo with the settings that need secrets or other owners. */
 export const examples: typeof committed = [
   ...committed,
   ...committed
     .filter(({ stack }) => stack === "dev")
-    .map(({ raw }) => ({
-      stack: "backup",
-      raw: { ...raw, backup, fabric: { ...Object(raw.fabric), intermediateCas } },
-    })),
+    .flatMap(({ raw }) => [
+      { stack: "backup", raw: { ...raw, backup, fabric: { ...Object(raw.fabric), intermediateCas } } },
+      { stack: "partners", raw: withPartner(raw) },
+    ]),
 ];
 
 /** Returns an example by its stack name. */

@@ -1,8 +1,9 @@
 import { resolve } from "node:path";
 import { type Finding, formatPath, type Path } from "../../config/findings.js";
 import { InvalidFileError } from "../../topology/exchange.js";
+import { hostsOf, parseEndpoint } from "../../topology/fabric/endpoints.js";
 import { everyOrganization } from "../../topology/fabric/organizations.js";
-import type { Invitation, Partner } from "../../topology/fabric/types.js";
+import type { ForeignNodes, Invitation, Partner } from "../../topology/fabric/types.js";
 import { sortedEntries } from "../../topology/names.js";
 import { readExchangedFile } from "../exchanged-file.js";
 import type { PackageReader } from "../reader.js";
@@ -33,6 +34,7 @@ export const partnerFiles: PackageReader = {
       read(["partners", name, "bundle"], bundle, "org import", (text) => {
         const partner = partnerOf(name, readBundle(text));
         requireDistinct(partner, [...everyOrganization(fabric), ...Object.values(partners)]);
+        requireOwnHosts(partner, Object.values(partners));
         partners[name] = partner;
       });
     for (const [name, { invitation: file = "" }] of invited)
@@ -40,21 +42,30 @@ export const partnerFiles: PackageReader = {
         const { invitation } = readInvitation(text);
         if (invitation.channel !== name)
           throw new InvalidFileError(`it is for channel ${invitation.channel}`);
+        requireOwnHosts(invitation, [...Object.values(partners), ...Object.values(invitations)]);
         invitations[name] = invitation;
       });
     return { packages: { partners, invitations }, findings };
   },
 };
 
-/** @throws InvalidFileError if a partner claims the MSP ID or a host name of another organisation */
-export function requireDistinct(
-  partner: Partner,
-  others: readonly (Pick<Partner, "name" | "mspId"> & Partial<Pick<Partner, "hosts">>)[],
-): void {
-  for (const { name, mspId, hosts = {} } of others) {
-    if (mspId.toLowerCase() === partner.mspId.toLowerCase())
-      throw new InvalidFileError(`its MSP ID ${partner.mspId} is that of ${name}`);
-    const host = Object.keys(partner.hosts).find((one) => Object.hasOwn(hosts, one));
-    if (host) throw new InvalidFileError(`its host ${host} is a node of ${name}`);
+/** @throws InvalidFileError if a partner has the MSP ID of another organisation */
+export function requireDistinct(partner: Partner, others: readonly Pick<Partner, "name" | "mspId">[]): void {
+  const twin = others.find(({ mspId }) => mspId.toLowerCase() === partner.mspId.toLowerCase());
+  if (twin) throw new InvalidFileError(`its MSP ID ${partner.mspId} is that of ${twin.name}`);
+}
+
+/** @throws InvalidFileError if a file redirects a name that another file has for another organisation's node */
+export function requireOwnHosts(file: Partner | Invitation, others: readonly (Partner | Invitation)[]): void {
+  const membersOf = (one: Partner | Invitation): readonly ForeignNodes[] =>
+    "members" in one ? one.members : [one];
+  const overridden = "members" in file ? file.overrides.map(({ from }) => parseEndpoint(from).host) : [];
+  for (const host of [...Object.keys(file.hosts), ...overridden]) {
+    const claimed = membersOf(file).filter((one) => overridden.includes(host) || hostsOf(one).includes(host));
+    const owner = others
+      .filter((other) => overridden.includes(host) || other.hosts[host] !== file.hosts[host])
+      .flatMap(membersOf)
+      .find((one) => hostsOf(one).includes(host) && !claimed.some((own) => own.mspId === one.mspId));
+    if (owner) throw new InvalidFileError(`it redirects ${host}, which is a node of ${owner.mspId}`);
   }
 }

@@ -1,5 +1,6 @@
 /** Writes and accepts invitations to channels. */
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
 import { queryAllCommitted } from "../../steps/fabric/lifecycle.js";
 import { queryPeerHeight } from "../../steps/fabric/peers.js";
 import { InvalidFileError, requireUnexpired, seal } from "../../topology/exchange.js";
@@ -8,7 +9,7 @@ import { configOf } from "../../topology/fabric/blocks/index.js";
 import { irremovableOwners, organizationsIn } from "../../topology/fabric/blocks/partners.js";
 import { type InvitationFile, invitationKind, readInvitation } from "../../topology/fabric/bundle.js";
 import { definitionText } from "../../topology/fabric/definition.js";
-import { parseEndpoint } from "../../topology/fabric/endpoints.js";
+import { hostsOf } from "../../topology/fabric/endpoints.js";
 import { foreignMembers } from "../../topology/fabric/partners.js";
 import { invitationUsable } from "../../topology/fabric/rules/partners.js";
 import { runRules } from "../../topology/rules/rule.js";
@@ -71,15 +72,8 @@ export async function invite(
     members.map(async (one) => [one.mspId, (await publishedNodes(place, plan, [one.name])).peers]),
   );
   // Omits the addresses of partners in other channels.
-  const inChannel = foreign.flatMap(({ peers, orderers, consenters = [] }) => [
-    ...peers,
-    ...orderers,
-    ...consenters,
-  ]);
   const aliases = Object.entries(fabric.hostAliases ?? {}).filter(
-    ([host]) =>
-      inChannel.some((endpoint) => parseEndpoint(endpoint).host === host) ||
-      Buffer.from(read.config ?? []).includes(host),
+    ([host]) => foreign.flatMap(hostsOf).includes(host) || Buffer.from(read.config ?? []).includes(host),
   );
   const content: InvitationFile = {
     genesisBlock: Buffer.from(read.genesis).toString("base64"),
@@ -184,6 +178,11 @@ export async function accept(
       throw new InvalidFileError(
         `its ${invalid.identity.mspId} does not accept the stack's admin: ${invalid.problem}`,
       );
+    const { partners = [], channels: present } = plan.networks.fabric;
+    requireOwnHosts(invitation, [
+      ...partners,
+      ...present.flatMap((one) => (one !== known && one.invitation) || []),
+    ]);
     if (admins.length === 0)
       throw new InvalidFileError(`no organisation of this stack is a member of its channel ${channel}`);
     if (known && known.invitation?.genesisHash !== invitation.genesisHash)
@@ -206,6 +205,9 @@ export async function accept(
     `members: ${invitation.members.map(({ mspId }) => mspId).join(", ")}`,
     `orderers: ${invitation.members.flatMap(({ orderers }) => orderers).join(", ")}`,
     ...Object.entries(invitation.hosts).map(([host, address]) => `${host} is at ${address}`),
+    ...invitation.overrides.map(
+      ({ from, to }) => `the peers connect to ${to} instead of ${from}, in all channels`,
+    ),
     ...definitions,
     `fingerprint: ${fingerprint}`,
   ];

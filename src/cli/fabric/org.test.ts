@@ -7,7 +7,7 @@ import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
 import { bundleText, invitationText } from "../../topology/fabric/blocks/testing/bundles.js";
 import { organization, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
-import { sharedOrdering } from "../../topology/fabric/known-channels.js";
+import { droppedPartners, sharedOrdering } from "../../topology/fabric/known-channels.js";
 import { nodeOUs } from "../../topology/fabric/material.js";
 import { connectionProfile } from "../../topology/fabric/profile.js";
 import { hasFabric } from "../../topology/fabric/types.js";
@@ -214,4 +214,44 @@ test.each([
   expect(partnerHeightRefusals(["trade"], { trade: 10 }, given)).toEqual(
     refused ? [expect.stringContaining(refused)] : [],
   );
+});
+
+test("no file redirects a node of the stack or of another partner", async () => {
+  const claiming = (msp_id: string, host: string, address: string) =>
+    bundleText(org5, { msp_id, anchors: [], peers: [`${host}:7051`], hosts: { [host]: address } });
+  writeFileSync(join(exchanged, "own.json"), claiming("AMSP", "orderer0.example.com", "192.0.2.9"));
+  writeFileSync(join(exchanged, "other.json"), claiming("BMSP", "peer0.partner.example", "192.0.2.9"));
+  const { good } = await check({ ...creator, partners: { A: { bundle: "own.json" } } });
+  expect(good?.plan.servers[0]?.hosts).toMatchObject({ "orderer0.example.com": "198.51.100.11" });
+  const { findings } = await check({
+    ...creator,
+    partners: { ...partners, Second: { bundle: "other.json" } },
+  });
+  expect(findings).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining("a node of Org5MSP") }),
+  );
+});
+
+test.each([
+  { title: "is a member", listed: true, revision: "1:a", refused: true },
+  { title: "waits for its removal", listed: false, revision: "", refused: true },
+  { title: "waits for its admission", listed: true, revision: "", refused: false },
+  { title: "was removed", listed: false, revision: "2:", refused: false },
+])("dropping a partner that $title is refused: $refused", async ({ listed, revision, refused }) => {
+  const { plan } = (await check(creator)).good ?? {};
+  if (!plan || !hasFabric(plan)) throw new Error("the stack is invalid");
+  const revisions = { "Application/Org5MSP": revision };
+  const spec = {
+    channel: "trade",
+    wanted: { partners: listed ? [{ mspId: "Org5MSP" }] : [] },
+    managed: { revisions },
+  };
+  const outputs = {
+    create: "run configure-channel",
+    environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
+    stdout: JSON.stringify({ revisions }),
+  };
+  const state = [{ urn: "", type: "", name: "", outputs }];
+  expect(droppedPartners(plan, state)).toHaveLength(refused ? 1 : 0);
+  expect(sharedOrdering(plan, state)).toEqual(["trade"]);
 });

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { isIPv4 } from "node:net";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { Option } from "commander";
 import { parse } from "yaml";
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
-import { requireDistinct } from "../../artifacts/fabric/partners.js";
+import { requireDistinct, requireOwnHosts } from "../../artifacts/fabric/partners.js";
 import { certificatesIn } from "../../topology/certificate-summary.js";
 import { InvalidFileError, requireUnexpired, seal } from "../../topology/exchange.js";
 import type { PublicOrganization } from "../../topology/fabric/blocks/index.js";
@@ -84,7 +84,8 @@ export async function publishedNodes(
           ? [...listedEndpoints(fabric, [name]), endpointText(consenter)]
           : [env.CORE_PEER_GOSSIP_EXTERNALENDPOINT ?? ""];
         for (const { host, port } of all.map(parseEndpoint)) {
-          if (isIPv4(host) || host === external?.host || (!plan.cluster && host === reached.host)) continue;
+          if (isIPv4(host) || host === external?.host || plan.servers.some(({ address }) => address === host))
+            continue;
           if (isIPv4(reached.host) && port === reached.port) hosts[host] = reached.host;
           else
             warnings.push(
@@ -106,7 +107,7 @@ const mspDirectories = {
   revocation_list: "crls",
 } as const;
 
-/** Reads an MSP directory. Its fingerprint is that of all its files in order. @throws InvalidFileError */
+/** Reads an MSP directory. Its fingerprint is the SHA-256 of what `sha256sum` prints for its files. @throws InvalidFileError */
 function readMspDirectory(directory: string) {
   if (!existsSync(join(directory, "cacerts")))
     throw new InvalidFileError("it is not an MSP directory with cacerts");
@@ -145,7 +146,9 @@ function readMspDirectory(directory: string) {
       : [];
   });
   return {
-    fingerprint: sha256(Buffer.concat([...files.values()])),
+    fingerprint: sha256(
+      joinLines([...files].map(([path, content]) => `${sha256(content)}  ./${relative(directory, path)}`)),
+    ),
     fields: {
       ...Object.fromEntries(lists),
       fabric_node_ous: { enable: Boolean(config.NodeOUs?.Enable), ...Object.fromEntries(units) },
@@ -251,6 +254,8 @@ admission; afterwards, only the partner changes them. Import a bundle again when
         ...ordering.organizations,
         ...partners.filter(({ name }) => name !== partner.name),
       ]);
+      const invitations = plan.networks.fabric.channels.flatMap(({ invitation }) => invitation ?? []);
+      requireOwnHosts(partner, [...partners, ...invitations]);
       const known = partners.find(({ name }) => name === partner.name);
       if (known && known.mspId === partner.mspId && Date.parse(known.expires) > Date.parse(bundle.expires))
         throw new InvalidFileError(`it is older than the bundle of ${known.name} that the stack has`);
@@ -280,7 +285,17 @@ admission; afterwards, only the partner changes them. Import a bundle again when
       const address = bundle.hosts[parseEndpoint(endpoint).host];
       return `${bundle.peers.includes(endpoint) ? "peer" : "orderer"} ${endpoint}${address ? ` at ${address}` : ""}`;
     });
-    const admitted = channels.map((channel) => `admit it to channel ${channel}`);
+    const admitted = created
+      .filter((one) => channels.includes(one.name) && !one.partners?.includes(name))
+      .flatMap(({ name: channel, chaincodes }) => [
+        `admit it to channel ${channel}`,
+        ...chaincodes
+          .filter(({ policy }) => policy.startsWith("/"))
+          .map(
+            (one) =>
+              `warning: ${one.name} has the channel's endorsement policy, so its transactions may fail until ${name} runs it`,
+          ),
+      ]);
     show(
       joinLines(
         listText(`import ${name} with MSP ID ${partner.mspId}`, [

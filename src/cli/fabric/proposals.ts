@@ -80,7 +80,7 @@ async function review(
         );
       const { to, ...signatures } = found;
       const [before, after] = [mspsOf(root), mspsOf(to)];
-      const lockout = lockoutBy(root, to, own);
+      const lockout = lockoutBy(root, to, { admins: own });
       const warnings = [
         ...own
           .filter(({ mspId }) => before.has(mspId) && !after.has(mspId))
@@ -140,8 +140,8 @@ async function refusalsOf(
         const service = await runtime.to({ ...voter, server: serverOf(plan, voter) });
         const { stdout } = await service.run(["sh", "-c", "cat /etc/hosts"]);
         if (alias && !stdout.split(/\s+/).includes(host)) throw new Error("its address is not applied yet");
-        // A port forward cannot leave a cluster.
-        if (!plan.cluster) await probeTls(await service.dial(alias ?? host, port), "h2");
+        const socket = await service.dialExternal?.(alias ?? host, port);
+        if (socket) await probeTls(socket, "h2");
         return [];
       } catch (error) {
         return `${voter.name} cannot reach the new consenter ${endpoint} of ${proposal.channel}: ${shortReason(error)}. Import its owner's current bundle, run pulumi up, and check the firewalls`;

@@ -88,6 +88,7 @@ function dockerServiceHandle(connection: Connection, container: string, server: 
     checkPasses: () => runHealthCheck(connection, container),
     failedCheck: () => failedHealthCheck(connection, container),
     dial: (host, port) => dialFrom(server, connection, host, port),
+    dialExternal: (host, port) => dialFrom(server, connection, host, port),
     listens: async (port) => (await dialInside("127.0.0.1", port)).code === 0,
     dialInside,
     run(words, { stdin, timeoutSeconds = limits.programSeconds } = {}) {

@@ -84,19 +84,22 @@ export class ChannelOrderers {
    * for orderers without an admin port, because they get their channels from a system channel.
    * @param firstBlock the channel's genesis block, base64
    * @param desired the desired channel configuration
+   * @param managed `host:port` of every consenter that the stack has ever had
    * @throws Error if a consenter has lost the channel's ledger
    */
   async join(
     firstBlock: string | undefined,
     desired: common.ConfigGroup,
     channel: MissingOrderer["channel"],
+    managed: readonly string[],
   ): Promise<void> {
     if (firstBlock === undefined && !this.#relays) return;
     await pollUntil(this.#deadline, `the orderers to serve ${this.#channel}`, async () => {
       const observed = await Promise.all(this.#orderers.map((orderer) => this.#stateAt(orderer)));
       const problems = observed.flatMap(({ problem }) => problem ?? []);
-      const majorityResponds = channel === "founded" && problems.length < observed.length / 2;
-      if (problems.length > 0 && !(majorityResponds && (await this.#hasConsentersOf(desired))))
+      const majorityResponds =
+        channel === "founded" && (problems.length < observed.length / 2 || this.#relays);
+      if (problems.length > 0 && !(majorityResponds && (await this.#hasConsentersOf(desired, managed))))
         return { instead: problems.join("; ") };
       const missing = observed.filter(({ state, problem }) => state === undefined && problem === undefined);
       // The orderers of the channel's creator have its blocks.
@@ -125,11 +128,12 @@ export class ChannelOrderers {
     });
   }
 
-  /** Checks that no consenter has to change. Only then may an update proceed while an orderer is down. */
-  async #hasConsentersOf(desired: common.ConfigGroup): Promise<boolean> {
+  /** Checks that no consenter of the stack has to change. Only then may an update proceed while an orderer is down. */
+  async #hasConsentersOf(desired: common.ConfigGroup, managed: readonly string[]): Promise<boolean> {
     const planned = membershipIn(desired)?.of(desired) ?? [];
     return (
       consentersOf(await this.configBlock(), desired)
+        .filter((one) => managed.includes(one))
         .sort()
         .join() === planned.sort().join()
     );
@@ -146,14 +150,17 @@ export class ChannelOrderers {
    * Restores the previous CRLs of organisations that rejoin the channel, including manually added ones.
    * @returns the desired channel, without the partners that must not be admitted, and the reasons by MSP ID
    */
-  async withFormerCrls(desired: Genesis, inScope: Scope) {
-    const { root, number } = configOf(await this.configBlock());
+  async withFormerCrls(
+    { wanted: desired, siblings = [] }: Pick<ConfigureChannelSpec, "wanted" | "siblings">,
+    inScope: Scope,
+  ) {
+    const { root } = configOf(await this.configBlock());
     const members = mspsOf(root);
     const completed = <O extends PublicOrganization>(all: readonly O[]) =>
       Promise.all(
         all.map(async (one) => {
           if (members.has(one.mspId)) return one;
-          const histories = await this.#reader.formerMsps(one.mspId, number);
+          const histories = await this.#reader.formerMsps(one.mspId);
           const former = histories.flatMap(([last]) => (last ? crlsSignedBy(last, one.caCertificate) : []));
           return { ...one, crls: [...new Set([...former, ...(one.crls ?? [])])] };
         }),
@@ -164,7 +171,7 @@ export class ChannelOrderers {
       const { mspId } = partner;
       const joins = !members.has(mspId) && inScope(`Application/${mspId}`);
       const admitted = joins
-        ? admissible(partner, await this.#reader.formerMsps(mspId, number), new Date())
+        ? admissible(partner, await this.#mspHistories(mspId, [this.#channel, ...siblings]), new Date())
         : partner;
       if (typeof admitted === "string") refused[mspId] = admitted;
       else partners.push(admitted);
@@ -177,6 +184,15 @@ export class ChannelOrderers {
       ordering: { ...ordering, organizations: await completed(ordering.organizations) },
     };
     return { wanted, refused };
+  }
+
+  /** Returns the MSPs that an organisation has or had in those of these channels that exist. */
+  async #mspHistories(mspId: string, channels: readonly string[]) {
+    const clients = channelClients({ orderers: this.#orderers }, this.#secrets, this.#runtime);
+    const found = channels.map((channel) =>
+      new ChannelReader({ channel }, clients, this.#deadline).formerMsps(mspId),
+    );
+    return (await Promise.all(found)).flat();
   }
 
   /** Checks whether {@link authorize} accepts a change. */

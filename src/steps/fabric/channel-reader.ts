@@ -126,14 +126,19 @@ export class ChannelReader {
   }
 
   /**
-   * Returns the MSPs that an organisation had before block `number`, newest first, according to each orderer that
+   * Returns the MSPs that an organisation has or had in the channel, newest first, according to each orderer that
    * responds. They are not verified, so only CRLs, which its CA has signed, and reasons to refuse may be taken from them.
    * @throws TimeoutError
    */
-  formerMsps(mspId: string, number: number) {
+  formerMsps(mspId: string) {
     const search = async (client: OrdererClient) => {
+      const newest = await client.block(this.#channel, "newest");
+      if (!(newest instanceof Uint8Array)) {
+        if (newest.status === "NOT_FOUND") return undefined;
+        throw new Error(newest.status);
+      }
       const found = [];
-      for (let below = number; below > 0; ) {
+      for (let below = readBlock(newest).number + 1; below > 0; ) {
         const before = await this.#configBefore(client, below);
         found.push(mspsOf(configOf(before.block).root).get(mspId));
         below = before.number;
@@ -144,7 +149,10 @@ export class ChannelReader {
       const responses = await Promise.allSettled(this.#clients.map(search));
       const found = responses.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
       const failed = responses.flatMap((one) => (one.status === "rejected" ? [shortReason(one.reason)] : []));
-      return found.length > 0 ? { done: found } : { instead: failed.join("; ") };
+      // An orderer that has not joined the channel must not hide those that have, but do not respond.
+      return found.some((one) => one !== undefined) || failed.length === 0
+        ? { done: found.filter((one) => one !== undefined) }
+        : { instead: failed.join("; ") };
     });
   }
 

@@ -44,7 +44,7 @@ async function commitShared(
   const wait = (reason: string) => ({
     waiting: [`${chaincode.name} at sequence ${chaincode.sequence}: ${reason}`],
   });
-  const patience = new Deadline(partnerSeconds);
+  const partnerTimeout = new Deadline(partnerSeconds);
   for (let turn = 0; ; turn++) {
     const before = await queryCommitted(client, own, channel, chaincode.name);
     const stage = sharedStage(desired, before, role);
@@ -70,7 +70,7 @@ async function commitShared(
       .map((mspId) => `${mspId}${mismatchText(mismatches.get(mspId) ?? [])}`);
     const sent = endorsing && (await client.submit(own, commitCall(channel, chaincode), endorsing));
     if (sent && "status" in sent && sent.status === "VALID") continue;
-    if (sent && patience.left > 0) {
+    if (sent && partnerTimeout.left > 0) {
       await sleep(2000);
       continue;
     }
@@ -91,7 +91,7 @@ async function commitShared(
       return sent.status === "VALID" ? undefined : { failure: "conflict", reason: sent.status };
     // The stack's own peer endorses first, so any other failure is that of another owner.
     if (sent.reason.startsWith(`${own.mspId}: `)) return sent;
-    if (patience.left > 0) return { ...sent, failure: "unreachable" };
+    if (partnerTimeout.left > 0) return { ...sent, failure: "unreachable" };
     absent = sent.reason;
     return undefined;
   });

@@ -6,6 +6,8 @@ import {
   changedSettings,
   channelRoot,
   configOf,
+  consenterSetting,
+  mspsOf,
   planChanges,
   type Scope,
   settingsOf,
@@ -48,8 +50,13 @@ export async function updateChannel(
   const { channel, kind, managed } = spec;
   const orderers = new ChannelOrderers(spec, secrets, runtime);
   const inScope = updateScope(managed, applied);
-  await orderers.join(secrets.firstBlock, channelRoot(spec.wanted, kind), applied ? "founded" : "new");
-  const { wanted, refused } = await orderers.withFormerCrls(spec.wanted, inScope);
+  await orderers.join(
+    secrets.firstBlock,
+    channelRoot(spec.wanted, kind),
+    applied ? "founded" : "new",
+    managed.consenters,
+  );
+  const { wanted, refused } = await orderers.withFormerCrls(spec, inScope);
   const partners = wanted.partners?.map(({ mspId }) => mspId) ?? [];
   const own = secrets.admins.map(({ mspId }) => mspId);
   const waiting = Object.entries(refused).map(
@@ -71,6 +78,20 @@ export async function updateChannel(
         ...remaining.flatMap(settingsChangedBy),
         ...Object.keys(refused).map((mspId) => `Application/${mspId}`),
       ];
+      // A successful update would go on to delete the orderer, or the organisation's keys.
+      const [leaving] = [
+        ...managed.consenters.filter(
+          (one) =>
+            unapplied.includes(consenterSetting(one)) && !(consenterSetting(one) in settingsOf(desired)),
+        ),
+        ...managed.organizations.filter(
+          (one) => !own.includes(one) && mspsOf(root).has(one) && waiting.length > 0,
+        ),
+      ];
+      if (leaving)
+        throw new Error(
+          `${[`${channel} still has ${leaving}, which this update would delete, so it stops here`, ...waiting].join("\n  ")}\nRun pulumi up again when the others have signed. If an organisation that you removed must sign, restore it in the stack file, but not in the channel`,
+        );
       const warnings = [
         ...configDrift(spec, root)
           .filter(({ name }) => !unapplied.includes(name.slice(channel.length + 1)))
@@ -100,21 +121,11 @@ export async function updateChannel(
       else await orderers.change(config, next);
     } catch (error) {
       if (!(error instanceof SignaturesMissingError)) throw error;
-      const [planned, present] = [settingsOf(desired), settingsOf(root)];
-      const leaving = managed.consenters.find((one) => {
-        const name = `Orderer/Consenters/${one}`;
-        return name in present && !(name in planned) && remaining.flatMap(settingsChangedBy).includes(name);
-      });
-      const isOrdering = settingsChangedBy(next).some((name) => ordererSetting.test(name));
-      // A successful update would go on to delete the orderer.
-      if (leaving && isOrdering)
-        throw new Error(
-          `${error.message}. Until then, the orderer at ${leaving} must keep running, so the update stops here. Run pulumi up again afterwards`,
-        );
       waiting.push(error.message.slice(channel.length + 2));
       proposals.push(error.file);
       skipped.push(next.phase);
-      if (isOrdering) scope = (name) => inScope(name) && !ordererSetting.test(name);
+      if (settingsChangedBy(next).some((name) => ordererSetting.test(name)))
+        scope = (name) => inScope(name) && !ordererSetting.test(name);
     }
   }
 }

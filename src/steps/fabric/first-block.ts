@@ -10,11 +10,6 @@ import type { ConfigureChannelSecrets, FirstBlockSpec, GenesisSpec } from "./spe
 /** Creates the genesis block of a new network. Every run creates a different block, so the result must be stored. */
 export const genesis: Step<GenesisSpec> = {
   async run(spec) {
-    for (const { mspId, expires } of spec.genesis.partners ?? [])
-      if (Date.parse(expires) < Date.now())
-        throw new Error(
-          `the bundle of ${mspId} expired at ${expires}. Import a new one with npx consortium org import`,
-        );
     const block = genesisBlock(spec.genesis, { timestamp: new Date(), nonce: randomBytes(24) });
     return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
   },

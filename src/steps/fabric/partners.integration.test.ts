@@ -91,6 +91,26 @@ test("a stale bundle undoes no revocation, not even when its organisation is adm
   expect(await channel.canRead(network.identity("Org1", "User1"))).toBe(false);
 });
 
+test("an admission to a second channel has the partner's revocations from the first", async () => {
+  const { channel } = await afterPartnerChanged((msp) =>
+    msp.addRevocationList(Buffer.from(network.crl("User1"))),
+  );
+  const second = new TestChannel(network, 1, ["OrdererMSP", "Org2MSP"], {
+    organizations: [network.organization("Org2")],
+  });
+  await second.up({ partners: [partner("Org1")] }, [channel.name, "absent"]);
+  expect(await second.canRead(network.identity("Org1", "User2"))).toBe(true);
+  expect(await second.canRead(network.identity("Org1", "User1"))).toBe(false);
+});
+
+test("an update fails if it would delete the keys of an organisation that cannot leave without them", async () => {
+  const channel = await new TestChannel(network, 1).up();
+  channel.own = ["OrdererMSP", "Org1MSP"];
+  await expect(channel.up({ organizations: [network.organization("Org1")] })).rejects.toThrow(
+    "still has Org2MSP",
+  );
+});
+
 test("a bundle that has expired, or has a CA that its owner removed, admits nobody", async () => {
   const other = Buffer.from(network.organization("Org3").tlsCaCertificate);
   const { channel, up } = await afterPartnerChanged((msp) => msp.setTlsRootCertsList([other]));

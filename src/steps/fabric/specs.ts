@@ -160,6 +160,8 @@ export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "
   /** The stack's own orderers in the channel. */
   readonly orderers: readonly ChannelOrderer[];
   readonly relays?: Relays | undefined;
+  /** The stack's other channels with the same partners, whose revocations there apply at an admission here. */
+  readonly siblings?: readonly string[];
   /** Timeout of the whole step. */
   readonly deadlineSeconds: number;
 }

@@ -54,6 +54,7 @@ export function addressOverrides(
     ),
     ...sortedEntries(packages.invitations ?? {})
       .flatMap(([, { overrides }]) => overrides)
+      .filter(({ from }) => isGone(from) && !listed.includes(from))
       .map((one) => ({ ...one, organization: sha256(one.ca).slice(0, 16) })),
     ...[...new Set(former)].sort(byName).flatMap((from, index) => {
       const target = targets.find(({ name }) => name === from) ?? targets[index % targets.length];

@@ -45,6 +45,7 @@ test.each([
   ["no admin", bundleText(org5, { fabric_node_ous: { enable: false } }), "neither an admin certificate"],
   ["a quote in its MSP ID", bundleText(org5, { msp_id: "A.member','B" }), "msp_id is invalid"],
   ["a path as its name", bundleText(org5, { name: "../index" }), "name is invalid"],
+  ["an anchor that is not its peer", bundleText(org5, { anchors: ["kafka1:9092"] }), "not one of its peers"],
   ["a line break in a host", bundleText(org5, { peers: ["a\n10.0.0.1 b:7051"] }), "peers.0 is invalid"],
   [
     "an address for another's node",
@@ -125,5 +126,5 @@ test.each([
 ])("with $title, the others cannot remove $named", ({ admins, named }) => {
   const root = channelRoot({ ...first, agreement: { policies: { Admins: admins } } });
   const warnings = irremovableOwners(root, ["OrdererMSP", "Org1MSP"]);
-  expect(warnings.map((one) => /^if (.*) stops/.exec(one)?.[1])).toEqual(named);
+  expect(warnings.map((one) => /^if the owner of (.*) stops/.exec(one)?.[1])).toEqual(named);
 });

@@ -12,7 +12,7 @@ import { create } from "./blocks/message.js";
 import { wrapMsp } from "./blocks/msp.js";
 import { consentersOfOrganization, organizationsIn } from "./blocks/partners.js";
 import { anchorsOf } from "./blocks/read.js";
-import { endpointText, parseEndpoint } from "./endpoints.js";
+import { endpointText, hostsOf, parseEndpoint } from "./endpoints.js";
 import type { ForeignNodes, Invitation, Partner } from "./types.js";
 
 const pemText = (base64: string) => Buffer.from(base64, "base64").toString();
@@ -74,7 +74,9 @@ export function readBundle(text: string): Sealed<Bundle> {
   const { admins, fabric_node_ous: units, anchors, peers, orderers, hosts } = bundle;
   if (admins.length === 0 && !(units.enable && units.admin_ou_identifier))
     throw new InvalidFileError("the MSP has neither an admin certificate nor an admin NodeOU");
-  const own = [...anchors, ...peers, ...orderers].map((one) => parseEndpoint(one).host);
+  if (anchors.some((one) => !peers.includes(one)))
+    throw new InvalidFileError("it has an anchor that is not one of its peers");
+  const own = [...peers, ...orderers].map((one) => parseEndpoint(one).host);
   const other = Object.keys(hosts).find((host) => !own.includes(host));
   if (other) throw new InvalidFileError(`it has an address for ${other}, which is not one of its nodes`);
   return bundle;
@@ -210,7 +212,9 @@ function invitationOf({ genesisBlock, configBlock, height, peers, hosts }: Invit
     consensus: ordering.type,
     capabilities: Object.values(capabilities).flat(),
     members,
-    hosts,
+    hosts: Object.fromEntries(
+      Object.entries(hosts).filter(([host]) => [...former, ...members].flatMap(hostsOf).includes(host)),
+    ),
     overrides: (isReachable ? [] : initial).flatMap(({ from }, index) => {
       const target = current.find(({ to }) => to === from) ?? current[index % current.length];
       return target ? { from, ...target } : [];

@@ -8,7 +8,8 @@ import type { NetworkPart } from "../network-type.js";
 import type { FabricContext } from "./context.js";
 import { usesBrokers } from "./ordering/traits.js";
 import { everyOrganization, type WrittenNode } from "./organizations.js";
-import type { Endpoint, FabricPlan, Partner } from "./types.js";
+import { placementsOf } from "./placements.js";
+import type { Endpoint, FabricPlan, ForeignNodes, Partner } from "./types.js";
 
 type Node = Pick<PlannedService, "name" | "server">;
 
@@ -21,14 +22,29 @@ export function parseEndpoint(text: string): Endpoint {
   return { host, port: Number(port) };
 }
 
+/** Returns the hosts of another owner's nodes. */
+export const hostsOf = ({
+  peers,
+  orderers,
+  consenters = [],
+}: Omit<ForeignNodes, "mspId" | "tlsCas">): string[] =>
+  [...peers, ...orderers, ...consenters].map((one) => parseEndpoint(one).host.toLowerCase());
+
 /** Returns the IPv4 addresses of other owners' host names. No file can redirect a name of the stack's own nodes. */
 export function foreignHosts({ fabric, packages, placement }: FabricContext): Record<string, string> {
   const files = [packages.invitations, packages.partners].flatMap((all) =>
     sortedEntries<Pick<Partner, "hosts">>(all ?? {}),
   );
-  const own = everyOrganization(fabric).flatMap(({ domain, nodes }) =>
-    nodes.flatMap(({ name, server }) => [nodeName(name, domain).toLowerCase(), placement.addressOf(server)]),
-  );
+  const own = [
+    ...placementsOf(fabric).flatMap(({ name, server }) => [
+      name,
+      placement.addressOf(server),
+      placement.externalAddress(server),
+    ]),
+    ...everyOrganization(fabric).flatMap(({ domain, nodes }) =>
+      nodes.flatMap(({ name, externalEndpoint }) => [nodeName(name, domain), externalEndpoint?.host]),
+    ),
+  ].map((one) => one?.toLowerCase());
   const all = Object.assign({}, ...files.map(([, { hosts }]) => hosts), fabric.hostAliases);
   return Object.fromEntries(
     sortedEntries<string>(all).filter(([host]) => host !== "localhost" && !isIP(host) && !own.includes(host)),
@@ -57,7 +73,7 @@ export function nameResolution(
 ): Pick<PlannedService, "hosts" | "binds"> {
   return usesHostsFile(context)
     ? { hosts: {}, binds: [{ from: storedPaths(context.stack).hosts, path: "/etc/hosts", access: "read" }] }
-    : { hosts: { ...context.placement.hostEntries(dialled), ...foreignHosts(context) } };
+    : { hosts: { ...foreignHosts(context), ...context.placement.hostEntries(dialled) } };
 }
 
 /** Returns the hosts file entries: every node needs the orderers, and a peer also needs its organisation's peers. */

@@ -5,7 +5,7 @@ import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { type Rule, runRules } from "../rules/rule.js";
 import type { Genesis } from "./blocks/index.js";
-import type { Managed } from "./managed.js";
+import type { Applied, Managed } from "./managed.js";
 import { clientCasOf } from "./pki/client-cas.js";
 import { domainOf, issuedIn } from "./pki/issued.js";
 import type { PlanWithFabric } from "./types.js";
@@ -77,6 +77,36 @@ export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: 
       allowed: invitation ? "nothing" : "the invitation",
       remedy: invitation ? "remove the key" : "restore the key",
     };
+  });
+}
+
+/** Returns errors for partners that the stack file drops while they are members. Its nodes still need their addresses. */
+export function droppedPartners({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
+  return storedSteps<ChannelUpdate>(state, "configure-channel").flatMap(({ spec, stdout }) => {
+    const { revisions = {} } = JSON.parse(stdout || "{}") as Applied;
+    const waiting = Object.keys(revisions).filter((name) => revisions[name] === "");
+    const leaving = waiting.flatMap((name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? []);
+    const listed = (spec.wanted.partners ?? []).map(({ mspId }) => mspId);
+    const known = [
+      "ACLs",
+      "Capabilities",
+      ...(spec.managed?.organizations ?? []),
+      ...(fabric.partners ?? []).map(({ mspId }) => mspId),
+    ];
+    // One that is both listed and waiting was never admitted.
+    return [
+      ...listed.filter((one) => !leaving.includes(one)),
+      ...leaving.filter((one) => !listed.includes(one)),
+    ]
+      .filter((mspId) => !known.includes(mspId))
+      .map((mspId) => ({
+        ...{ path: "fabric.partners", rule: organizationInChannel.id, severity: "error" },
+        message: `${mspId} was removed, but is still a member of channel ${spec.channel}`,
+        found: `no partner with MSP ID ${mspId}`,
+        allowed: "every partner that is a member of a channel",
+        remedy:
+          "restore it under partners, remove it from the channel only, and run pulumi up until that no longer waits",
+      }));
   });
 }
 

@@ -8,7 +8,7 @@ import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-po
 import { endpointChanges, endpointHistory } from "./endpoint-history.js";
 import { fabricGenesisSettings } from "./genesis-settings.js";
 import { channelIdentities, channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
-import { creatorChanges } from "./known-channels.js";
+import { creatorChanges, droppedPartners } from "./known-channels.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { brokerRules } from "./ordering/kafka/broker-rules.js";
@@ -84,6 +84,7 @@ export const fabricNetworkType: NetworkType = {
       ...endpointChanges(plan, state),
       ...channelRenames(channels, state),
       ...creatorChanges(plan, state),
+      ...droppedPartners(plan, state),
       ...replacedInPlace(chaincodes, state),
       ...uncheckedBuilds(chaincodes, state),
     ];

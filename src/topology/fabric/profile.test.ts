@@ -22,6 +22,8 @@ const plan = {
   ],
   networks: {
     fabric: {
+      organizations: [],
+      ordering: { organizations: [] },
       channels: [
         {
           name: "mychannel",

@@ -68,6 +68,7 @@ export const threeOwners: Scenario = {
         changeBatch,
         actAlone,
         removeAuditor,
+        removeOrderer,
       ]) {
         await part(owners);
         findings.note(`done: ${part.name}`);
@@ -98,7 +99,7 @@ export const threeOwners: Scenario = {
   },
 };
 
-/** Each owner runs the guide's commands, and no others. The insurer's first `pulumi up` has run. */
+/** Each owner runs the documented commands, and no others. The insurer's first `pulumi up` has run. */
 async function admitInsurer({ bank, insurer, findings }: Owners): Promise<void> {
   const exported = await fromGuide(insurer, /^org export Insurer --stack/);
   await insurer.send("Insurer.json", bank);
@@ -260,6 +261,18 @@ async function removeAuditor({ bank, insurer, findings }: Owners): Promise<void>
     insurer,
   );
   findings.expectOutput(shown, "- Channel/Application/AuditorMSP/");
-  findings.expectOutput(shown, "if InsurerMSP stops responding, the others cannot remove it");
+  findings.expectOutput(shown, "if the owner of InsurerMSP stops responding, the others cannot remove it");
   await bank.up();
+}
+
+async function removeOrderer({ bank, insurer, findings }: Owners): Promise<void> {
+  await insurer.set("organizations.Insurer.orderers", undefined);
+  await insurer.set("channels.trade.addOrderers", undefined);
+  const stopped = await insurer.up().then(() => "", String);
+  findings.expectOutput(stopped, "which this update would delete");
+  findings.expectOutput(await bank.run("consortium", "status"), "connected to 4 of 4");
+  await signAndSubmit(insurer, waitingProposal(stopped, "OrdererMSP"), bank);
+  await signAndSubmit(insurer, waitingProposal(await insurer.up(), "OrdererMSP"), bank);
+  await insurer.up();
+  await untilStatus(bank, "connected to 3 of 3");
 }

@@ -28,28 +28,34 @@ export class TestChannel {
   readonly #firstBlock: Buffer;
   #managed = "";
 
-  readonly #own: readonly string[] | undefined;
+  /** The MSP IDs whose keys the stack holds. Default: all. */
+  own: readonly string[] | undefined;
 
-  /** @param own the MSP IDs whose keys the stack holds. Default: all */
-  constructor(network: LoopbackOrderers, orderers: number, own?: readonly string[]) {
-    this.#own = own;
+  constructor(
+    network: LoopbackOrderers,
+    orderers: number,
+    own?: readonly string[],
+    genesis: Partial<Genesis> = {},
+  ) {
+    this.own = own;
     this.#network = network;
-    this.genesis = network.genesis(this.name, orderers);
+    this.genesis = { ...network.genesis(this.name, orderers), ...genesis };
     this.#firstBlock = Buffer.from(genesisBlock(this.genesis, origin));
   }
 
   /** Runs the steps `managed` and `configure-channel` for a stack file with these edits. */
-  async up(edits: Partial<Genesis> = {}): Promise<this> {
+  async up(edits: Partial<Genesis> = {}, siblings: readonly string[] = []): Promise<this> {
     const file = { kind: "application", wanted: { ...this.genesis, ...edits } } as const;
     const managed = mergeManaged(this.#managed, file);
     this.#managed = JSON.stringify(managed);
     const orderers = this.#network.orderers.slice(0, file.wanted.ordering.organizations[0]?.endpoints.length);
     const { admins, nodes = [], ...secrets } = this.#network.secrets;
-    const isOwn = ({ mspId }: { readonly mspId: string }) => this.#own?.includes(mspId) ?? true;
+    const isOwn = ({ mspId }: { readonly mspId: string }) => this.own?.includes(mspId) ?? true;
     this.applied = await updateChannel(
       {
         ...file,
         managed,
+        siblings,
         orderers,
         channel: this.name,
         genesisHash: readBlock(this.#firstBlock).hash,

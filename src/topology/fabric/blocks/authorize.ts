@@ -10,7 +10,7 @@ import { configUpdate } from "./update.js";
 /** The identities of the stack's own organisations. */
 export interface OwnIdentities<Admin extends Identity> {
   readonly admins: readonly Admin[];
-  /** The identities of peers and orderers. If omitted, they are not checked. */
+  /** The identities of peers and orderers. If omitted, they are assumed to exist and to stay valid. */
   readonly nodes?: readonly Identity[];
 }
 
@@ -36,7 +36,7 @@ export function authorizeUpdate<Admin extends Identity>(
 ): Authorization<Admin> {
   const update = configUpdate(channel, from, to);
   if (!update) return { refused: "The update changes nothing" };
-  const lockout = lockoutBy(from, to, [...own.admins, ...(own.nodes ?? [])]);
+  const lockout = lockoutBy(from, to, own);
   if (lockout !== undefined)
     return { refused: `The update was refused, because ${lockout}. Correct or revert the change` };
 
@@ -63,9 +63,11 @@ export function authorizeUpdate<Admin extends Identity>(
 export function lockoutBy(
   from: common.ConfigGroup,
   to: common.ConfigGroup,
-  own: readonly Identity[],
+  own: OwnIdentities<Identity>,
 ): string | undefined {
-  return invalidatedIdentity(from, to, own) ?? unsatisfiablePolicy(from, to, own);
+  return (
+    invalidatedIdentity(from, to, [...own.admins, ...(own.nodes ?? [])]) ?? unsatisfiablePolicy(from, to, own)
+  );
 }
 
 /** Validates the identities against the channel's MSPs. Identities of other organisations are skipped. */
@@ -112,7 +114,7 @@ const vitalPolicies = {
 function unsatisfiablePolicy(
   from: common.ConfigGroup,
   to: common.ConfigGroup,
-  own: readonly Identity[],
+  own: OwnIdentities<Identity>,
 ): string | undefined {
   const [before, after] = [existingSigners(from, own), existingSigners(to, own)];
   for (const [path, role] of Object.entries(vitalPolicies)) {
@@ -126,8 +128,10 @@ function unsatisfiablePolicy(
 }
 
 /** Returns the available signers. Each external organisation is assumed to have one identity in each role. */
-function existingSigners(root: common.ConfigGroup, own: readonly Identity[]): Signer[] {
-  return [...validateAll(root, own), ...foreignSigners(root, own, roles)];
+function existingSigners(root: common.ConfigGroup, { admins, nodes }: OwnIdentities<Identity>): Signer[] {
+  const own = [...admins, ...(nodes ?? [])];
+  const assumed = nodes ? [] : foreignSigners(root, [], ["peer", "orderer"]);
+  return [...validateAll(root, own), ...assumed, ...foreignSigners(root, own, roles)];
 }
 
 function foreignSigners(

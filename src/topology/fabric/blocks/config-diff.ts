@@ -4,6 +4,7 @@
  */
 import { X509Certificate } from "node:crypto";
 import { common, msp, orderer, peer } from "@hyperledger/fabric-protos";
+import protobuf from "google-protobuf";
 import { sha256 } from "../../sha256.js";
 import { commonName, revokedSerials } from "./identity.js";
 import type { Message } from "./message.js";
@@ -35,9 +36,31 @@ const valueTypes = new Map<string, MessageType>(
   }),
 );
 
-/** Checks that decoding lost nothing. Encoders order map entries differently, so the order of bytes is ignored. */
-export function isFullyDecoded(bytes: Uint8Array, decoded: Message): boolean {
-  return Buffer.from(bytes).sort().equals(Buffer.from(decoded.serializeBinary()).sort());
+/** The fields of a message, by number, whose own fields include maps. */
+export interface NestedMaps {
+  readonly [field: number]: NestedMaps;
+}
+
+/** Checks that decoding lost no field. Encoders order map entries differently, so the order of fields is ignored. */
+export function isFullyDecoded(bytes: Uint8Array, decoded: Message, nested: NestedMaps = {}): boolean {
+  try {
+    return digestOfFields(bytes, nested) === digestOfFields(decoded.serializeBinary(), nested);
+  } catch {
+    return false;
+  }
+}
+
+function digestOfFields(bytes: Uint8Array, nested: NestedMaps): string {
+  const reader = new protobuf.BinaryReader(bytes);
+  const fields: string[] = [];
+  for (let start = 0; reader.nextField(); start = reader.getCursor()) {
+    const [number, inner] = [reader.getFieldNumber(), nested[reader.getFieldNumber()]];
+    if (!inner) reader.skipField();
+    fields.push(
+      `${number} ${inner ? digestOfFields(reader.readBytes(), inner) : sha256(bytes.subarray(start, reader.getCursor()))}`,
+    );
+  }
+  return sha256(fields.sort().join());
 }
 
 /** Returns one line per change: `+ PATH: VALUE`, `- PATH: VALUE` or `~ PATH: OLD → NEW`. */
@@ -45,12 +68,10 @@ export function configDiff(from: common.ConfigGroup, to: common.ConfigGroup): st
   const [before, after] = [new Map(groupEntries(from, "Channel")), new Map(groupEntries(to, "Channel"))];
   const paths = [...new Set([...before.keys(), ...after.keys()])].sort();
   const changed = paths.filter((path) => before.get(path) !== after.get(path));
+  // An element's checksum is shown only if nothing else explains its change. A plain name has no dot.
+  const explained = new Set(changed.map((path) => /^(?:[^."]|"(?:[^"\\]|\\.)*")*/.exec(path)?.[0]));
   return changed
-    .filter((path) => {
-      // An element's checksum is shown only if nothing else explains its change.
-      const element = /^(.*) checksum$/.exec(path)?.[1];
-      return !element || !changed.some((one) => one.startsWith(`${element}.`) || one === element);
-    })
+    .filter((path) => !(path.endsWith(" checksum") && explained.has(path.slice(0, -" checksum".length))))
     .map((path) => {
       const [was, is] = [before.get(path), after.get(path)];
       if (was === undefined || is === undefined)
@@ -109,11 +130,14 @@ function policyEntry(policy: common.Policy): string {
     policy.getValue_asU8(),
   );
   const principals = decoded instanceof common.SignaturePolicyEnvelope ? decoded.getIdentitiesList() : [];
-  const isPlain = (one: msp.MSPPrincipal) =>
-    decode(
-      [msp.MSPRole, undefined, msp.SerializedIdentity][one.getPrincipalClassification()],
-      one.getPrincipal_asU8(),
+  // An MSP ID with parentheses or commas could imitate another policy.
+  const isPlain = (one: msp.MSPPrincipal) => {
+    const type = [msp.MSPRole, undefined, msp.SerializedIdentity][one.getPrincipalClassification()];
+    const { mspIdentifier, mspid = mspIdentifier } = Object(
+      decode(type, one.getPrincipal_asU8())?.toObject(),
     );
+    return /^[A-Za-z0-9.-]+$/.test(mspid ?? "");
+  };
   try {
     const text = decoded && principals.every(isPlain) ? policyText(policy) : "invalid";
     if (text !== "invalid") return shown(text);
@@ -154,13 +178,13 @@ function fieldEntries(path: string, value: unknown): Entries {
     return Object.entries(value).flatMap(([key, one]) =>
       fieldEntries(`${path}.${key.replace(/(List|Map)$/, "")}`, one),
     );
-  const seen: string[] = [];
+  const seen = new Map<string, number>();
   return value.flatMap((item): Entries => {
     const [key, content] = Array.isArray(item)
       ? item
       : [itemName(item), item.host === undefined ? item : { ...item, host: "", port: "" }];
-    const count = seen.filter((one) => one === key).length;
-    seen.push(key);
+    const count = seen.get(key) ?? 0;
+    seen.set(key, count + 1);
     const name = `${path}[${shown(key)}]${count > 0 ? `#${count + 1}` : ""}`;
     const entries = fieldEntries(name, content);
     return entries.length > 0 ? entries : [[name, "set"]];

@@ -75,8 +75,8 @@ export function alignedWith(
 }
 
 /**
- * Returns a partner with the CRLs that it had when it was last in the channel, or the reason why it must not be admitted.
- * @param histories its former MSPs according to each node, newest first
+ * Returns a partner with the CRLs that it has ever had, or the reason why it must not be admitted.
+ * @param histories its MSPs in this or another channel according to one node each, newest first
  */
 export function admissible(
   partner: PartnerOrganization,
@@ -99,7 +99,7 @@ export function admissible(
     if (!last) continue;
     const removed = earlier.flatMap(trustedBy).filter((key) => !trustedBy(last).includes(key));
     if (trustedBy(config).some((key) => removed.includes(key)))
-      return "its bundle has a CA or an admin that it has since removed from the channel";
+      return "its bundle has a CA or an admin that it has since removed";
     for (const former of [last, ...earlier])
       crls.push(...cas.flatMap((ca) => crlsSignedBy(former, Buffer.from(ca).toString())));
   }
@@ -125,7 +125,13 @@ export function consentersOfOrganization(root: common.ConfigGroup, mspId: string
  * @returns a description
  */
 export function removeOrganization(root: common.ConfigGroup, mspId: string): string {
-  const [consenter, ...others] = consentersOfOrganization(root, mspId);
+  // Any member can add another's TLS CA to its own MSP.
+  const remaining = [...mspsOf(root).keys()]
+    .filter((one) => one !== mspId)
+    .flatMap((one) => consentersOfOrganization(root, one));
+  const [consenter, ...others] = consentersOfOrganization(root, mspId).filter(
+    (one) => !remaining.includes(one),
+  );
   if (consenter !== undefined) removeFromConsenterSet(root, consenter);
   if (others.length > 0) return `the orderer at ${consenter} of ${mspId} is no longer a consenter`;
   for (const section of ["Application", "Orderer"] as const)
@@ -146,6 +152,6 @@ export function irremovableOwners(root: common.ConfigGroup, own: readonly string
       .map((section) => `/Channel/${section}/Admins`)
       .filter((path) => !minimalSigners([policyAt(root, path)], others));
     if (unmet.length === 0) return [];
-    return `if ${owner.join(" and ")} stops responding, the others cannot remove it or satisfy ${unmet.join(" and ")}`;
+    return `if the owner of ${owner.join(" and ")} stops responding, the others cannot remove it or satisfy ${unmet.join(" and ")}`;
   });
 }

@@ -6,7 +6,8 @@ import { configEnvelope } from "./envelope.js";
 import { configValue } from "./group.js";
 import { channelRoot, configUpdate, planChanges, updateEnvelope } from "./index.js";
 import { create } from "./message.js";
-import { alignedWith } from "./partners.js";
+import { alignedWith, removeOrganization } from "./partners.js";
+import { signatureEnvelope, signaturePolicy } from "./policies.js";
 import { proposalBytes, readProposal, reviewProposal, updateProposal } from "./proposal.js";
 import { asPartner } from "./testing/bundles.js";
 import { type Edit, editMsp, groupAt } from "./testing/edits.js";
@@ -150,4 +151,26 @@ test("a partner's bundle changes nothing once it is a member, also under another
   });
   for (const present of [root, renamed])
     expect(planChanges(present, alignedWith(present, desired, ["Org5MSP"]), () => true)).toEqual([]);
+});
+
+test("a policy whose MSP IDs imitate another policy is shown as bytes", () => {
+  const disguised = signaturePolicy(
+    signatureEnvelope({ outOf: 1, of: ["2 of (Org1MSP.admin", "Org5MSP.admin"] }),
+  );
+  const to = edited((at) => groupAt(at, "Application").getPoliciesMap().get("Admins")?.setPolicy(disguised));
+  expect(configDiff(root, to)).toEqual([expect.stringContaining("MAJORITY Admins → CANNOT BE DECODED")]);
+});
+
+test("a partner that lists another's TLS CA takes none of its consenters along", () => {
+  const impostor = {
+    ...organization("Org5MSP"),
+    tlsCaCertificate: organization("OrdererMSP").tlsCaCertificate,
+  };
+  const present = channelRoot({ ...raftChannel, organizations: [organization("Org1MSP"), impostor] });
+  const changes = configDiff(
+    present,
+    edited((at) => removeOrganization(at, "Org5MSP"), present),
+  );
+  expect(changes.filter((line) => !line.startsWith("- Channel/Application/Org5MSP/"))).toEqual([]);
+  expect(changes).not.toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { common } from "@hyperledger/fabric-protos";
 import { InvalidFileError } from "../../exchange.js";
 import { sha256 } from "../../sha256.js";
-import { isFullyDecoded } from "./config-diff.js";
+import { isFullyDecoded, type NestedMaps } from "./config-diff.js";
 import { configEnvelope } from "./envelope.js";
 import { applyUpdate, signaturesIn } from "./history.js";
 import { mspsOf } from "./msp.js";
@@ -32,6 +32,13 @@ export function proposalBytes({ channel, envelope }: UpdateProposal, timestamp: 
   return configEnvelope("CONFIG_UPDATE", channel, { timestamp }, envelope).serializeBinary();
 }
 
+/** Field 2 of a group is a map entry, whose field 2 is a group. */
+const groupFields: NestedMaps = {
+  get 2() {
+    return { 2: groupFields };
+  },
+};
+
 /** Parses a proposal's file. @throws InvalidFileError */
 export function readProposal(bytes: Uint8Array): UpdateProposal {
   let [header, proposal]: [common.ChannelHeader?, UpdateProposal?] = [];
@@ -49,7 +56,12 @@ export function readProposal(bytes: Uint8Array): UpdateProposal {
   if (header.getChannelId() !== proposal.channel)
     throw new InvalidFileError("the update is for another channel than its header");
   // Fabric merges a repeated field, but this decoder keeps only the last one, which could hide a change.
-  if (!isFullyDecoded(proposal.envelope.getConfigUpdate_asU8(), proposal.update))
+  if (
+    !isFullyDecoded(proposal.envelope.getConfigUpdate_asU8(), proposal.update, {
+      2: groupFields,
+      3: groupFields,
+    })
+  )
     throw new InvalidFileError("the update has repeated or unknown fields, so its effect cannot be shown");
   if (proposal.update.getIsolatedDataMap().getLength() > 0)
     throw new InvalidFileError("the update has isolated data, which is not part of a channel configuration");
@@ -87,7 +99,7 @@ export function reviewProposal(
     to,
     signed: [...new Set(signed)],
     ignored: envelope.getSignaturesList().length - signed.length,
-    unmet: unmet.map(([path, policy]) => `${path}: ${formatPolicy(policy)}`),
+    unmet: unmet.map(([path, policy]) => `${path}: ${formatPolicy(policy)}`.replace(/[^ -~]/g, "?")),
     missing: [...mspsOf(root).keys()].filter(
       (mspId) => !signed.includes(mspId) && named.some((one) => one.replace(/\.[^.]*$/, "") === mspId),
     ),
