@@ -41,7 +41,8 @@ function withPartner(raw: Raw): Raw {
   const channel = ["fabric", "channels", "mychannel"];
   const mycc = Object(valueAt(raw, [...channel, "chaincodes", "mycc"]));
   const changes: [Path, unknown][] = [
-    [["fabric", "partners"], { Org2: { bundle: "partners/Org2.json" } }],
+    [["fabric", "partners"], { Org2: { bundle: "partners/Org2.json", sources: ["192.0.2.0/24"] } }],
+    [["fabric", "hostAliases"], { "peer0.org2.example.com": "192.0.2.7" }],
     [
       [...channel, "organizations"],
       ["Org1", "Org5", "Org2"],
