@@ -4,6 +4,7 @@ import { fiscoRotated } from "./fisco/rotated.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
 import { foreignNetwork } from "./partners/foreign-network.js";
+import { partnersRestored } from "./partners/restored.js";
 import { threeOwners } from "./partners/three-owners.js";
 import { randomFabric } from "./random/fabric.js";
 import { randomFisco, randomFiscoLifecycle } from "./random/fisco.js";
@@ -141,6 +142,7 @@ export const scenarios: readonly Scenario[] = [
   randomFiscoLifecycle,
   fiscoServerLost,
   foreignNetwork,
+  partnersRestored,
   threeOwners,
   ...backupScenarios,
   wefeBackup,

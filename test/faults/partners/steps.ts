@@ -1,7 +1,7 @@
 import { appendFileSync, writeFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Owner, type OwnerName } from "../../../dev/lab/partners/owner.js";
+import { fingerprintIn, firstDefinition, Owner, type OwnerName } from "../../../dev/lab/partners/owner.js";
 import { run } from "../../../src/runtime/process.js";
 import type { Operations } from "../../../src/steps/fabric/specs.js";
 import { hasPrivateKey } from "../../../src/topology/exchange.js";
@@ -29,6 +29,31 @@ export function fromGuide(
   ...more: string[]
 ) {
   return owner.run("consortium", ...documented("partners.md", pattern, replaced), ...more);
+}
+
+/** Each owner runs the documented commands, and no others. The insurer's first `pulumi up` has run. */
+export async function admitInsurer({
+  bank,
+  insurer,
+  findings,
+}: {
+  bank: Owner;
+  insurer: Owner;
+  findings: Findings;
+}): Promise<void> {
+  const exported = await fromGuide(insurer, /^org export Insurer --stack/);
+  await insurer.send("Insurer.json", bank);
+  await fromGuide(bank, /^org import Insurer.json --channel/, {}, ...fingerprintIn(exported));
+  await bank.up();
+  const invited = await fromGuide(bank, /^channel invite trade Insurer/);
+  await bank.send("trade.invitation.json", insurer);
+  const accepted = await fromGuide(insurer, /^channel accept trade/, {}, ...fingerprintIn(invited));
+  findings.expectOutput(
+    accepted,
+    "chaincode mycc: version 1.0, sequence 1, policy OutOf(1, 'BankMSP.peer'), init",
+  );
+  await insurer.set("channels.trade.chaincodes", { mycc: firstDefinition });
+  await insurer.up();
 }
 
 /** The proposal's file in the examples. */

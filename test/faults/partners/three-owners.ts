@@ -17,6 +17,7 @@ import type { Scenario } from "../scenario.js";
 import { underLoad } from "../under-load.js";
 import { auditor, CliOwner, cliHost } from "./cli-owner.js";
 import {
+  admitInsurer,
   createOwner,
   exampleProposal,
   expectNoChanges,
@@ -98,23 +99,6 @@ export const threeOwners: Scenario = {
     await Promise.all([cli.remove(), clusterDown(() => {})]);
   },
 };
-
-/** Each owner runs the documented commands, and no others. The insurer's first `pulumi up` has run. */
-async function admitInsurer({ bank, insurer, findings }: Owners): Promise<void> {
-  const exported = await fromGuide(insurer, /^org export Insurer --stack/);
-  await insurer.send("Insurer.json", bank);
-  await fromGuide(bank, /^org import Insurer.json --channel/, {}, ...fingerprintIn(exported));
-  await bank.up();
-  const invited = await fromGuide(bank, /^channel invite trade Insurer/);
-  await bank.send("trade.invitation.json", insurer);
-  const accepted = await fromGuide(insurer, /^channel accept trade/, {}, ...fingerprintIn(invited));
-  findings.expectOutput(
-    accepted,
-    "chaincode mycc: version 1.0, sequence 1, policy OutOf(1, 'BankMSP.peer'), init",
-  );
-  await insurer.set("channels.trade.chaincodes", { mycc: firstDefinition });
-  await insurer.up();
-}
 
 async function admitAuditor({ bank, insurer, cli, findings }: Owners): Promise<void> {
   const alias = { "peer0.auditor.example.com=192.0.2.30": `${auditor.peer}=${cli.address}` };
