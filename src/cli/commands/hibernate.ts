@@ -2,6 +2,7 @@ import { caller } from "../../runtime/caller.js";
 import { compareHeights, type HeightsByService, higherOf } from "../../topology/heights.js";
 import { wavesOf } from "../../topology/waves.js";
 import type { Change, CliCommand } from "../command.js";
+import { commandHooks } from "../networks.js";
 import { queryContainerStates } from "../operations/command-context.js";
 import {
   ledgersOf,
@@ -55,17 +56,19 @@ export interface HibernateReport {
   readonly failed?: string;
 }
 
-export const hibernate: CliCommand<{ readonly force?: true }> = {
+export const hibernate: CliCommand<{ readonly force?: true; readonly ignorePartners?: true }> = {
   name: "hibernate",
   summary: "Record block heights and stop the whole network",
   description: "Record block heights and stop the whole network. Data is retained.",
   details,
   needs: "connections",
   configure: (command) =>
-    command.option(
-      "--force",
-      "continue even if a ledger's height cannot be read (wake will not verify that ledger)",
-    ),
+    command
+      .option(
+        "--force",
+        "continue even if a ledger's height cannot be read (wake will not verify that ledger)",
+      )
+      .option("--ignore-partners", "continue even if other owners depend on this stack's consensus nodes"),
   dryRun: "show the heights and the services to stop without changing anything",
   json: "print the result as JSON; progress goes to stderr",
   async run({ place: { stack }, context, options, show }) {
@@ -88,6 +91,11 @@ export const hibernate: CliCommand<{ readonly force?: true }> = {
     }
     show(intentText(stack, heights, running.length, unread));
     if (unread.length > 0 && !options.force) return { report, status: 1 };
+    const shared = commandHooks.flatMap((hooks) => hooks.sharedLedgers?.(context.plan, []) ?? []);
+    if (shared.length > 0 && !options.ignorePartners) {
+      const notice = `the other owners of ${shared.join(", ")} may be unable to write until this stack wakes. Agree on it with them, and pass --ignore-partners\n`;
+      return { report, notice, status: 1 };
+    }
     const change: Change = {
       audit: { services: running.length },
       async apply(withLease) {

@@ -49,6 +49,11 @@ export const partnersRestored: Scenario = {
       await admitInsurer({ bank, insurer, findings });
       for (const owner of [bank, insurer]) await owner.run("consortium", "backup", "create", "--yes");
 
+      findings.expectOutput(
+        (await bank.attempt("consortium", "hibernate", "--yes")).stderr,
+        "--ignore-partners",
+      );
+      await bank.run("consortium", "hibernate", "--ignore-partners", "--dry-run");
       await insurer.run("consortium", "hibernate", "--yes");
       await transfer(bank);
       await insurer.run("consortium", "wake", "--yes");
