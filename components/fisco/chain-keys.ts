@@ -121,13 +121,14 @@ export class ChainKeys extends pulumi.ComponentResource {
     this.storedIds = Object.fromEntries(ids.filter(({ isPlanned }) => isPlanned).map(({ entry }) => entry));
     this.formerIds = ids.flatMap(({ isPlanned, entry }) => (isPlanned ? [] : [entry])).sort();
     const { admin } = certificateId;
-    this.admin = isAir(plan)
-      ? {
-          address: pulumi.unsecret(chainKeyOf(admin).apply(accountAddress)),
-          source: pulumi.secret(this.#only([admin]).apply(({ random: known }) => known[admin] ?? "")),
-          key: pulumi.secret(chainKeyOf(admin).apply(keyPem)),
-        }
-      : undefined;
+    this.admin =
+      isAir(plan) && !plan.invitation
+        ? {
+            address: pulumi.unsecret(chainKeyOf(admin).apply(accountAddress)),
+            source: pulumi.secret(this.#only([admin]).apply(({ random: known }) => known[admin] ?? "")),
+            key: pulumi.secret(chainKeyOf(admin).apply(keyPem)),
+          }
+        : undefined;
     this.registerOutputs({});
   }
 

@@ -1,16 +1,24 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { FiscoGenesisResult } from "../../src/steps/fisco/genesis-settings.js";
 import { summarize } from "../../src/topology/certificate-summary.js";
-import { holderOf } from "../../src/topology/fisco/certificates/planned.js";
+import { certificateId, holderOf } from "../../src/topology/fisco/certificates/planned.js";
 import { fiscoGenesisSettings } from "../../src/topology/fisco/genesis-changes.js";
 import {
   type DesiredFiscoGenesis,
   type FiscoGenesisSettings,
   withNodeIds,
 } from "../../src/topology/fisco/genesis-record.js";
-import { recordedCertificates, withRetired } from "../../src/topology/fisco/history.js";
+import {
+  type ExchangedOutputs,
+  joinOrder,
+  nextRecord,
+  recordedCertificates,
+  withRetired,
+} from "../../src/topology/fisco/history.js";
 import { certificateName, fiscoMaterial, genesisFile } from "../../src/topology/fisco/material.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
+import { pending } from "../../src/topology/fisco/partners/files.js";
+import { invitationOf } from "../../src/topology/fisco/partners/plan.js";
 import type { FiscoPlan, FiscoSdk } from "../../src/topology/fisco/types.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
@@ -101,7 +109,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     );
     const genesis = pulumi
       .all([this.#genesis.firstDay, this.#timestampMs])
-      .apply(([record, at]) => genesisFile(record, at));
+      .apply(([record, at]) => invitationOf(plan.networks.fisco)?.genesis ?? genesisFile(record, at));
     this.#material = new Map([
       ...keys.material(this.#timestampMs),
       [fiscoMaterial.genesis, pulumi.unsecret(genesis)],
@@ -119,6 +127,10 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
   /** Creates the chain's services and returns its outputs. Call it once. */
   deployTo(target: DeploymentTarget): DeployedNetwork {
     const plan = this.#plan;
+    if (plan.networks.fisco.invitation === pending) {
+      this.registerOutputs(this.#exchanged());
+      return { endpoints: {}, own: { nodeIds: this.#keys.nodeIds } };
+    }
     const around = (...after: readonly pulumi.Resource[]) => ({
       material: this.#material,
       parent: this,
@@ -148,7 +160,7 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
         ),
       );
     const { admin, nodeIds } = this.#keys;
-    this.registerOutputs({ certificates: this.#certificates() });
+    this.registerOutputs({ certificates: this.#certificates(), ...this.#exchanged() });
     return {
       version: plan.networks.fisco.version,
       offers: { ready: [formed, membership, ...consoles], material: this.#material },
@@ -158,11 +170,16 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
           externalEndpoint(plan, `${address}:${channelPort}`),
         ]),
       ),
-      certificates: this.#timestampMs.apply((at) => {
+      certificates: this.#timestampMs.apply((at): Readonly<Record<string, string>> => {
         const end = new Date(at + plan.networks.fisco.validityDays * 86_400_000).toISOString();
-        return Object.fromEntries(
-          plan.networks.fisco.certificates.map(({ id }) => [certificateName(id), end]),
-        );
+        const invitation = invitationOf(plan.networks.fisco);
+        const issued = invitation && {
+          [certificateName(certificateId.chain)]: summarize(invitation.ca).notAfter,
+          [certificateName(certificateId.agency(invitation.agency))]: summarize(invitation.certificate)
+            .notAfter,
+        };
+        const own = plan.networks.fisco.certificates.map(({ id }) => [certificateName(id), end]);
+        return { ...Object.fromEntries(own), ...issued };
       }),
       own: {
         nodeIds,
@@ -185,6 +202,34 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
     return pulumi
       .all(current)
       .apply((known) => withRetired(known, recordedCertificates(this.#previous), new Date()));
+  }
+
+  /** Returns the output that `org export` reads, if the chain has several owners. */
+  #exchanged(): { readonly exchanged?: pulumi.Output<ExchangedOutputs> } {
+    const { fisco } = this.#plan.networks;
+    if (fisco.invitation)
+      return {
+        exchanged: pulumi.output({ csr: this.#content(fiscoMaterial.csr), nodeIds: this.#keys.nodeIds }),
+      };
+    if (!fisco.partners) return {};
+    const common = {
+      founder: fisco.agencies.map(({ name }) => name),
+      ca: this.#content(fiscoMaterial.certificate(certificateId.chain)),
+      genesis: this.#content(fiscoMaterial.genesis),
+      nodes: joinOrder(fisco, nextRecord(fisco, this.#previous)).map(
+        ({ name, agency, address, p2pPort }) => ({
+          ...{ name: name.replace(`${agency}/`, ""), agency, address, p2pPort },
+        }),
+      ),
+    };
+    const invitations = fisco.partners.map(({ name: agency, request }) => {
+      const certificate = this.#content(fiscoMaterial.certificate(certificateId.agency(agency)));
+      return [
+        agency,
+        { request: request.fingerprint, invitation: { agency, certificate, ...common } },
+      ] as const;
+    });
+    return { exchanged: pulumi.output({ invitations: Object.fromEntries(invitations) }) };
   }
 
   #content(name: string): pulumi.Output<string> {

@@ -11,6 +11,7 @@ import {
 } from "../../src/topology/fisco/history.js";
 import { free } from "../../src/topology/fisco/membership.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
+import { isShared } from "../../src/topology/fisco/partners/plan.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
@@ -56,19 +57,34 @@ export function chainNodes(
   const record = nextRecord(fisco, previous);
   const secrets = { admin: keys.admin?.source };
   const completed = completedUpdate(previous);
-  const changed = Object.fromEntries(
-    Object.entries(record.nodes).map(([name, node]) => [name, node.changed]),
+  // A name can have had several IDs. The latest change is sorted last.
+  const partners = Object.entries(record.partnerNodes ?? {}).sort(
+    ([a, one], [b, other]) => one.changed - other.changed || a.localeCompare(b),
   );
+  const changed: Readonly<Record<string, number>> = Object.fromEntries([
+    ...Object.entries(record.nodes).map(([name, node]) => [name, node.changed]),
+    ...partners.map(([, node]) => [node.name, node.changed]),
+  ]);
   const membershipWith = (idOf: (name: string) => pulumi.Input<string>) => ({
     chain: { version, chainId, groupId, permissionControl: genesis.permissionControl },
     quorum: {
       ...{ name: quorum.name, kind: quorum.kind, members, deadlineSeconds },
       ...{ stack: target.network.stack, network: target.network.id },
     },
-    nodes: [
-      ...nodes.map(({ name, role, weight }) => ({ name, id: idOf(name), role, weight })),
-      ...keys.formerIds.map(([name, id]) => ({ name, id, ...free })),
-    ],
+    // Only the founder changes the membership.
+    nodes: fisco.invitation
+      ? []
+      : [
+          ...nodes.map(({ name, role, weight }) => ({ name, id: idOf(name), role, weight })),
+          ...keys.formerIds.map(([name, id]) => ({ name, id, ...free })),
+          ...partners.map(([id, { name, role, weight, agency }]) => ({
+            name,
+            id,
+            role,
+            weight,
+            partner: agency,
+          })),
+        ],
   });
   const spec = membershipWith((name) => keys.nodeIds.apply((ids) => ids[name] ?? ""));
   const forHook = (all: typeof spec) => ({
@@ -81,6 +97,8 @@ export function chainNodes(
   });
   const bootstrapped =
     completed !== undefined || previous.some(({ name }) => name === `${quorum.name}-formed`);
+  const hasOtherOwners =
+    isShared(fisco) || partners.some(([, node]) => node.changed > (completed?.revision ?? 0));
   // The key of a new node is unknown during preview, so its name serves as its ID.
   const known = membershipWith((name) => keys.storedIds[name] ?? name);
   // A planned server may have a new host key, so only the nodes that move or leave are probed as last applied.
@@ -89,7 +107,9 @@ export function chainNodes(
   );
   const simulated = { ...known, quorum: { ...known.quorum, members: deployed } };
   const pending =
-    bootstrapped && Object.values(changed).some((revision) => revision > (completed?.revision ?? 0));
+    bootstrapped &&
+    !fisco.invitation &&
+    Object.values(changed).some((revision) => revision > (completed?.revision ?? 0));
   let simulation: Promise<void> | undefined;
   const simulateOnce = () =>
     (simulation ??= simulate({ ...forHook(simulated), leaving: [], moving: moving?.name, rekeyed }));
@@ -118,6 +138,7 @@ export function chainNodes(
         chain: { version, chainId, groupId, sdkCertificate, nodes },
         membership: forHook(spec),
         rekeyed,
+        ...(bootstrapped && hasOtherOwners ? { owners: "several" } : {}),
         previousVersion: completed?.version,
         directories: Object.fromEntries(
           quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),

@@ -2,6 +2,7 @@ import { clientCaFiles } from "./fabric/client-cas.js";
 import { partnerFiles } from "./fabric/partners.js";
 import { chaincodeSources } from "./fabric/reader.js";
 import { signingRequests } from "./fabric/requests.js";
+import { fiscoExchangedFiles } from "./fisco/exchanged-files.js";
 import type { PackageReader } from "./reader.js";
 import { wefePackages } from "./wefe/reader.js";
 
@@ -11,5 +12,6 @@ export const readers: readonly PackageReader[] = [
   signingRequests,
   clientCaFiles,
   partnerFiles,
+  fiscoExchangedFiles,
   wefePackages,
 ];

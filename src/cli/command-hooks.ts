@@ -84,6 +84,14 @@ export interface CommandHooks {
   undoneByRestore?(plan: Plan, current: StateExport): string[];
   /** Names the ledgers that the stack's nodes order, and that other owners have or once had. */
   sharedLedgers?(plan: Plan, states: readonly StateExport[]): string[];
+  /** Returns why a backup, or one service of it, must not be restored into a network that has other owners. */
+  sharedRestore?(
+    plan: Plan,
+    states: Readonly<Record<"saved" | "current", StateExport>>,
+    service?: PlannedService,
+  ): string[];
+  /** Returns the outages that other owners would have if the whole stack stopped. */
+  sharedOutage?(plan: Plan, runtime: Runtime): Promise<readonly string[]>;
   /** Looks for revocations that only the ledgers in the volumes record. */
   storedRevocations?(plan: Plan, state: StateExport, open: OpenVolume): Promise<RevocationCheck | undefined>;
   /** Removes a member from the network before it is rebuilt with new keys. */

@@ -26,6 +26,7 @@ import { fiscoCertificates } from "./fisco/certs-rotate.js";
 import { fiscoCommandHooks } from "./fisco/command-hooks.js";
 import { fiscoInitializer } from "./fisco/init.js";
 import { fiscoLedgerReader } from "./fisco/ledger-reader.js";
+import { fiscoPartners } from "./fisco/org.js";
 import { fiscoBundleExporter } from "./fisco/sdk.js";
 import { fiscoVerifier } from "./fisco/verify.js";
 import type { StackRef } from "./operations/stack-ref.js";
@@ -55,7 +56,7 @@ export const ledgerReaders: readonly LedgerReader[] = [fabricLedgerReader, fisco
 export const certificateExtensions: readonly CertificateExtension[] = [fabricCertificates, fiscoCertificates];
 
 /** Each network type's part of `org`. */
-export const partnerExtensions: readonly PartnerExtension[] = [fabricPartners];
+export const partnerExtensions: readonly PartnerExtension[] = [fabricPartners, fiscoPartners];
 
 /** Network-specific commands for channels that several owners share. */
 export const partnerCommands: readonly AnyCommand[] = [channel, proposal];

@@ -1,5 +1,6 @@
 import { fiscoMembership, fiscoMoveFailed } from "./fisco/membership.js";
 import { fiscoNodeKilled, fiscoSealersRestarted } from "./fisco/node-killed.js";
+import { fiscoPartners } from "./fisco/partners.js";
 import { fiscoRotated } from "./fisco/rotated.js";
 import { fiscoServerLost } from "./fisco/server-lost.js";
 import { fiscoUpgraded } from "./fisco/upgraded.js";
@@ -66,6 +67,7 @@ import { kafkaRotated, rotated } from "./scenarios/rotated.js";
 import { stateScenarios } from "./scenarios/state-safety.js";
 import { stockSshd } from "./scenarios/stock-sshd.js";
 import { wefeBackup } from "./scenarios/wefe-backup.js";
+import { wefePartners } from "./scenarios/wefe-partners.js";
 
 /** All scenarios in execution order. Later scenarios reuse the network that earlier ones deployed. */
 export const scenarios: readonly Scenario[] = [
@@ -138,6 +140,7 @@ export const scenarios: readonly Scenario[] = [
   fiscoMoveFailed,
   fiscoUpgraded,
   fiscoRotated,
+  fiscoPartners,
   randomFisco,
   randomFiscoLifecycle,
   fiscoServerLost,
@@ -146,6 +149,7 @@ export const scenarios: readonly Scenario[] = [
   threeOwners,
   ...backupScenarios,
   wefeBackup,
+  wefePartners,
   ...monitoringScenarios,
   kubernetesMonitored,
 ];

@@ -92,8 +92,15 @@ export const hibernate: CliCommand<{ readonly force?: true; readonly ignorePartn
     show(intentText(stack, heights, running.length, unread));
     if (unread.length > 0 && !options.force) return { report, status: 1 };
     const shared = commandHooks.flatMap((hooks) => hooks.sharedLedgers?.(context.plan, []) ?? []);
-    if (shared.length > 0 && !options.ignorePartners) {
-      const notice = `the other owners of ${shared.join(", ")} may be unable to write until this stack wakes. Agree on it with them, and pass --ignore-partners\n`;
+    const outages = await Promise.all(
+      commandHooks.map((hooks) => hooks.sharedOutage?.(context.plan, context.runtime) ?? []),
+    );
+    const [impact] = [
+      ...(shared.length > 0 ? [`of ${shared.join(", ")} may be unable to write until this stack wakes`] : []),
+      ...outages.flat().map((outage) => `would lose their quorum: ${outage}`),
+    ];
+    if (impact && !options.ignorePartners) {
+      const notice = `the other owners ${impact}. Agree on it with them, and pass --ignore-partners\n`;
       return { report, notice, status: 1 };
     }
     const change: Change = {

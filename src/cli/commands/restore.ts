@@ -163,6 +163,8 @@ export const restore: CliCommand<RestoreOptions> = {
       return { report, change: stateChange(run, report) };
     }
 
+    const shared = commandHooks.flatMap((hooks) => hooks.sharedRestore?.(plan, run, service) ?? []);
+    if (shared.length > 0) return refuse(shared);
     // First, because the remedies of later refusals delete data.
     const damage = await damageOf(run, service, options);
     if (damage.length > 0) return refuse(damage);

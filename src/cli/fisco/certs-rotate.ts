@@ -1,5 +1,6 @@
 import { phaseOutOfOrder } from "../../topology/ca-rotation.js";
 import { appliedKeys, appliedRotation, recordedCertificates } from "../../topology/fisco/history.js";
+import { isShared } from "../../topology/fisco/partners/plan.js";
 import { isAir } from "../../topology/fisco/release.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, Outcome } from "../command.js";
@@ -37,6 +38,10 @@ certificate stays valid until it expires or you run certs rotate-ca. The admin a
     const { chain } = await loadChain(place);
     if (!isAir(chain))
       throw new UsageError(`the CAs of FISCO BCOS ${chain.version} cannot be rotated; only those of 3.x can`);
+    if (isShared(chain))
+      throw new UsageError(
+        "the CAs of a chain with several owners cannot be rotated, because the other owners' nodes would not trust the new CA; see docs/guides/partners-fisco.md",
+      );
     if (organization !== undefined)
       throw new UsageError(
         `nodes trust the chain's CA, so one agency cannot be rotated alone; omit ${organization}`,
@@ -70,6 +75,7 @@ async function rotateKeys(place: StackRef, identity: string): Promise<Outcome | 
       `the keys of FISCO BCOS ${chain.version} cannot be rotated; add a new node and remove this one`,
     !node && !isSdk && "only the chain's committee can replace a governor; see docs/guides/revocation.md",
     networkOf(state) === undefined && `the chain is not deployed yet; run pulumi up --stack ${place.stack}`,
+    node && chain.invitation && "only the founder can replace a node ID; add a new node and remove this one",
     node && others.length === 0 && "it is the only sealer; add a second one first",
   ].find((reason) => typeof reason === "string");
   if (refused)

@@ -5,10 +5,14 @@ import type { MembershipSpec } from "../../steps/fisco/membership.js";
 import { rpcOf } from "../../steps/fisco/sealer.js";
 import { watchedQuorum } from "../../steps/gates/member.js";
 import { observe } from "../../steps/gates/observe.js";
-import { appliedKeys, appliedRotation } from "../../topology/fisco/history.js";
+import { appliedKeys, appliedRotation, waitingNodes } from "../../topology/fisco/history.js";
 import { standingOf, standingText } from "../../topology/fisco/membership.js";
+import { restoreRefusal } from "../../topology/fisco/partners/changes.js";
+import { isShared } from "../../topology/fisco/partners/plan.js";
 import { consensusOf, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { sealerRules } from "../../topology/fisco/quorum/sealer.js";
+import { nodeKind } from "../../topology/fisco/roles.js";
+import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import type { CommandHooks } from "../command-hooks.js";
 import { findForks, type Replica } from "../operations/forks.js";
 import { nameIn, resourcesOf, stepsOf } from "../operations/state.js";
@@ -50,6 +54,26 @@ export const fiscoCommandHooks: CommandHooks = {
         ([name, generation]) =>
           `${name} would return to a key that was rotated, and that may be stolen. Set fisco.rotatedKeys.${name} to ${generation}`,
       ),
+  sharedRestore({ networks: { fisco } }, { saved, current }, service) {
+    if (!fisco || (service && service.role !== nodeKind(fisco).role)) return [];
+    const refused = restoreRefusal(
+      fisco,
+      service ? "node" : "network",
+      resourcesOf(saved),
+      resourcesOf(current),
+    );
+    return refused === undefined ? [] : [refused];
+  },
+  async sharedOutage(plan, runtime) {
+    const planned = plan.quorums.find(({ kind }) => kind === sealerRules.kind);
+    if (!planned || !isShared(plan.networks.fisco ?? {})) return [];
+    const quorum = watchedQuorum(plan, planned);
+    return lossOfStopping(
+      quorum,
+      await observe(quorum, runtime),
+      quorum.members.map(({ name }) => name),
+    );
+  },
   driftSubject: ({ networks: { fisco } }) => fisco && "chain membership",
   async drift({ networks }, state) {
     const applied = stepsOf(state).find(({ step }) => step === "fisco-membership");
@@ -65,14 +89,17 @@ export const fiscoCommandHooks: CommandHooks = {
       return { drift: [], notAsked: [{ what: "the chain", reason: "no node responds" }], notShown: [] };
     const resource = resourcesOf(state).find((one) => nameIn(one.urn) === applied.name);
     const unprotect = resource?.protect ? `pulumi state unprotect '${resource.urn}' && ` : "";
-    const drift = nodes.map((node) => ({
-      server: quorum.members.find(({ name }) => name === node.name)?.server.name ?? "-",
-      kind: "membership" as const,
-      name: node.name,
-      expected: standingText(node),
-      found: standingText(standingOf(newest, node.id)),
-      remedy: `set this role in the stack file, or undo the change: ${unprotect}pulumi up --replace '${resource?.urn}'`,
-    }));
+    const waiting = waitingNodes(resourcesOf(state));
+    const drift = nodes
+      .filter(({ name }) => !waiting.includes(name))
+      .map((node) => ({
+        server: quorum.members.find(({ name }) => name === node.name)?.server.name ?? "-",
+        kind: "membership" as const,
+        name: node.name,
+        expected: standingText(node),
+        found: standingText(standingOf(newest, node.id)),
+        remedy: `set this role in the stack file, or undo the change: ${unprotect}pulumi up --replace '${resource?.urn}'`,
+      }));
     return { drift: drift.filter(({ expected, found }) => expected !== found), notAsked: [], notShown: [] };
   },
 };

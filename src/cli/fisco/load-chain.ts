@@ -1,3 +1,4 @@
+import { pending } from "../../topology/fisco/partners/files.js";
 import type { FiscoPlan } from "../../topology/fisco/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { UsageError } from "../cli-command.js";
@@ -8,5 +9,9 @@ export async function loadChain(place: StackRef): Promise<{ plan: Plan; chain: F
   const plan = await loadPlan(place);
   const chain = plan.networks.fisco;
   if (!chain) throw new UsageError(`stack ${place.stack} has no FISCO BCOS chain`);
+  if (chain.invitation === pending)
+    throw new UsageError(
+      `stack ${place.stack} has no nodes yet; import the founder's invitation and run pulumi up`,
+    );
   return { plan, chain };
 }

@@ -29,6 +29,8 @@ export const fiscoBundleExporter: BundleExporter<{ readonly admin?: true }> = {
     const { chain } = await loadChain(place);
     if (options.admin && !isAir(chain))
       throw new UsageError(`a FISCO BCOS ${chain.version} chain has no admin account; omit --admin`);
+    if (options.admin && chain.invitation)
+      throw new UsageError("only the founder has the admin account of this chain; omit --admin");
     const sdks = await readOutput<Readonly<Record<string, SdkCredentials>>>(place, "sdks");
     const credentials = Object.hasOwn(sdks, agency) ? sdks[agency] : undefined;
     if (!credentials)

@@ -13,17 +13,20 @@ const nodePort = (what: string, first: number) =>
     description: `${what} Default: ${first}, or the next free port in steps of 1000. If \`p2pPort\` is set, the default is ${first} + (\`p2pPort\` - 30300).`,
   });
 
+const role = z.enum(["sealer", "observer", "free"]).optional();
+const weight = z.int().min(1).max(1_000_000).optional();
+
 /** `node0: SERVER` is short for `node0: { server: SERVER }`. */
 const node = z
   .preprocess(
     (value) => (typeof value === "string" ? { server: value } : value),
     z.strictObject({
       server: name.meta({ description: "Server that runs the node. Changing it moves the node." }),
-      role: z.enum(["sealer", "observer", "free"]).optional().meta({
+      role: role.meta({
         description:
           "A `sealer` votes on blocks. An `observer` only synchronises the ledger. A `free` node runs but does neither. Default: `sealer`.",
       }),
-      weight: z.int().min(1).max(1_000_000).optional().meta({
+      weight: weight.meta({
         description: "3.x only: the weight of a sealer's vote. Default: 1.",
       }),
       dataDirectory: diskDirectory.optional().meta({
@@ -53,6 +56,27 @@ const node = z
 /** An institution that runs nodes of the chain. */
 const agency = z.strictObject({
   nodes: z.record(name, node).meta({ description: "Nodes by name. Names must be unique across the chain." }),
+});
+
+/** An agency of another owner. */
+const partner = z.strictObject({
+  request: z
+    .string()
+    .min(1)
+    .meta({
+      description: "The agency's request, relative to the project directory.",
+      examples: ["partners/chain-shop.json"],
+    }),
+  nodes: z
+    .record(
+      name,
+      z.strictObject({
+        role: role.meta({ description: "The node's role. Default: as in the request." }),
+        weight: weight.meta({ description: "The weight of a sealer's vote. Default: as in the request." }),
+      }),
+    )
+    .optional()
+    .meta({ description: "Roles and weights that replace those in the request, by node." }),
 });
 
 const logs = z
@@ -124,6 +148,19 @@ export const fisco = z.strictObject({
       "ID of the chain's only group: a name in 3.x (default: `group0`), an integer in 2.9 (default: 1). Immutable.",
   }),
   agencies: z.record(name, agency).meta({ description: "Agencies by name, each with its nodes." }),
+  partners: z.record(name, partner).optional().meta({
+    description:
+      "3.x only: agencies of other owners, which run their own stacks. Written by `npx consortium org import`. Deleting an entry permanently removes its nodes from the chain.",
+  }),
+  invitation: z
+    .string()
+    .min(1)
+    .optional()
+    .meta({
+      description:
+        "3.x only: makes the stack join another owner's chain. Set it to `pending`; `npx consortium org import` replaces that with the path of the founder's invitation.",
+      examples: ["pending"],
+    }),
   console: z
     .strictObject({
       server: name.meta({ description: "Server that runs the console." }),

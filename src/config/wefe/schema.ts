@@ -157,6 +157,18 @@ export const wefe = z.strictObject({
     .meta({ description: "Blockchain used by the union. Only FISCO BCOS is supported." }),
   union,
   members: z.record(name, member).default({}).meta({ description: "WeFe members by name." }),
+  partners: z
+    .record(
+      name,
+      z.strictObject({
+        address: z.ipv4().meta({ description: "Address of the member's server.", examples: ["203.0.113.7"] }),
+      }),
+    )
+    .optional()
+    .meta({
+      description:
+        "Members that other owners run, by name. `npx consortium firewall` opens the gateway and union ports to them.",
+    }),
 });
 
 /** Federation settings with defaults applied. */

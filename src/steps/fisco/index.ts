@@ -20,6 +20,13 @@ export const fiscoSteps: NetworkSteps = {
     if (!chain || !quorum) return;
     const { watchedQuorum } = await import("../gates/member.js");
     const { prepareStart } = await import("./start-check.js");
-    await prepareStart({ chain, quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack }, recorded });
+    const { isShared } = await import("../../topology/fisco/partners/plan.js");
+    const owners = isShared(chain) ? "several" : "one";
+    await prepareStart({
+      chain,
+      quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack },
+      recorded,
+      owners,
+    });
   },
 };

@@ -6,6 +6,7 @@ import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Receipt } from "../../topology/fisco/health/rpc.js";
 import { chainKey } from "../../topology/fisco/keys.js";
 import { type Change, changeText, type DesiredMember } from "../../topology/fisco/membership.js";
+import type { WaitingNode } from "../../topology/fisco/partners/admission.js";
 import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { nextChange, simulateChanges } from "../../topology/fisco/quorum/next-change.js";
 import { isAir } from "../../topology/fisco/release.js";
@@ -58,19 +59,26 @@ export const fiscoMembership: Step<ReconcileSpec, MembershipSecrets> = {
       const completed = Number(parseJsonFields(lastResult() ?? "").revision ?? 0);
       const nodes = spec.nodes
         .map((node) => (changed ? { ...node, settled: (changed[node.name] ?? 0) <= completed } : node))
-        // The member may need its update before it can join.
-        .filter(({ name, role, settled }) => !settled && (name !== before || role === "free"));
-      if (nodes.length === 0) return { revision };
+        // The member may need its update before it can join. A partner's settled nodes count towards its weight.
+        .filter(
+          ({ name, role, settled, partner }) => partner || (!settled && (name !== before || role === "free")),
+        );
+      if (nodes.every(({ settled }) => settled)) return { revision };
       const health = await observeChain(spec, runtime);
       // A broken member is replaced first, because the changes may need it.
       if (before !== undefined && isBroken(withLeaving(spec), before, health)) return {};
       refuseHibernated(spec.quorum, await readStoredState(spec.quorum, connections));
-      const { change, unmet } = nextChange(withLeaving(spec), health, nodes, 0);
-      if (change || unmet.length > 0)
-        await withLease(createUpLease(spec.quorum), connections, "give back", () =>
-          applyMembership({ ...spec, nodes }, secrets, runtime),
-        );
-      return { revision };
+      const { change, unmet, waiting: found = [] } = nextChange(withLeaving(spec), health, nodes, 0);
+      const waiting =
+        change || unmet.length > 0
+          ? await withLease(createUpLease(spec.quorum), connections, "give back", () =>
+              applyMembership({ ...spec, nodes }, secrets, runtime),
+            )
+          : found;
+      if (waiting.length === 0 || before !== undefined) return { revision };
+      for (const { name, reason } of waiting)
+        process.stderr.write(`warning: waiting for ${name}, which ${reason}. A later pulumi up continues\n`);
+      return { revision, waiting: waiting.map(({ name }) => name) };
     }),
 };
 
@@ -100,7 +108,9 @@ export const fiscoSimulation: Step<SimulationSpec> = {
           ),
         (simulated, elapsedMs) => simulated?.obstacle === undefined || elapsedMs > 10_000,
       );
-      if (result?.obstacle === undefined) return { changes: result?.changes.map(changeText) };
+      const postponed = (result?.postponed ?? []).map((change) => `${changeText(change)}, if it is ready`);
+      if (result?.obstacle === undefined)
+        return { changes: result?.changes.map(changeText).concat(postponed) };
       throw new Error(
         `fisco.agencies: the membership cannot change now: ${result.obstacle}. No node was changed.\n` +
           `Inactive nodes: ${result.inactive.join(", ") || "sealers outside this stack"}\n` +
@@ -119,20 +129,25 @@ export async function observeChain(spec: MembershipSpec, runtime: Runtime): Prom
   return (await observeMembers(sealerProbe, withLeaving(spec).members, runtime)) as SealerHealth;
 }
 
+/** How long an update waits after a change for a partner's node to catch up. A long chain takes hours. */
+const partnerSyncMs = 30_000;
+
 /**
  * Applies the changes one at a time. Before each, waits until it keeps the quorum and the node is ready for its role.
  * Requires the lease.
+ * @returns the partners' nodes that are not ready for their roles
  * @throws Error with the unmet conditions, or the chain's reason for rejecting a change
  */
 export async function applyMembership(
   spec: MembershipSpec,
   { admin }: MembershipSecrets,
   runtime: Runtime,
-): Promise<void> {
+): Promise<readonly WaitingNode[]> {
   const quorum = withLeaving(spec);
   const applied: string[] = [];
   for (let height = 0; ; ) {
     let next: ReturnType<typeof nextChange> | undefined;
+    const since = Date.now();
     await waitForHealth(
       {
         title: "the chain's membership cannot change",
@@ -140,14 +155,17 @@ export async function applyMembership(
         quorum,
         evaluate(health) {
           next = nextChange(quorum, health as SealerHealth, spec.nodes, height);
-          return next.unmet;
+          const syncing = (next.waiting ?? []).filter(
+            (one) => one.synchronising && Date.now() - since < partnerSyncMs,
+          );
+          return [...next.unmet, ...syncing.map(({ name, reason }) => ({ member: name, condition: reason }))];
         },
       },
       () => observeChain(spec, runtime),
       runtime,
     );
     const sender = quorum.members.find(({ name }) => name === next?.sender);
-    if (!next?.change || !sender) return;
+    if (!next?.change || !sender) return next?.waiting ?? [];
     const text = changeText(next.change);
     // Never repeat a change: a node that misreports the membership could otherwise obtain any number of signatures.
     if (applied.includes(text)) throw new Error(`"${text}" was committed, but the nodes do not report it`);

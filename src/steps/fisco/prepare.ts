@@ -24,7 +24,7 @@ import { discardIncompleteCopy, type Move, moveNode } from "./move.js";
 import { type ChainStart, isRunning, type NodeSources, prepareStart } from "./start-check.js";
 
 /** The input of `fisco-prepare`. */
-export interface PrepareSpec extends Pick<ChainStart, "chain"> {
+export interface PrepareSpec extends Pick<ChainStart, "chain" | "owners"> {
   readonly membership: MembershipSpec;
   /** The directories of the ledgers that are outside Docker's data-root, by node. */
   readonly directories: Readonly<Record<string, string>>;
@@ -37,7 +37,10 @@ export interface PrepareSpec extends Pick<ChainStart, "chain"> {
 
 /** `fisco-prepare`: runs once in an update, before any node is stopped or started. */
 export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
-  run: ({ chain, membership, directories, move, rekeyed = [], previousVersion }, { sources, ...secrets }) =>
+  run: (
+    { chain, membership, directories, move, rekeyed = [], previousVersion, owners = "one" },
+    { sources, ...secrets },
+  ) =>
     ConnectionPool.during(async (connections) => {
       const { quorum } = membership;
       const found = await readStoredState(quorum, connections);
@@ -69,10 +72,12 @@ export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sour
         await withUpLease(() => removeInactive(membership, secrets, connections));
       if (move) await withUpLease(() => moveNode(move, membership, secrets, connections));
       if (rekeyed.length > 0) await withUpLease(() => retireIds(rekeyed, membership, secrets, connections));
-      if ((!hasData && found.away.size === 0) || (await isRunning(quorum, connections))) return;
+      // Without any data, a single owner's chain starts again at block 0.
+      if ((!hasData && found.away.size === 0 && owners === "one") || (await isRunning(quorum, connections)))
+        return;
       if (previousVersion !== undefined && previousVersion !== chain.version)
         await refuseHaltedUpgrade(membership, previousVersion, connections);
-      await withUpLease(() => prepareStart({ chain, quorum }, sources));
+      await withUpLease(() => prepareStart({ chain, quorum, owners }, sources));
     }),
 };
 

@@ -27,6 +27,8 @@ export interface ChainStart {
   readonly quorum: Omit<GateQuorum, "network">;
   /** Heights recorded by `hibernate`. Default: none. */
   readonly recorded?: HeightsByService;
+  /** Whether other owners have nodes too. Default: one owner. */
+  readonly owners?: "one" | "several";
 }
 
 /** The image ID and file contents (by path) of each node. By default, they are taken from the node's container. */
@@ -47,11 +49,12 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
     const nodes = members.map((one) => new ProbedNode(spec, one, sources[one.name], connections));
     try {
       // A single node cannot fork. A two-node chain can, if a transaction has turned one node into an observer.
-      if (members.length === 1 && Object.keys(spec.recorded ?? {}).length === 0) return;
+      if (members.length === 1 && spec.owners !== "several" && Object.keys(spec.recorded ?? {}).length === 0)
+        return;
       // Read the heights again after each synchronisation, because a node reports a block before writing it to disk.
       for (;;) {
         const heights = await Promise.all(nodes.map((node) => node.read()));
-        const { refused, sync } = planStart(heights, stack, spec.recorded);
+        const { refused, sync } = planStart(heights, stack, spec.recorded, spec.owners);
         if (refused) throw new Error(refused);
         if (!sync) return;
         await synchronize(nodes, sync, stack);

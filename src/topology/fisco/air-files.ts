@@ -6,7 +6,7 @@ import { endpoint } from "../../runtime/endpoint.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
 import { iniText, nodeKeys } from "./ini.js";
 import { isOlder } from "./release.js";
-import type { FiscoNode, FiscoPlan } from "./types.js";
+import type { FiscoNode, FiscoPlan, NodeEndpoint } from "./types.js";
 
 /** Renders `config.ini`. */
 export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: FiscoNode): string {
@@ -60,7 +60,7 @@ export function airConfigFile({ version }: Pick<FiscoPlan, "version">, node: Fis
 }
 
 /** Renders `nodes.json`, the P2P endpoints that a node connects to. */
-export function peersFile(dialled: readonly FiscoNode[]): string {
+export function peersFile(dialled: readonly NodeEndpoint[]): string {
   return `${JSON.stringify({ nodes: dialled.map(({ address, p2pPort }) => endpoint(address, p2pPort)) })}\n`;
 }
 

@@ -38,6 +38,15 @@ export function compareFiscoGenesis(recorded: FiscoGenesisSettings, desired: Des
   // The other settings have different defaults in 2.9 and 3.x, so comparing them would only add errors.
   if (isAir(recorded) !== isAir(desired))
     return [compare("version", version, newChain, "2.9 and 3.x cannot read each other's ledgers")].flat();
+  if (recorded.joins !== desired.joins)
+    return [
+      compare(
+        "invitation",
+        ({ joins }) => (joins ? "pending, or a path" : "no value"),
+        "use a new stack",
+        "a stack either creates its chain or joins one",
+      ),
+    ].flat();
   const air = isAir(recorded);
   return [
     air

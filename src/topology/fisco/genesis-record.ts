@@ -8,6 +8,8 @@ export interface FiscoGenesisSettings extends Pick<FiscoPlan, "chainId" | "group
   readonly nodes: Readonly<Record<string, GenesisNode>>;
   /** 3.x: the address of the admin account. */
   readonly admin?: string;
+  /** Set if the stack joins another owner's chain. Block 0 then comes from the invitation. */
+  readonly joins?: true;
 }
 
 /** A node as recorded at genesis. */
@@ -39,7 +41,14 @@ export function desiredFiscoGenesis(plan: FiscoPlan): DesiredFiscoGenesis {
       ...(plan.rotatedKeys?.[name] ? { rekeyed: true } : {}),
     },
   ]);
-  return { version, chainId, groupId, genesis, nodes: Object.fromEntries(nodes) };
+  return {
+    version,
+    chainId,
+    groupId,
+    genesis,
+    nodes: Object.fromEntries(nodes),
+    ...(plan.invitation ? { joins: true } : {}),
+  };
 }
 
 /**

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
 import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
-import type { CertificateSummary } from "../certificate-summary.js";
+import { type CertificateSummary, fingerprintOf } from "../certificate-summary.js";
 import type { Plan } from "../model/plan.js";
 import { isBeforeStart, restoreMarkerIn } from "../model/restore-marker.js";
 import type { PlannedService } from "../model/service.js";
@@ -10,11 +10,14 @@ import { storedSteps } from "../model/state.js";
 import { specIn } from "../model/step-input.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { byName, volumeName } from "../names.js";
+import { requestedKey } from "./certificates/certificate.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
 import { free } from "./membership.js";
 import { networkFiles, sealerQuorum } from "./node.js";
+import { chainDigest } from "./partners/files.js";
+import { invitationOf, partnerNodes } from "./partners/plan.js";
 import { isAir, isOlder } from "./release.js";
-import type { FiscoNode, FiscoPlan, Standing } from "./types.js";
+import type { FiscoNode, FiscoPlan, Invitation, NodeEndpoint, PartnerNode, Standing } from "./types.js";
 
 /** The nodes that a chain has ever had. Each update stores this record in the state before it changes a node. */
 export interface ChainRecord {
@@ -22,6 +25,20 @@ export interface ChainRecord {
   readonly revision: number;
   readonly version: string;
   readonly nodes: Readonly<Record<string, RecordedNode>>;
+  /** The nodes that partners have ever had, by ID. */
+  readonly partnerNodes?: Readonly<Record<string, RecordedPartnerNode>>;
+  /** The requests or the invitation in use, by agency. */
+  readonly files?: Readonly<Record<string, RecordedFile>>;
+}
+
+type RecordedPartnerNode = Omit<PartnerNode, "id"> & Pick<RecordedNode, "joined" | "changed" | "removed">;
+
+/** A file of another owner in the {@link ChainRecord}. */
+export interface RecordedFile {
+  readonly fingerprint: string;
+  readonly created: string;
+  /** What a later file must keep: the CA key of a request, or the chain of an invitation. */
+  readonly identity: string;
 }
 
 /** A node in the {@link ChainRecord}. */
@@ -51,7 +68,7 @@ export const fiscoChangeRule = {
   id: "fisco-change",
   severity: "error",
   holds:
-    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, or move more than one node or a node that is not deployed",
+    "an update must not downgrade the nodes, skip or revert a phase of a CA rotation, return to a rotated key, rotate the key of the only sealer, change a node's agency, move more than one node or a node that is not deployed, or move or delete a member of another owner's chain",
   source: "FISCO BCOS operation manual: nodes are upgraded and moved one at a time; project rule",
 } as const satisfies RuleDescription;
 
@@ -72,7 +89,8 @@ function storedRecord(state: State): ChainRecord | undefined {
 }
 
 /** Returns the record that an update with this plan stores. */
-export function nextRecord({ version, nodes, rotatedKeys }: FiscoPlan, state: State): ChainRecord {
+export function nextRecord(fisco: FiscoPlan, state: State): ChainRecord {
+  const { version, nodes, rotatedKeys } = fisco;
   const last = storedRecord(state);
   const revision = (last?.revision ?? 0) + 1;
   const withChanged = (name: string, node: Omit<RecordedNode, "changed">): [string, RecordedNode] => {
@@ -89,12 +107,62 @@ export function nextRecord({ version, nodes, rotatedKeys }: FiscoPlan, state: St
   const former = Object.entries(last?.nodes ?? {})
     .filter(([name]) => nodes.every((node) => node.name !== name))
     .map(([name, { changed: _, ...was }]) => withChanged(name, { ...was, ...free, removed: true }));
-  const next = { version, nodes: Object.fromEntries<RecordedNode>([...current, ...former]) };
+  const others = {
+    partnerNodes: nextPartnerNodes(fisco, last?.partnerNodes ?? {}, waitingNodes(state), revision),
+    files: recordedFiles(fisco),
+  };
+  const next = {
+    version,
+    nodes: Object.fromEntries<RecordedNode>([...current, ...former]),
+    ...Object.fromEntries(Object.entries(others).filter(([, entries]) => Object.keys(entries).length > 0)),
+  };
   return last && isDeepStrictEqual(last, { ...next, revision: last.revision }) ? last : { revision, ...next };
 }
 
+/** A node that is still waiting counts as changed, so that the next update runs the membership step again. */
+function nextPartnerNodes(
+  fisco: FiscoPlan,
+  last: Readonly<Record<string, RecordedPartnerNode>>,
+  waiting: readonly string[],
+  revision: number,
+): Record<string, RecordedPartnerNode> {
+  const next: Record<string, RecordedPartnerNode> = {};
+  const store = (id: string, node: Omit<RecordedPartnerNode, "changed">) => {
+    const { changed = revision, ...was } = last[id] ?? {};
+    const isSettled = isDeepStrictEqual(was, node) && (node.removed || !waiting.includes(node.name));
+    next[id] = { ...node, changed: isSettled ? changed : revision };
+  };
+  for (const [id, { changed: _, ...was }] of Object.entries(last))
+    store(id, { ...was, ...free, removed: true });
+  // A node keeps its place in the order even if its address changes, because its owner's invitation has that order.
+  for (const { id, ...node } of partnerNodes(fisco))
+    store(id, { ...node, joined: last[id]?.joined ?? revision });
+  return next;
+}
+
+/** Returns the record of each file of another owner in a plan. */
+export function recordedFiles(fisco: FiscoPlan): Record<string, RecordedFile> {
+  const invitation = invitationOf(fisco);
+  const files = invitation
+    ? [{ ...invitation, identity: chainDigest(invitation) }]
+    : (fisco.partners ?? []).map(({ request }) => ({
+        ...request,
+        identity: fingerprintOf(requestedKey(request.csr)),
+      }));
+  return Object.fromEntries(
+    files.map(({ agency, fingerprint, created, identity }) => [agency, { fingerprint, created, identity }]),
+  );
+}
+
+/** Returns the names of the partners' nodes that the last completed update could not give their roles. */
+export function waitingNodes(state: readonly Partial<Pick<StoredResource, "outputs">>[]): readonly string[] {
+  return JSON.parse(storedSteps(state, "fisco-membership")[0]?.stdout || "{}").waiting ?? [];
+}
+
 /** Returns the revision and version of the last update that completed all membership changes. */
-export function completedUpdate(state: State): Pick<ChainRecord, "revision" | "version"> | undefined {
+export function completedUpdate(
+  state: readonly Partial<Pick<StoredResource, "outputs">>[],
+): Pick<ChainRecord, "revision" | "version"> | undefined {
   type Spec = { readonly revision: number; readonly chain: { readonly version: string } };
   const [step] = storedSteps<Spec>(state, "fisco-membership");
   return step && { revision: step.spec.revision, version: step.spec.chain.version };
@@ -135,6 +203,23 @@ export function recordedCertificates(
   return Object(state.find(({ type }) => type === "consortium:fisco:Chain")?.outputs).certificates ?? [];
 }
 
+/** The public values that `org export` reads from the outputs of the chain's component. */
+export interface ExchangedOutputs {
+  readonly csr?: string;
+  readonly nodeIds?: Readonly<Record<string, string>>;
+  /** By partner, each with the fingerprint of the request that it answers. */
+  readonly invitations?: Readonly<
+    Record<string, { readonly request: string; readonly invitation: Invitation }>
+  >;
+}
+
+/** Returns the {@link ExchangedOutputs} in a state. */
+export function exchangedOutputs(
+  state: readonly { readonly type: string; readonly outputs?: unknown }[],
+): ExchangedOutputs {
+  return Object(state.find(({ type }) => type === "consortium:fisco:Chain")?.outputs).exchanged ?? {};
+}
+
 /** Returns the current certificates, followed by all earlier ones with the date of their retirement. */
 export function withRetired(
   current: readonly CertificateSummary[],
@@ -168,6 +253,22 @@ export function movingNodes({ services }: Plan, state: State): PlannedService[] 
   });
 }
 
+/** Returns the nodes of all owners in the order in which they joined. An agency takes it from its invitation. */
+export function joinOrder(fisco: FiscoPlan, record: ChainRecord): NodeEndpoint[] {
+  const joined = (node: FiscoNode | PartnerNode) =>
+    ("id" in node ? record.partnerNodes?.[node.id] : record.nodes[node.name])?.joined ?? 0;
+  const known = [...fisco.nodes, ...partnerNodes(fisco)].sort(
+    (a, b) => joined(a) - joined(b) || byName(a.name, b.name),
+  );
+  const invitation = invitationOf(fisco);
+  const invited = invitation?.nodes.flatMap((node) =>
+    node.agency === invitation.agency
+      ? known.filter(({ name }) => name === node.name)
+      : { ...node, name: `${node.agency}/${node.name}` },
+  );
+  return [...new Set([...(invited ?? []), ...known])];
+}
+
 /**
  * Adapts a plan to the chain's history. A node that was added or moved dials all nodes that were there before it, so it
  * is connected without a restart of any of them. Such nodes are also updated first, so that a connection is never
@@ -177,7 +278,7 @@ export function withHistory(plan: Plan, planned: FiscoPlan, state: State): Plan 
   const fisco = withPossibleKeys(planned, state);
   const record = nextRecord(fisco, state);
   const joined = ({ name }: { readonly name: string }) => record.nodes[name]?.joined ?? 0;
-  const order = fisco.nodes.toSorted((a, b) => joined(a) - joined(b) || byName(a.name, b.name));
+  const order = joinOrder(fisco, record);
   const dialledBy = (node: FiscoNode) => order.slice(0, order.indexOf(node));
   const withDials = (service: PlannedService): PlannedService => {
     const node = fisco.nodes.find(({ name }) => name === service.name);
@@ -279,6 +380,20 @@ export function unsupportedChanges(plan: Plan, planned: FiscoPlan, state: State)
       });
   }
   const moving = movingNodes(plan, state).map(({ name }) => name);
+  // Only the founder can take a node out of consensus.
+  for (const name of fisco.invitation ? applied.keys() : []) {
+    const [was, isKept] = [last.nodes[name], fisco.nodes.some((node) => node.name === name)];
+    if (moving.includes(name) || (!isKept && was?.role !== "free"))
+      findings.push({
+        path: `fisco.agencies.${was?.agency}.nodes.${name}`,
+        message: `node ${name} cannot ${isKept ? "move" : "be deleted"}, because only the founder can take it out of consensus`,
+        found: isKept ? "another server or dataDirectory" : "no entry",
+        allowed: isKept
+          ? "its current server and dataDirectory"
+          : "the deletion of a node with the role free",
+        remedy: `restore its entry${isKept ? ", and add another node instead. To remove this one," : ","} set role: free, run pulumi up, and send a new request. Delete the entry after the founder has applied that`,
+      });
+  }
   // An unfinished rotation can be reverted.
   for (const [name, generation] of Object.entries(appliedKeys(state))) {
     const found = planned.rotatedKeys?.[name];

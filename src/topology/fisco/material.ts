@@ -1,10 +1,17 @@
 import { airGenesisFile } from "./air-files.js";
-import type { ValidityPeriod } from "./certificates/certificate.js";
+import {
+  issueCertificate,
+  requestedKey,
+  signingRequest,
+  type ValidityPeriod,
+} from "./certificates/certificate.js";
 import { issueAll, type KeySources, keyFrom } from "./certificates/issue.js";
-import { certificateId } from "./certificates/planned.js";
+import { agencySubject, certificateId } from "./certificates/planned.js";
+import { rsaSigner } from "./certificates/signer.js";
 import type { FiscoGenesisSettings } from "./genesis-record.js";
 import { iniText, nodeKeys } from "./ini.js";
 import { keyPem, nodeId } from "./keys.js";
+import { invitationOf } from "./partners/plan.js";
 import { isAir } from "./release.js";
 import type { FiscoPlan, PlannedFiscoCertificate } from "./types.js";
 
@@ -15,6 +22,8 @@ export const fiscoMaterial = {
   key: (id: string) => `fisco/${id}/key`,
   nodeId: (node: string) => `fisco/${node}/id`,
   genesis: "fisco/genesis",
+  /** The CSR for the CA of an agency that joins a chain. */
+  csr: "fisco/csr",
 } as const;
 
 /** Returns the certificate ID in a material name, or undefined if it is not a FISCO BCOS certificate. */
@@ -39,8 +48,9 @@ export interface PlannedMaterial {
 
 /** Lists a chain's material, except its genesis file. No file contains the key of a CA. */
 export function planMaterial(
-  plan: Pick<FiscoPlan, "version" | "certificates" | "nodes" | "validityDays">,
+  plan: Pick<FiscoPlan, "version" | "certificates" | "nodes" | "validityDays" | "partners" | "invitation">,
 ): PlannedMaterial[] {
+  const invitation = invitationOf(plan);
   const withIssuers = (id: string): PlannedFiscoCertificate[] =>
     plan.certificates.flatMap((one) => {
       if (one.id !== id) return [];
@@ -57,6 +67,8 @@ export function planMaterial(
       generate(keys, notBefore) {
         const term: ValidityPeriod = { notBefore, validityDays: plan.validityDays };
         const issued = issueAll(path, keys, term);
+        if (invitation && field === "bundle")
+          return `${use === "authority" ? "" : issued.get(id)?.certificate}${invitation.certificate}${invitation.ca}`;
         return ids.map((one) => issued.get(one)?.[field] ?? "").join("");
       },
     });
@@ -75,7 +87,38 @@ export function planMaterial(
     const key = { ...own, name: fiscoMaterial.key(id), secret: true };
     return isAir(plan) ? [own, { ...key, generate: (keys) => keyPem(keyFrom(keys, id)) }] : [own];
   });
-  return [...ofCertificates, ...ofNodes];
+  return [...ofCertificates, ...ofNodes, ...exchangedMaterial(plan)];
+}
+
+/** Lists the material that one owner sends to another. */
+function exchangedMaterial(plan: Parameters<typeof planMaterial>[0]): PlannedMaterial[] {
+  // The chain's CA or, in a stack that joins a chain, the agency's.
+  const [ca] = plan.certificates;
+  if (!ca) return [];
+  const part = (name: string, generate: PlannedMaterial["generate"]) => ({
+    name,
+    secret: false,
+    keys: [ca.id],
+    generate,
+  });
+  const issuer = ({ rsa }: KeySources) => ({ subject: ca.subject, key: rsaSigner(rsa[ca.id] ?? "") });
+  if (plan.invitation)
+    return [
+      part(fiscoMaterial.csr, (keys) => signingRequest(ca.subject, issuer(keys).key)),
+      part(fiscoMaterial.certificate(certificateId.chain), () => invitationOf(plan)?.ca ?? ""),
+    ];
+  return (plan.partners ?? []).map(({ name, request }) =>
+    part(fiscoMaterial.certificate(certificateId.agency(name)), (keys, notBefore) =>
+      issueCertificate({
+        // The subject in a CSR is ignored, so that a partner cannot choose another agency's.
+        subject: agencySubject(name),
+        use: "authority",
+        holder: { publicKey: requestedKey(request.csr).export({ type: "spki", format: "der" }) },
+        issuer: issuer(keys),
+        term: { notBefore, validityDays: plan.validityDays },
+      }),
+    ),
+  );
 }
 
 /**

@@ -11,6 +11,8 @@ export interface DesiredMember extends Standing {
    * as it is, so that an unrelated update never undoes a removal in the console.
    */
   readonly settled?: boolean;
+  /** The agency, if the node belongs to another owner. */
+  readonly partner?: string;
 }
 
 /** One transaction that changes a node's role or weight. */

@@ -10,6 +10,8 @@ import { fiscoGenesisRule, fiscoGenesisSettings } from "./genesis-changes.js";
 import { fiscoChangeRule } from "./history.js";
 import { certificateIdIn, certificateName } from "./material.js";
 import { standingText } from "./membership.js";
+import { pending } from "./partners/files.js";
+import { isShared, partnerFileRule, partnerNodes, partnerWeightRule } from "./partners/plan.js";
 import { duplicateNodes, placementsOf } from "./placements.js";
 import { fiscoPlanner } from "./plan.js";
 import { sealerRules } from "./quorum/sealer.js";
@@ -25,7 +27,7 @@ export const fiscoNetworkType: NetworkType = {
   key: "fisco",
   rules: {
     groups: [
-      { title: "FISCO BCOS chains", rules: fiscoStackRules },
+      { title: "FISCO BCOS chains", rules: [...fiscoStackRules, partnerFileRule, partnerWeightRule] },
       { title: "Running FISCO BCOS chains", rules: [fiscoGenesisRule, fiscoChangeRule] },
     ],
     settings(settings) {
@@ -100,10 +102,12 @@ export const fiscoNetworkType: NetworkType = {
 
 /** Returns the identities of a chain's agencies and nodes. */
 function fiscoIdentities(plan: Plan): PlannedIdentity[] {
-  const nodes = plan.networks.fisco?.nodes ?? [];
+  const { fisco } = plan.networks;
+  if (!fisco || fisco.invitation === pending) return [];
+  const { nodes } = fisco;
   // A chain without fault tolerance may change endpoints, because it is checked only after all sealers are updated.
   const endpoint =
-    plan.networks.fisco?.tolerance.mayFail !== 0
+    fisco.tolerance.mayFail !== 0 || isShared(fisco)
       ? { ports: { p2pPort: "p2p" } }
       : { ports: {}, address: "free" as const };
   return [...groupedBy(nodes, ({ agency }) => agency)].flatMap(([agency, own]) => [
@@ -137,7 +141,8 @@ function fiscoText(fisco: FiscoPlan): NetworkText {
     title: `FISCO BCOS ${fisco.version}`,
     sections: [
       ["Nodes", nodes(fisco)],
-      ["Chain", chain(fisco)],
+      ...(fisco.partners ? [["Partners", partners(fisco)] as const] : []),
+      ["Chain", fisco.invitation ? "The founder's invitation has the chain's settings." : chain(fisco)],
     ],
     afterPhases: [],
   };
@@ -152,6 +157,18 @@ function nodes({ nodes: all }: FiscoPlan): string {
       `${node.address}:${node.channelPort}`,
       `${node.rpcAddress}:${node.rpcPort}`,
       node.dials.join(", "),
+    ]),
+  );
+}
+
+function partners(fisco: FiscoPlan): string {
+  return markdownTable(
+    ["node", "role", "p2p", "ID"],
+    partnerNodes(fisco).map((node) => [
+      node.name,
+      standingText(node),
+      `${node.address}:${node.p2pPort}`,
+      node.id,
     ]),
   );
 }

@@ -7,7 +7,7 @@ import { fiscoMaterial } from "./material.js";
 import { nodeConfigFile } from "./node-config.js";
 import { isAir, nodeDirectory } from "./release.js";
 import { nodeKind } from "./roles.js";
-import type { FiscoContext, FiscoNode, FiscoPlan } from "./types.js";
+import type { FiscoContext, FiscoNode, FiscoPlan, NodeEndpoint } from "./types.js";
 
 /** Name of the quorum of a chain's nodes. */
 export const sealerQuorum = "fisco";
@@ -93,7 +93,11 @@ export function planNode(context: FiscoContext, chain: FiscoPlan, node: FiscoNod
 }
 
 /** Returns the files that hold a node's own endpoints and those of the nodes that it dials. */
-export function networkFiles(chain: NodeChain, node: FiscoNode, dialled: readonly FiscoNode[]): TextFile[] {
+export function networkFiles(
+  chain: NodeChain,
+  node: FiscoNode,
+  dialled: readonly NodeEndpoint[],
+): TextFile[] {
   return isAir(chain)
     ? [text("config.ini", airConfigFile(chain, node)), text("nodes.json", peersFile(dialled))]
     : [text("config.ini", nodeConfigFile(chain, node, dialled))];

@@ -5,9 +5,10 @@ import { byName, sortedEntries } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import { secondaryPort } from "../ports.js";
 import { certificateId, planCertificates } from "./certificates/planned.js";
-import { faultTolerance } from "./fault-tolerance.js";
 import { fiscoMaterial } from "./material.js";
 import { planNode, sealerQuorum } from "./node.js";
+import { pending } from "./partners/files.js";
+import { otherOwners, ownerFindings, plannedTolerance, planOwners } from "./partners/plan.js";
 import { placementsOf } from "./placements.js";
 import { isAir } from "./release.js";
 import { nodeKind, nodePorts } from "./roles.js";
@@ -22,9 +23,14 @@ export function fiscoPlanner(context: FiscoContext): NetworkPlanner {
 function fiscoPart(context: FiscoContext): NetworkPart {
   const { fisco, services } = planFisco(context);
   const members = services.filter(({ role }) => role === nodeKind(fisco).role);
+  const findings = ownerFindings(fisco, context.fisco);
+  if (fisco.invitation === pending)
+    return { services: [], quorums: [], bridges: [], own: { fisco }, findings };
   return {
     services,
     quorums: [{ name: sealerQuorum, kind: "sealer", members }],
+    partners: otherOwners(fisco),
+    findings,
     bridges: [],
     own: { fisco },
     entries: new Map(
@@ -44,6 +50,7 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
   const air = isAir(fisco);
   const { version, sdkCertificate = "rsa" } = fisco;
   const rotation = fisco.caRotation ? { caRotation: fisco.caRotation } : {};
+  const owners = air ? planOwners(context) : {};
   const sdks = agencies.map(({ name }) => planSdk(name, { version, sdkCertificate, nodes }));
   const consoleSdk = sdks.find(({ agency }) => agency === fisco.console?.agency);
   const console = !air && fisco.console && consoleSdk && planConsole(context, fisco.console, consoleSdk);
@@ -55,7 +62,8 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
     groupId: fisco.groupId ?? (air ? "group0" : 1),
     agencies,
     nodes,
-    tolerance: faultTolerance(nodes.map(({ weight }) => weight)),
+    ...owners,
+    tolerance: plannedTolerance({ nodes, ...owners }),
     genesis: {
       maxTransactions,
       gasLimit,
@@ -63,7 +71,7 @@ export function planFisco(context: FiscoContext): { fisco: FiscoPlan; services: 
       ...(air ? { permissionControl: fisco.genesis.permissionControl ?? true } : {}),
     },
     sdkCertificate,
-    certificates: planCertificates({ version, agencies, sdkCertificate, ...rotation }),
+    certificates: planCertificates({ version, agencies, sdkCertificate, ...rotation, ...owners }),
     ...rotation,
     ...(fisco.rotatedKeys ? { rotatedKeys: fisco.rotatedKeys } : {}),
     validityDays: fisco.certificates.validityDays,

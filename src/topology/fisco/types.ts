@@ -2,6 +2,7 @@ import type { CaRotation } from "../../config/ca-rotation.js";
 /** A FISCO BCOS chain as plain data, known before any server is contacted or any key is generated. */
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import type { StackContext } from "../context.js";
+import type { Sealed } from "../exchange.js";
 
 /** Input of the FISCO BCOS planner. */
 export interface FiscoContext extends StackContext {
@@ -53,6 +54,46 @@ export interface FiscoNode extends Standing {
   readonly onMove: "copy" | "resync";
 }
 
+/** The P2P endpoint of a node. */
+export type NodeEndpoint = Pick<FiscoNode, "name" | "agency" | "address" | "p2pPort">;
+
+/** A node of another owner. Its name is `AGENCY/NODE`. */
+export interface PartnerNode extends NodeEndpoint, Standing {
+  readonly id: string;
+}
+
+/** An agency of another owner, which the stack admits to its chain. */
+export interface FiscoPartner {
+  readonly name: string;
+  readonly request: Sealed<JoinRequest>;
+  /** With the roles and weights that the founder grants. */
+  readonly nodes: readonly PartnerNode[];
+}
+
+/** An agency's request to join a chain, or to change its nodes. */
+export interface JoinRequest {
+  readonly agency: string;
+  readonly chainId: string;
+  readonly groupId: string;
+  /** For the agency's CA, in PEM. */
+  readonly csr: string;
+  readonly nodes: readonly Omit<PartnerNode, "agency">[];
+}
+
+/** The founder's response to a {@link JoinRequest}. */
+export interface Invitation {
+  readonly agency: string;
+  /** The agencies of the founder's stack. */
+  readonly founder: readonly string[];
+  /** The certificates of the chain's CA and of the agency's CA, in PEM. */
+  readonly ca: string;
+  readonly certificate: string;
+  /** The text of `config.genesis`. */
+  readonly genesis: string;
+  /** All nodes, in the order in which they joined. Each dials those before it. */
+  readonly nodes: readonly NodeEndpoint[];
+}
+
 /** Connection settings for an agency's applications, which dial their own agency's nodes. */
 export interface FiscoSdk {
   readonly agency: string;
@@ -101,6 +142,11 @@ export interface FiscoPlan {
   readonly agencies: readonly { readonly name: string; readonly nodes: readonly string[] }[];
   /** Sorted by name. */
   readonly nodes: readonly FiscoNode[];
+  /** 3.x: the agencies of other owners, if the stack is the founder and has any. */
+  readonly partners?: readonly FiscoPartner[];
+  /** 3.x: set if the stack joins another owner's chain. While it is pending, the stack has keys but no services. */
+  readonly invitation?: "pending" | Sealed<Invitation>;
+  /** Includes the partners' sealers. A stack that joins a chain knows only its own. */
   readonly tolerance: FaultTolerance;
   readonly genesis: GenesisSettings;
   readonly sdkCertificate: "rsa" | "ec";

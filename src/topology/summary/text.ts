@@ -157,6 +157,11 @@ function outageText(plan: Plan, restarted: Changes["restarted"]): string {
   }));
   const outages = quorums.flatMap(({ name, quorum }) => {
     if (!quorum) return [{ name, reason: "unavailable during the restart" }];
+    // The tolerance also depends on the members of other owners, which only the quorum check can count.
+    const isShared = plan.partners?.some(({ dials }) =>
+      dials.some(({ role }) => role === quorum.members[0]?.role),
+    );
+    if (isShared && quorum.members.length > 1) return [];
     const reason = unavoidableOutage(quorum, quorumRulesOf(quorum.kind));
     return reason === undefined ? [] : [{ name: quorum.name, reason }];
   });

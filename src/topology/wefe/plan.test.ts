@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { firewallsOf } from "../firewall/openings.js";
 import { serversOf, wefeChain } from "../fisco/testing/chain.js";
 import { flowsOutput } from "../flows.js";
 import type { Plan } from "../model/plan.js";
@@ -607,4 +608,16 @@ test("without the package, only the chain is planned", () => {
   expect(findings).toEqual([]);
   expect(plan.networks.wefe).toBeUndefined();
   expect(plan.services.map(({ role }) => role)).toEqual(["fisco-node", "fisco-node", "fisco-console"]);
+});
+
+test("a member of another owner may connect to the union and to the gateways, and changes no service", async () => {
+  const { plan } = await planOf(wefeStack({ partners: { beta: { address: "203.0.113.7" } } }));
+  const open = firewallsOf(plan, { operator: [], clients: ["192.0.2.0/24"] }).flatMap(
+    ({ server, services }) =>
+      services.flatMap(({ port, from }) =>
+        from.some(({ network }) => network === "203.0.113.7") ? `${server}:${port}` : [],
+      ),
+  );
+  expect(open).toEqual(["m1:50052", "u1:85", "u1:8085", "u1:8086"]);
+  expect(plan.services).toEqual((await planOf(wefeStack())).plan.services);
 });

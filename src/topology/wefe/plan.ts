@@ -3,7 +3,7 @@ import type { Finding } from "../../config/findings.js";
 import { wefeHardware } from "../../config/wefe/tiers.js";
 import type { Networks } from "../model/plan.js";
 import type { PlannedBridge } from "../model/server.js";
-import { byName } from "../names.js";
+import { byName, sortedEntries } from "../names.js";
 import type { NetworkPart, NetworkPlanner } from "../network-type.js";
 import { mergedSecrets } from "../package-secrets.js";
 import { type FederationAddresses, resolveFederationAddresses } from "./addresses.js";
@@ -36,6 +36,15 @@ import type { WefeChange, WefeContext, WefePlan, WefeSidePlan } from "./types.js
 export function wefePlanner(context: WefeContext): NetworkPlanner {
   return { claimPorts: () => claimPorts(context), plan: (before) => wefePart(context, before) };
 }
+
+/** The ports that another owner's member connects to: the other members' gateways, and the union. */
+const partnerPorts = [
+  ...["gateway", "union", "manager"].map((port) => ({ role: "wefe-service", port })),
+  { role: "wefe-website", port: "manager-pages" },
+];
+
+/** The port of a gateway for other members. */
+const gatewayPort = 50_052;
 
 /** Reserves the package's fixed ports, so that they are not assigned to other services. */
 function claimPorts(context: WefeContext): void {
@@ -88,6 +97,12 @@ function wefePart(context: WefeContext, { fisco }: Networks): NetworkPart {
     secrets: mergedSecrets([...services, ...placements].map(({ secrets }) => secrets)),
     own: { wefe: federation },
     dials: dialsOf(sides, where),
+    partners: sortedEntries(wefe.partners ?? {}).map(([name, { address }]) => ({
+      name,
+      sources: [address],
+      dials: partnerPorts,
+      endpoints: Object.keys(wefe.members).length > 0 ? [{ address, port: gatewayPort }] : [],
+    })),
     findings: [
       ...sides.flatMap((side) => missingServices(side, vendorPackage.services)),
       ...subnet.findings,

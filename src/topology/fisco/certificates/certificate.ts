@@ -1,7 +1,9 @@
-import { createHash, X509Certificate } from "node:crypto";
+import { createHash, createPublicKey, type KeyObject, verify, X509Certificate } from "node:crypto";
+import { Attributes, CertificationRequest, CertificationRequestInfo } from "@peculiar/asn1-csr";
 import { AsnConvert, OctetString } from "@peculiar/asn1-schema";
 import * as x509 from "@peculiar/asn1-x509";
 import { BasicConstraints, KeyUsage, KeyUsageFlags } from "@peculiar/asn1-x509";
+import { InvalidFileError } from "../../exchange.js";
 import { sha256 } from "../../sha256.js";
 import type { CertificateUse, SubjectName } from "../types.js";
 import type { Signer } from "./signer.js";
@@ -38,6 +40,41 @@ export function issueCertificate(request: CertificateRequest): string {
     signatureValue: bufferOf(signature),
   });
   return new X509Certificate(new Uint8Array(AsnConvert.serialize(certificate))).toString();
+}
+
+/** Returns a PKCS#10 certificate signing request in PEM. */
+export function signingRequest(subject: SubjectName, key: Signer): string {
+  const info = new CertificationRequestInfo({
+    subject: nameOf(subject),
+    subjectPKInfo: AsnConvert.parse(key.publicKey, x509.SubjectPublicKeyInfo),
+    attributes: new Attributes([]),
+  });
+  const request = new CertificationRequest({
+    certificationRequestInfo: info,
+    signatureAlgorithm: algorithmOf(key),
+    signature: bufferOf(key.sign(new Uint8Array(AsnConvert.serialize(info)))),
+  });
+  const body = Buffer.from(AsnConvert.serialize(request))
+    .toString("base64")
+    .replace(/.{1,64}/g, "$&\n");
+  return `-----BEGIN CERTIFICATE REQUEST-----\n${body}-----END CERTIFICATE REQUEST-----\n`;
+}
+
+/** Returns the RSA key of a CSR. @throws InvalidFileError unless its signature proves possession of that key */
+export function requestedKey(csr: string): KeyObject {
+  try {
+    const der = Buffer.from(csr.replace(/-----[^-]+-----/g, ""), "base64");
+    const { certificationRequestInfo: info, signature } = AsnConvert.parse(der, CertificationRequest);
+    const spki = Buffer.from(AsnConvert.serialize(info.subjectPKInfo));
+    const key = createPublicKey({ key: spki, type: "spki", format: "der" });
+    const isStrong =
+      key.asymmetricKeyType === "rsa" && (key.asymmetricKeyDetails?.modulusLength ?? 0) >= 2048;
+    if (isStrong && verify("sha256", Buffer.from(AsnConvert.serialize(info)), key, Buffer.from(signature)))
+      return key;
+  } catch {
+    // Reported below.
+  }
+  throw new InvalidFileError("the CSR is not signed with SHA-256 by its own RSA key of 2048 bits or more");
 }
 
 function content({ subject, use, holder, issuer, term }: CertificateRequest, serial: Uint8Array) {

@@ -32,7 +32,7 @@ export function holderOf(id: string): string | undefined {
  * RSA channel CA, so an SDK can connect only to its own agency's nodes.
  */
 export function planCertificates(
-  chain: Pick<FiscoPlan, "version" | "agencies" | "sdkCertificate" | "caRotation">,
+  chain: Pick<FiscoPlan, "version" | "agencies" | "sdkCertificate" | "caRotation" | "invitation">,
 ): PlannedFiscoCertificate[] {
   const { agencies, sdkCertificate } = chain;
   if (isAir(chain)) return planAirCertificates(chain);
@@ -53,23 +53,27 @@ export function planCertificates(
   ];
 }
 
-/** In 3.x, all certificates are RSA. Each agency has an intermediate CA for its nodes and its SDK. */
+/**
+ * In 3.x, all certificates are RSA. Each agency has an intermediate CA for its nodes and its SDK. A stack that joins a
+ * chain has no chain CA. Its agency's CA is planned as self-signed, and the invitation replaces that certificate.
+ */
 function planAirCertificates({
   agencies,
   caRotation,
-}: Pick<FiscoPlan, "agencies" | "caRotation">): PlannedFiscoCertificate[] {
+  invitation,
+}: Pick<FiscoPlan, "agencies" | "caRotation" | "invitation">): PlannedFiscoCertificate[] {
   const key = "rsa-2048";
   const { issuing, other } = caGenerations(caRotation);
   const root = (id: string, generation: number) =>
     planCa(id, key, subjectName(caLabel("chain", generation), "chain"), id);
   return [
-    root(certificateId.chain, issuing),
+    ...(invitation ? [] : [root(certificateId.chain, issuing)]),
     ...(other === undefined ? [] : [root(certificateId.otherChain, other)]),
     ...agencies.flatMap(({ name, nodes }): PlannedFiscoCertificate[] => {
       const issuer = certificateId.agency(name);
       const leaf = (id: string, subject: SubjectName) => ({ id, key, subject, use: "node", issuer }) as const;
       return [
-        planCa(issuer, key, subjectName(caLabel(name, issuing), "agency"), certificateId.chain),
+        planCa(issuer, key, agencySubject(caLabel(name, issuing)), invitation ? issuer : certificateId.chain),
         ...nodes.map((node) => leaf(certificateId.tls(node), subjectName(node, "node"))),
         leaf(certificateId.sdk(name), subjectName("sdk", "sdk")),
       ];
@@ -84,13 +88,15 @@ export interface PlannedKey extends Pick<PlannedFiscoCertificate, "id" | "key"> 
 }
 
 /** Lists a chain's keys. */
-export function planKeys(chain: Pick<FiscoPlan, "version" | "agencies" | "certificates">): PlannedKey[] {
+export function planKeys(
+  chain: Pick<FiscoPlan, "version" | "agencies" | "certificates" | "invitation">,
+): PlannedKey[] {
   const nodes = chain.agencies.flatMap((agency) => agency.nodes.map(certificateId.node));
   const agencies = chain.agencies
     .filter((one) => one.nodes.length > 0)
     .map(({ name }) => certificateId.agency(name));
   const permanent = [certificateId.chain, certificateId.admin, ...agencies, ...nodes];
-  const uncertified = isAir(chain) ? [certificateId.admin, ...nodes] : [];
+  const uncertified = isAir(chain) ? [...(chain.invitation ? [] : [certificateId.admin]), ...nodes] : [];
   return [...chain.certificates, ...uncertified.map((id) => ({ id, key: "secp256k1" as const }))].map(
     ({ id, key }) => ({ id, key, permanent: permanent.includes(id) }),
   );
@@ -115,6 +121,11 @@ function planCa(id: string, key: Kind, subject: SubjectName, issuer: string): Pl
 
 function planLeaf(id: string, key: Kind, subject: SubjectName, issuer: string): PlannedFiscoCertificate {
   return { id, key, subject, use: key === "secp256k1" ? "node" : "channel", issuer };
+}
+
+/** Returns the subject of an agency's CA. */
+export function agencySubject(name: string): SubjectName {
+  return subjectName(name, "agency");
 }
 
 /** Returns a subject as the gen_… functions in FISCO-BCOS tools/build_chain.sh write it. */

@@ -18,6 +18,10 @@ export interface DeclaredChain {
   readonly version: string;
   /** The nodes. `id` is undefined if the stack outputs could not be read. */
   readonly nodes: readonly (Standing & { readonly name: string; readonly id: string | undefined })[];
+  /** The IDs of the partners' nodes. */
+  readonly partnerIds?: readonly string[];
+  /** Set if the stack has joined another owner's chain: that owner's agencies. */
+  readonly founder?: string | undefined;
 }
 
 /** The health of one node. */
@@ -110,18 +114,24 @@ function minorProblems(
   const problems: string[] = [];
   if (role !== desired.role || weight !== desired.weight)
     problems.push(
-      `has the role ${standingText(node)}, but the stack file specifies ${standingText(desired)}; run pulumi up if you changed the file, or else npx consortium drift`,
+      `has the role ${standingText(node)}, but the stack file specifies ${standingText(desired)}; ${
+        declared.founder === undefined
+          ? "run pulumi up if you changed the file, or else npx consortium drift"
+          : `waiting for ${declared.founder} to apply the agency's request with pulumi up`
+      }`,
     );
   const unconnected =
     role === "free" || consensus.idle.has(node.name) ? [] : unconnectedSealers(node, consensus);
   if (unconnected.length > 0) problems.push(`is not connected to ${unconnected.join(", ")}`);
-  const highest = consensus.newest?.height ?? 0;
+  if (declared.founder !== undefined && (state.gatewayPeers ?? []).every((id) => id === state.nodeId))
+    problems.push("is not connected to any node; the firewalls of all owners must allow the P2P ports");
+  const { highest } = consensus;
   if (role === "observer" && highest - state.height > maxBlockLag)
     problems.push(`is catching up: height ${state.height} of ${highest}`);
-  const ids = declared.nodes.map(({ id }) => id);
+  const ids = [...declared.nodes.map(({ id }) => id), ...(declared.partnerIds ?? [])];
   // If a declared ID is unknown, any sealer may be that node. The ledger of a free node is out of date.
   const undeclared =
-    ids.includes(undefined) || role === "free"
+    ids.includes(undefined) || role === "free" || declared.founder !== undefined
       ? []
       : Object.keys(state.sealers).filter((id) => !ids.includes(id));
   if (undeclared.length > 0)

@@ -167,7 +167,13 @@ describe("a 3.x node", () => {
     });
   };
   const sync = (changes: object = {}) =>
-    embedded({ nodeID: id, blockNumber: 8, genesisHash: hash, peers: [{ nodeID: other }], ...changes });
+    embedded({
+      nodeID: id,
+      blockNumber: 8,
+      genesisHash: hash,
+      peers: [{ nodeID: other, blockNumber: 7 }],
+      ...changes,
+    });
   const group = { groupID: "group0", nodeList: [{ iniConfig: '{"binaryInfo":{"version":"3.2.0"}}' }] };
   const third = "ef".repeat(64);
   /** The relevant fields of a 3.2.0 node's responses. */
@@ -186,6 +192,7 @@ describe("a 3.x node", () => {
     expect(await nodeWith({}, requests).state()).toEqual({
       ...{ nodeId: id, version: "3.2.0", group: "group0", height: 8, view: 4, viewChange: "none" },
       ...{ sealers: { [id]: 3 }, observers: [other], peers: [other], genesisHash: hash },
+      peerHeights: { [other]: 7 },
       gatewayPeers: [id, other, third],
       timeouts: 2,
     });

@@ -198,7 +198,7 @@ const syncStatus = embedded(
     nodeID: nodeId,
     blockNumber: count,
     genesisHash: hash,
-    peers: z.array(z.object({ nodeID: nodeId })),
+    peers: z.array(z.object({ nodeID: nodeId, blockNumber: count })),
   }),
 );
 
@@ -235,6 +235,7 @@ export function rpcAir(transport: Transport): NodeRpc {
         observers,
         // Only the sync peers exclude nodes with another genesis block.
         peers: sync.peers.map(({ nodeID }) => nodeID),
+        peerHeights: Object.fromEntries(sync.peers.map(({ nodeID, blockNumber }) => [nodeID, blockNumber])),
         gatewayPeers,
         genesisHash: sync.genesisHash,
       };

@@ -34,6 +34,8 @@ export interface Consensus {
   /** The registered nodes according to `newest`. Falls back to the planned members, with their names as IDs. */
   readonly chain: ChainMembers;
   readonly tolerance: FaultTolerance;
+  /** The height of the chain. It exceeds that of `newest` if other owners' sealers are ahead of all members. */
+  readonly highest: number;
   readonly responding: readonly RespondingNode[];
   /** Members that respond but cannot take part in consensus although they should, with the reason. */
   readonly idle: ReadonlyMap<string, string>;
@@ -41,7 +43,10 @@ export interface Consensus {
   readonly ahead: readonly string[];
   /** IDs of the sealers that take part in consensus, including `external`. */
   readonly active: ReadonlySet<string>;
-  /** IDs of the sealers that are not members but are connected to an active member. They are assumed to be active. */
+  /**
+   * IDs of the sealers that are not members, such as those of other owners, and that are connected to all active
+   * members and in sync. They are assumed to be active.
+   */
   readonly external: readonly string[];
   /** The weights of the remaining sealers, in ascending order. They include the members that do not respond. */
   readonly missing: readonly number[];
@@ -76,6 +81,10 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
   const tolerance = faultTolerance(Object.values(chain.sealers));
   const weightOf = (id: string) => chain.sealers[id] ?? 0;
   const responding = states.map((one) => ({ ...one, ...standingOf(chain, one.state.nodeId) }));
+  const highest = Math.max(
+    newest?.height ?? 0,
+    confirmedHeight(newest?.peerHeights ?? {}, weightOf, tolerance),
+  );
   const idle = new Map<string, string>();
   for (const { name, state, role } of responding) {
     const { nodeId, peers, height, genesisHash = newest?.genesisHash } = state;
@@ -93,8 +102,7 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
         name,
         `is connected to too few sealers: weight ${reached} with its own, ${tolerance.needed} required`,
       );
-    else if (newest.height - height > maxBlockLag)
-      idle.set(name, `is catching up: height ${height} of ${newest.height}`);
+    else if (highest - height > maxBlockLag) idle.set(name, `is catching up: height ${height} of ${highest}`);
   }
   const isWorking = ({ name, role }: RespondingNode) => role === "sealer" && !idle.has(name);
   const ahead = aheadInView(responding.filter(isWorking), weightOf, tolerance);
@@ -113,17 +121,35 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
       responding.every((one) => one.name !== name) &&
       !disconnectedStates.includes(health.members[name]?.container.status ?? "absent"),
   );
-  const external = others
-    .filter((id) => working.some(({ state }) => state.peers.includes(id)))
-    .slice(frozen.length);
+  const reaches = ({ state, role }: RespondingNode, id: string) =>
+    role === "free"
+      ? state.gatewayPeers?.includes(id)
+      : state.peers.includes(id) && highest - (state.peerHeights?.[id] ?? highest) <= maxBlockLag;
+  // A stack that has joined a chain may have no active sealer of its own.
+  const isReached = (id: string) =>
+    working.length > 0
+      ? working.every((one) => reaches(one, id))
+      : responding.some((one) => reaches(one, id));
+  const external = others.filter(isReached).slice(frozen.length);
   return {
-    ...{ newest, chain, tolerance, responding, idle, ahead, external },
+    ...{ newest, chain, tolerance, highest, responding, idle, ahead, external },
     active: new Set([...working.map(({ state }) => state.nodeId), ...external]),
     missing: others
       .filter((id) => !external.includes(id))
       .map(weightOf)
       .reverse(),
   };
+}
+
+/** Returns the height that more than the tolerated weight has announced, so that no faulty node can raise it. */
+function confirmedHeight(
+  announced: Readonly<Record<string, number>>,
+  weightOf: (id: string) => number,
+  { mayFail }: FaultTolerance,
+): number {
+  const peers = Object.entries(announced);
+  const weightAt = (height: number) => sum(peers.map(([id, other]) => (other >= height ? weightOf(id) : 0)));
+  return Math.max(0, ...Object.values(announced).filter((height) => weightAt(height) > mayFail));
 }
 
 /**

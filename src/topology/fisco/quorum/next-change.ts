@@ -10,6 +10,7 @@ import {
   quorumObstacle,
   standingOf,
 } from "../membership.js";
+import { admit, type WaitingNode } from "../partners/admission.js";
 import {
   type Consensus,
   consensusOf,
@@ -26,6 +27,8 @@ export interface NextChange {
   readonly change?: Change;
   /** An active sealer to send it to. A node that is behind may lose the transaction (FISCO-BCOS issue 4277). */
   readonly sender?: string;
+  /** The partners' nodes that are not ready for their roles. They do not hold up the other changes. */
+  readonly waiting?: readonly WaitingNode[];
 }
 
 /**
@@ -35,10 +38,11 @@ export interface NextChange {
 export function nextChange(
   quorum: Quorum,
   health: SealerHealth,
-  desired: readonly DesiredMember[],
+  nodes: readonly DesiredMember[],
   height: number,
 ): NextChange {
   const consensus = consensusOf(quorum, health);
+  const { desired, connected, waiting } = admit(consensus, nodes, height);
   const { newest, responding, active } = consensus;
   const down = quorum.members
     .filter((member) => responding.every(({ name }) => name !== member.name))
@@ -48,7 +52,7 @@ export function nextChange(
   if (!newest || newest.height < height) return blocked(`no node reports block ${height}`);
   const sealers = responding.filter(({ state }) => active.has(state.nodeId));
   const others = responding.filter(({ role }) => role !== "sealer").map(({ state }) => state.nodeId);
-  const live = new Set([...active, ...others]);
+  const live = new Set([...active, ...others, ...connected]);
   const changes = planChanges(newest, desired, live);
   const [change] = changes;
   // No single node's response decides a change. This also makes each change wait until the previous one is in effect.
@@ -67,6 +71,7 @@ export function nextChange(
   // An observer that is behind would give applications stale data, so it is complete only when it has caught up.
   if (!change)
     return {
+      ...(waiting.length > 0 ? { waiting } : {}),
       unmet: responding
         .filter(({ role, state }) => role === "observer" && newest.height - state.height > maxBlockLag)
         .filter(({ name }) => desired.some((one) => one.name === name && !one.settled))
@@ -117,6 +122,8 @@ function whyNotReady(
   const highest = consensus.newest?.height ?? 0;
   if (consensus.idle.has(name)) return consensus.idle.get(name);
   if (unconnected.length > 0) return `is not connected to ${unconnected.join(", ")}`;
+  if (to.role === "sealer" && consensus.external.some((other) => !node.state.peers.includes(other)))
+    return "is not connected to all sealers of other owners; their firewalls must allow its address";
   // The node must have the block that added it. A removed observer still lists itself, so its list is not enough.
   const behind =
     node.state.height < Math.max(height, highest - maxBlockLag) || !node.state.observers.includes(id);
@@ -132,6 +139,8 @@ export interface Simulation {
   readonly obstacle: string | undefined;
   /** The nodes that are neither active nor started by the update. */
   readonly inactive: readonly string[];
+  /** The changes of partners' nodes that follow only if these nodes are ready by then. */
+  readonly postponed?: readonly Change[];
 }
 
 /**
@@ -145,7 +154,7 @@ export interface Simulation {
 export function simulateChanges(
   deployed: Quorum,
   health: SealerHealth,
-  desired: readonly DesiredMember[],
+  nodes: readonly DesiredMember[],
   moving: string | undefined,
   rekeyed: readonly string[] = [],
 ): Simulation | undefined {
@@ -153,15 +162,17 @@ export function simulateChanges(
   const { newest, active, responding, tolerance } = consensus;
   if (!newest) return undefined;
   const halted = !hasQuorum(consensus);
-  const starts = ({ name, role }: DesiredMember) =>
+  const { desired, connected, waiting } = admit(consensus, nodes, 0);
+  const starts = ({ name, role, partner }: DesiredMember) =>
     role !== "free" &&
+    !partner &&
     (name === moving ||
       rekeyed.includes(name) ||
       ["absent", "restarting"].includes(health.members[name]?.container.status ?? "absent"));
   // On a halted chain, the responding sealers are idle only until enough others have started.
   const waits = ({ name }: DesiredMember) =>
     responding.some((one) => one.name === name && (one.role !== "sealer" || halted));
-  const running = new Set([...active, ...desired.filter(waits).map(({ id }) => id)]);
+  const running = new Set([...active, ...connected, ...desired.filter(waits).map(({ id }) => id)]);
   const live = new Set([...running, ...desired.filter(starts).map(({ id }) => id)]);
   const mover = desired.find(({ name, id }) => name === moving && id in newest.sealers);
   const first =
@@ -183,8 +194,14 @@ export function simulateChanges(
   const inactive = desired.filter(
     ({ id, role }) => !(immobile ? running : live).has(id) && (id in newest.sealers || role !== "free"),
   );
+  const postponed = planChanges(
+    newest,
+    nodes.filter((node) => waiting.some(({ name }) => name === node.name)),
+    live,
+  ).filter(({ id, to }) => !changes.some((change) => change.id === id && change.to.role === to.role));
   return {
     changes,
+    ...(postponed.length > 0 ? { postponed } : {}),
     obstacle: immobile ?? quorumObstacle(newest, changes, live),
     inactive: inactive.map(({ name }) => name),
   };

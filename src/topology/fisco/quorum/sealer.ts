@@ -15,6 +15,7 @@ import {
   type Consensus,
   consensusOf,
   hasQuorum,
+  maxBlockLag,
   type RespondingNode,
   type SealerHealth,
   type SealerResponse,
@@ -22,6 +23,9 @@ import {
 
 /** How long a restarted 3.x sealer may take to learn the current view. On a 3.2.0 node, it takes 4 to 7 s. */
 const viewRecoverySeconds = 10;
+
+/** How long a restarted node waits for the sealers of other owners, which dial it every 10 s but may be down. */
+const redialSeconds = 25;
 
 /**
  * A chain is available while sealers with enough weight agree on a block. A sealer or observer has recovered when it
@@ -105,6 +109,7 @@ export const sealerRules: QuorumRules<SealerResponse> = {
       ...laggingLedgers(health, name, heightsOf(health, name), target),
       ...unmetConditions(node, consensus, health),
       ...requiredRestarts(consensus, health),
+      ...otherOwnersConditions(node, quorum, consensus, seconds),
       ...(recovering && seconds < viewRecoverySeconds
         ? [{ member: name, condition: "has not joined the current view" }]
         : []),
@@ -130,11 +135,33 @@ export const sealerRules: QuorumRules<SealerResponse> = {
  */
 function waitingForSealers(consensus: Consensus): string[] {
   const { responding, tolerance, newest } = consensus;
-  if (tolerance.mayFail === 0 || sum(responding.map(({ weight }) => weight)) >= tolerance.needed) return [];
+  if (tolerance.mayFail === 0 || runningWeight(consensus) >= tolerance.needed) return [];
   return responding
     .filter((node) => node.role === "sealer" && node.state.genesisHash === newest?.genesisHash)
     .filter((node) => unconnectedSealers(node, consensus).length === 0)
     .map(({ name }) => name);
+}
+
+/** Returns the weight of the responding members and the external sealers. */
+function runningWeight({ responding, external, chain }: Consensus): number {
+  return sum([...responding.map(({ weight }) => weight), ...external.map((id) => chain.sealers[id] ?? 0)]);
+}
+
+/** Reports a restarted node that has not reconnected to the sealers that are not members, or is behind them. */
+function otherOwnersConditions(
+  { name, state }: RespondingNode,
+  { members }: Quorum,
+  { chain, responding, newest, highest }: Consensus,
+  seconds: number,
+): UnmetCondition[] {
+  const unseen = Object.keys(chain.sealers).filter(
+    (id) => !state.peers.includes(id) && responding.every((one) => one.state.nodeId !== id),
+  );
+  if (unseen.length > members.length - responding.length && seconds < redialSeconds)
+    return [{ member: name, condition: "is not connected to all sealers of other owners" }];
+  return highest - (newest?.height ?? highest) > maxBlockLag
+    ? [{ member: name, condition: `is catching up: height ${state.height} of ${highest}` }]
+    : [];
 }
 
 /** Returns the sealers that are too far ahead in their view, if the others have no quorum without them. */
@@ -171,7 +198,7 @@ export function unconnectedSealers(
 function unmetConditions(node: RespondingNode, consensus: Consensus, health: SealerHealth): UnmetCondition[] {
   if (node.role === "free") return [];
   const unconnected = unconnectedSealers(node, consensus);
-  const running = sum(consensus.responding.map(({ weight }) => weight)) >= consensus.tolerance.needed;
+  const running = runningWeight(consensus) >= consensus.tolerance.needed;
   return [
     ...(unconnected.length > 0 ? [`is not connected to ${unconnected.join(", ")}`] : []),
     ...(running && isStalled(node, health)

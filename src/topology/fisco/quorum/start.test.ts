@@ -118,3 +118,21 @@ test("nodes without the newest block are never a quorum of any node's list, duri
     { numRuns: 1000 },
   );
 });
+
+test.each([
+  ["9 9 9 9", "start"],
+  ["5 5 9 9", "start"],
+  ["5 5 5 9", "sync"],
+  ["- - - 9", "refused"],
+  ["- - - -", "refused"],
+  ["-", "start"],
+  ["5", "start"],
+])("a stack with %s of 5 sealers, whose other owners may be behind: %s", (states, expected) => {
+  const { refused, sync } = planStart(
+    nodes(states, () => "1 1 1 1 1"),
+    "demo",
+    {},
+    "several",
+  );
+  expect(refused ? "refused" : sync ? "sync" : "start").toBe(expected);
+});

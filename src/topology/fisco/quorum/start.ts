@@ -31,11 +31,13 @@ export interface StartPlan {
  * Plans a start that cannot fork the chain. A node does not sign a block number that it has committed, so no fork is
  * possible while the nodes without the newest block are not a quorum according to any node's list of sealers.
  * @param recorded heights at hibernation
+ * @param owners with several, the other owners' nodes cannot be read. Up to f of their weight may lack a committed block
  */
 export function planStart(
   nodes: readonly StoredHeight[],
   stack: string,
   recorded: HeightsByService = {},
+  owners: "one" | "several" = "one",
 ): StartPlan {
   const refusal = (reason: string, details: readonly string[], next: string): StartPlan => ({
     refused: [
@@ -48,8 +50,10 @@ export function planStart(
   const weightIn = (list: Readonly<Record<string, number>>, { id = "" }: StoredHeight) => list[id] ?? 0;
   const couldSeal = (group: readonly StoredHeight[]) =>
     lists.some((list) => {
-      const { needed } = faultTolerance(Object.values(list));
-      return needed > 0 && sum(group.map((node) => weightIn(list, node))) >= needed;
+      const { needed, weight, mayFail } = faultTolerance(Object.values(list));
+      const weightOf = (some: readonly StoredHeight[]) => sum(some.map((node) => weightIn(list, node)));
+      const foreign = owners === "one" ? 0 : Math.min(mayFail, weight - weightOf(nodes));
+      return needed > 0 && weightOf(group) + foreign >= needed;
     });
   const unreadable = nodes.filter(({ height }) => height === undefined);
   const problems = unreadable.map(({ name, problem }) => `${name}: ${problem}`);
@@ -64,6 +68,14 @@ export function planStart(
         "fix these problems and run the command again. Alternatively, and only if no other node was restored from a backup, start them manually:",
         ...intact.map(({ server, container }) => `  on ${server}: docker start ${container}`),
       ].join("\n"),
+    );
+
+  const empty = nodes.filter((node) => node.empty);
+  if (owners === "several" && couldSeal(empty))
+    return refusal(
+      "too many nodes have no data, and they would fork the chain that other owners have",
+      empty.map(({ name }) => `${name}: its volume is empty`),
+      "copy the newest ledger of any owner into their volumes and run the command again; see docs/guides/partners-fisco.md.",
     );
 
   const newest = Math.max(0, ...nodes.map(({ height = 0 }) => height));
@@ -89,7 +101,7 @@ export function planStart(
   if (couldSeal(remaining()))
     return refusal(
       `too many nodes have no data, and they would fork the chain of ${source.name}`,
-      behind.filter(({ empty }) => empty).map(({ name }) => `${name}: its volume is empty`),
+      empty.map(({ name }) => `${name}: its volume is empty`),
       'restore a backup of any age into their volumes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.',
     );
   const online = behind.filter((node) => node.running || targets.includes(node));

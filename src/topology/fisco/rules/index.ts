@@ -12,6 +12,7 @@ import {
   consoleAgency,
   uniqueNodeNames,
 } from "./agencies.js";
+import { severalOwners, unlessJoining, unlessShared } from "./owners.js";
 import { releaseSettings, supportedFiscoVersion } from "./release.js";
 import { serverFaults, singleServer, toleranceAccepted, zoneFaults } from "./spread.js";
 import type { FiscoStack } from "./subject.js";
@@ -201,15 +202,16 @@ export const fiscoStackRules: readonly Rule<FiscoStack>[] = [
   releaseSettings,
   uniqueNodeNames,
   agencyName,
-  enoughSealers,
-  serverFaults,
-  zoneFaults,
-  sealerSurplus,
-  singleServer,
+  severalOwners,
+  unlessJoining(enoughSealers),
+  unlessJoining(serverFaults),
+  unlessJoining(zoneFaults),
+  unlessShared(sealerSurplus),
+  unlessJoining(singleServer),
   agencyNodes,
   agencyObservers,
-  agencyWeight,
-  toleranceAccepted,
+  unlessShared(agencyWeight),
+  unlessJoining(toleranceAccepted),
   consoleAgency,
   portRange,
   uniqueNodePorts,

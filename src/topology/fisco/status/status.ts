@@ -2,7 +2,11 @@ import type { NetworkStatusRules } from "../../status/network-status.js";
 import type { Observation } from "../../status/observed.js";
 import type { StatusFinding } from "../../status/report.js";
 import { type ChainHealth, evaluateChain } from "../health/evaluate.js";
-import type { SealerHealth } from "../quorum/consensus.js";
+import { standingOf, standingText } from "../membership.js";
+import { admit } from "../partners/admission.js";
+import { pending } from "../partners/files.js";
+import { invitationOf, partnerNodes } from "../partners/plan.js";
+import { consensusOf, type SealerHealth } from "../quorum/consensus.js";
 import { sealerRules } from "../quorum/sealer.js";
 import type { FiscoPlan } from "../types.js";
 
@@ -18,7 +22,14 @@ export const fiscoStatus: NetworkStatusRules = {
   },
   findings({ networks: { fisco } }, observed, reported) {
     const chain = evaluateChainStatus(fisco, observed);
-    return chain ? chainFindings(chain, reported) : [];
+    if (fisco?.invitation === pending) {
+      const says = `waiting for the founder's invitation; send the file from npx consortium org export ${fisco.agencies[0]?.name}`;
+      return [{ level: "warn", subject: "chain", says }];
+    }
+    const health = sealerHealthIn(observed);
+    return fisco && chain && health
+      ? [...chainFindings(chain, reported), ...partnerFindings(fisco, health)]
+      : [];
   },
 };
 
@@ -27,16 +38,46 @@ export function evaluateChainStatus(
   fisco: FiscoPlan | undefined,
   { quorums, outputs }: Pick<Observation, "quorums" | "outputs">,
 ): ChainHealth | undefined {
-  const health = quorums.find((one) => one.health.rules.kind === sealerRules.kind)?.health;
-  if (!fisco || !health) return undefined;
-  const observed = health as SealerHealth;
+  const observed = sealerHealthIn({ quorums });
+  if (!fisco || !observed) return undefined;
   const ids = outputs?.nodeIds as Readonly<Record<string, string>> | undefined;
   // Without the stack's outputs, the expected node IDs are unknown.
   const nodes = fisco.nodes.map(({ name, role, weight }) => {
     const id = ids ? ids[name] : observed.members[name]?.readings?.last.nodeId;
     return { name, role, weight, id };
   });
-  return evaluateChain({ version: fisco.version, nodes }, observed);
+  const partnerIds = partnerNodes(fisco).map(({ id }) => id);
+  const founder = invitationOf(fisco)?.founder.join(", ");
+  return evaluateChain({ version: fisco.version, nodes, partnerIds, founder }, observed);
+}
+
+function sealerHealthIn({ quorums }: Pick<Observation, "quorums">): SealerHealth | undefined {
+  return quorums.find((one) => one.health.rules.kind === sealerRules.kind)?.health as
+    | SealerHealth
+    | undefined;
+}
+
+/** Returns a warning for each partner's node that does not have its role, or that is an inactive sealer. */
+export function partnerFindings(fisco: Pick<FiscoPlan, "partners">, health: SealerHealth): StatusFinding[] {
+  const consensus = consensusOf({ members: Object.keys(health.members).map((name) => ({ name })) }, health);
+  const nodes = consensus.newest
+    ? partnerNodes(fisco).map((node) => ({ ...node, partner: node.agency }))
+    : [];
+  const { waiting } = admit(consensus, nodes, 0);
+  return nodes.flatMap((node): StatusFinding[] => {
+    const [is, desired] = [standingOf(consensus.chain, node.id), node].map(standingText);
+    const waits = waiting.find(({ name }) => name === node.name);
+    const isBlocked = waits && !(waits.synchronising && is === "free");
+    const says =
+      is === desired
+        ? node.role === "sealer" &&
+          !consensus.active.has(node.id) &&
+          `is disconnected or behind; contact ${node.agency}`
+        : isBlocked
+          ? `waiting for ${node.agency}: the node ${waits.reason}. Then run pulumi up`
+          : `has the role ${is}, and is ready to become ${desired}; run pulumi up, or else npx consortium drift`;
+    return says ? [{ level: "warn", subject: node.name, says }] : [];
+  });
 }
 
 /** Returns findings for the whole chain, and for nodes that have no finding yet. */

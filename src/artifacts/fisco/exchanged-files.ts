@@ -1,0 +1,32 @@
+import { resolve } from "node:path";
+import type { Finding } from "../../config/findings.js";
+import { InvalidFileError } from "../../topology/exchange.js";
+import { parseInvitation, parseRequest, pending } from "../../topology/fisco/partners/files.js";
+import { fileFinding } from "../../topology/fisco/partners/plan.js";
+import { readExchangedFile } from "../exchanged-file.js";
+import type { PackageReader } from "../reader.js";
+
+/** Reads the requests of a chain's partners, or the stack's invitation. */
+export const fiscoExchangedFiles: PackageReader = {
+  path: () => undefined,
+  async read({ fisco }, directory) {
+    if (!fisco) return undefined;
+    const findings: Finding[] = [];
+    const read = <File>(partner: string | undefined, path: string, parse: (text: string) => File) => {
+      try {
+        return parse(readExchangedFile(resolve(directory, path)).toString());
+      } catch (error) {
+        if (!(error instanceof InvalidFileError)) throw error;
+        findings.push(fileFinding(partner, error.message, { found: path }));
+        return undefined;
+      }
+    };
+    const requests = Object.entries(fisco.partners ?? {}).flatMap(([name, { request }]) => {
+      const file = read(name, request, parseRequest);
+      return file ? [[name, file] as const] : [];
+    });
+    const { invitation: path = pending } = fisco;
+    const invitation = path === pending ? undefined : read(undefined, path, parseInvitation);
+    return { packages: { fiscoExchange: { requests: Object.fromEntries(requests), invitation } }, findings };
+  },
+};

@@ -1,0 +1,114 @@
+/** Compares the files of other owners with the Pulumi state. */
+import { createPublicKey, X509Certificate } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import type { Finding } from "../../../config/findings.js";
+import { InvalidFileError, requireUnexpired, type Sealed } from "../../exchange.js";
+import { storedSteps } from "../../model/state.js";
+import type { StoredResource } from "../../model/stored-resource.js";
+import { type ChainRecord, completedUpdate, type RecordedFile, recordedFiles } from "../history.js";
+import type { DesiredMember } from "../membership.js";
+import type { FiscoPartner, FiscoPlan, Invitation } from "../types.js";
+import { pending } from "./files.js";
+import { fileFinding, invitationOf } from "./plan.js";
+
+type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
+
+const recordIn = (state: State) => storedSteps<ChainRecord>(state, "fisco-record")[0]?.spec;
+
+/** Returns at most one error for each file that the stack must not start to use now. */
+export function refusedFiles(chain: FiscoPlan, state: State, now: Date): Finding[] {
+  const [last, next] = [recordIn(state)?.files ?? {}, recordedFiles(chain)];
+  if (chain.invitation === pending && Object.keys(last).length > 0)
+    return [
+      fileFinding(undefined, "the stack has already joined a chain", {
+        remedy: "restore the path of its invitation. To leave the chain, see docs/guides/partners-fisco.md",
+      }),
+    ];
+  const invitation = invitationOf(chain);
+  if (invitation) {
+    const { agency } = invitation;
+    const problem =
+      certificateProblem(invitation, state, now) ??
+      fileProblem(invitation, now, last[agency], next[agency], "the invitation is for another chain");
+    return problem ? [fileFinding(undefined, problem)] : [];
+  }
+  return (chain.partners ?? []).flatMap((partner) => {
+    const { name, request } = partner;
+    const otherKey = `the chain already has an agency ${name}, with another CA key`;
+    const problem = fileProblem(request, now, last[name], next[name], otherKey) ?? idProblem(partner, state);
+    return problem ? [fileFinding(name, problem)] : [];
+  });
+}
+
+/** @param unrelated the problem if the file does not continue the one in use */
+function fileProblem(
+  file: Sealed<object>,
+  now: Date,
+  used: RecordedFile | undefined,
+  next: RecordedFile | undefined,
+  unrelated: string,
+): string | undefined {
+  if (used?.fingerprint === file.fingerprint) return undefined;
+  if (used && used.identity !== next?.identity) return unrelated;
+  if (used && Date.parse(file.created) < Date.parse(used.created))
+    return `the file is older than the one in use, which was created at ${used.created}`;
+  try {
+    requireUnexpired(file, now);
+    return undefined;
+  } catch (error) {
+    if (error instanceof InvalidFileError) return error.message;
+    throw error;
+  }
+}
+
+function certificateProblem({ agency, ca, certificate }: Invitation, state: State, now: Date) {
+  const own = state.find(({ urn }) => urn?.endsWith(`::fisco-keys-agency-${agency}`))?.outputs?.publicKeyPem;
+  if (typeof own !== "string" || !new X509Certificate(certificate).publicKey.equals(createPublicKey(own)))
+    return `the invitation is for another CA key than that of ${agency} in this stack`;
+  const isNew = recordIn(state)?.files === undefined;
+  const expired = [ca, certificate].find((pem) => new Date(new X509Certificate(pem).validTo) < now);
+  return isNew && expired ? "the invitation has an expired certificate" : undefined;
+}
+
+function idProblem({ name: agency, nodes }: FiscoPartner, state: State): string | undefined {
+  const recorded = recordIn(state)?.partnerNodes ?? {};
+  const [applied] = storedSteps<{ readonly nodes: readonly DesiredMember[] }>(state, "fisco-membership");
+  for (const { name, id } of nodes) {
+    const was = recorded[id];
+    const holder = was?.name ?? applied?.spec.nodes.find((node) => node.id === id)?.name;
+    if (holder !== undefined && was?.agency !== agency) return `${name} has the node ID of ${holder}`;
+    // An unfinished removal can be reverted.
+    if (was?.removed && was.changed <= (completedUpdate(state)?.revision ?? 0))
+      return `${name} has a node ID that was removed from the chain, and whose key may be stolen; its owner must add a node with another name`;
+  }
+  return undefined;
+}
+
+/**
+ * Returns why a founder must not restore chain nodes from a backup. A partner may, because it has too little weight to
+ * fork the chain.
+ * @param saved the state in the backup
+ */
+export function restoreRefusal(
+  chain: FiscoPlan,
+  scope: "network" | "node",
+  saved: State,
+  current: State,
+): string | undefined {
+  const [then = {}, now] = [saved, current].map(
+    (state) => recordIn(state) && (recordIn(state)?.partnerNodes ?? {}),
+  );
+  const completed = completedUpdate(now ? current : saved)?.revision ?? 0;
+  const remaining = Object.values(now ?? then).filter(
+    ({ removed, changed }) => !removed || changed > completed,
+  );
+  const names = new Set([
+    ...(chain.partners ?? []).map(({ name }) => name),
+    ...remaining.map(({ agency }) => agency),
+  ]);
+  if (names.size > 0)
+    return `${[...names].join(", ")} may have later blocks, so restored sealers could fork the chain. To rebuild one node, run npx consortium replace NODE. If all are lost, see docs/guides/partners-fisco.md`;
+  return scope === "network" && now && !isDeepStrictEqual(then, now)
+    ? "a partner was removed after the backup, and the restore would undo that. Select a later backup"
+    : undefined;
+}

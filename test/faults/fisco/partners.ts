@@ -1,0 +1,190 @@
+import { rm, rmdir } from "node:fs/promises";
+import { join, relative } from "node:path";
+import { inventoryFile } from "../../../dev/lab/lab.js";
+import { checkoutPath, root } from "../../../src/cli/checkout.js";
+import { loadPlan, resolveStack } from "../../../src/cli/operations/stack-ref.js";
+import type { LabStack } from "../../e2e/support/stack.js";
+import { connectToChain, type FiscoClientSettings, requireOneChain } from "../../support/load/fisco.js";
+import { retryUntil } from "../../support/load/load.js";
+import { type Episode, runEpisodes } from "../episodes.js";
+import type { Scenario, ScenarioContext } from "../scenario.js";
+import { artifactDirectory } from "../test-environment.js";
+import { keepDown, maxGapSeconds } from "./episode.js";
+import { requireDeclaredChain } from "./invariants.js";
+import { type Owner, requireNoChanges, searchForKeys, withSecondStack } from "./owners.js";
+
+const [request, invitation] = [
+  join(artifactDirectory, "request.json"),
+  join(artifactDirectory, "invitation.json"),
+];
+
+/** The copies that `org import` writes, relative to the checkout. */
+const imported = {
+  request: "partners/faults-fisco-shop.json",
+  invitation: "partners/faults-shop-invitation.json",
+};
+
+/** The names are those of the founder's nodes, as in any two stack files from `init`. */
+const shop = { nodes: { node0: "f5", node1: { server: "f6", role: "observer" } } } as const;
+
+/** Runs a command as a user would. @returns its exit status and its output */
+async function run(stack: LabStack, ...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await stack.consortiumRaw(...args, ...stack.stackOptions);
+  return `${stdout}${stderr}exit status ${code}`;
+}
+
+/** Exports a file from one stack and imports it into the other. */
+async function send(from: LabStack, to: LabStack, file: string): Promise<void> {
+  const { fingerprint } = await from.consortium<{ fingerprint: string }>(
+    "org",
+    "export",
+    "shop",
+    "--out",
+    file,
+  );
+  await to.consortium("org", "import", file, "--fingerprint", fingerprint);
+}
+
+/** Connects to the agency's nodes with its own SDK certificate. */
+async function connectToAgency(stack: LabStack) {
+  const { networks } = await loadPlan(await resolveStack({ file: stack.file }));
+  const { stdout } = await stack.pulumiUnlogged(
+    "stack",
+    "output",
+    "--json",
+    "--show-secrets",
+    "--stack",
+    stack.name,
+  );
+  return connectToChain({ ...JSON.parse(stdout), plan: networks.fisco } as FiscoClientSettings, "shop");
+}
+
+function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Episode[] {
+  const founder = testEnv.stack;
+  const owners: [Owner, Owner] = [
+    { stack: founder, hosts: ["f1", "f2", "f3", "f4"] },
+    { stack: agency, hosts: ["f5", "f6"] },
+  ];
+  const expectOutput = async (stack: LabStack, command: string, ...texts: string[]) => {
+    const output = await run(stack, ...command.split(" "));
+    for (const text of texts) findings.expectOutput(output, text);
+  };
+  const expectHealthy = (stack: LabStack) =>
+    retryUntil(Date.now() + 60_000, async () => {
+      const output = await run(stack, "status");
+      if (
+        !output.includes("Chain: healthy: 5 of 5 sealers active") ||
+        /waiting for|contact shop/.test(output)
+      )
+        throw new Error(`status of ${stack.name}: ${output}`);
+    });
+  const list: Readonly<Record<string, () => Promise<unknown>>> = {
+    async "the agency creates its keys, and the founder imports its request"() {
+      await agency.up();
+      await expectOutput(agency, "status", "waiting for the founder's invitation");
+      await send(agency, founder, request);
+      findings.expectOutput((await testEnv.up("--skip-preview=false")).text, "waiting for shop/node0");
+      await expectOutput(founder, "status", "waiting for shop");
+    },
+    async "the agency imports its invitation and starts its nodes"() {
+      await send(founder, agency, invitation);
+      await agency.up("--skip-preview=false");
+      await expectOutput(agency, "status", "waiting for bank, insurer");
+    },
+    async "the founder adds them as observers, and promotes one"() {
+      const before = await testEnv.containers();
+      const { text } = await testEnv.up("--skip-preview=false");
+      findings.expectOutput(text, "shop/node0: observer → sealer (block");
+      findings.expect(
+        JSON.stringify(before) === JSON.stringify(await testEnv.containers()),
+        "a container changed",
+      );
+      for (const { stack } of owners) await expectHealthy(stack);
+      await agency.consortium("verify", "--write");
+      await requireNoChanges(owners, findings);
+    },
+    async "each owner restarts its nodes"() {
+      await agency.consortium("restart", "node*", "--yes");
+      await founder.consortium("restart", "node0", "node1", "--yes");
+    },
+    async "while a sealer of one owner is down, the other cannot stop one"() {
+      await keepDown(testEnv, "node3");
+      await expectOutput(agency, "restart node0 --yes", "3 of 5 sealers would be left", "exit status 1");
+      await expectOutput(
+        agency,
+        "hibernate --yes",
+        "the other owners would lose their quorum",
+        "exit status 1",
+      );
+      await founder.consortium("start", "--yes");
+      await expectHealthy(agency);
+      await agency.consortium("stop", "node0", "--yes");
+      await expectOutput(founder, "restart node0 --yes", "3 of 5 sealers would be left", "exit status 1");
+      await agency.consortium("start", "--yes");
+      await expectHealthy(founder);
+      await expectOutput(
+        founder,
+        "hibernate --yes",
+        "the other owners would lose their quorum",
+        "exit status 1",
+      );
+      await expectOutput(founder, "certs rotate-ca --yes", "several owners cannot be rotated");
+    },
+    async "the ledgers are compared, and the keys are searched for"() {
+      const nodes = [...connectToChain(await testEnv.chain()), ...(await connectToAgency(agency))];
+      const block = await requireOneChain(nodes, Date.now() + 60_000).finally(() => {
+        for (const node of nodes) node.close();
+      });
+      findings.note(`all ${nodes.length} nodes of both owners have the same block ${block}`);
+      await searchForKeys(owners[0], owners[1], [request, invitation], findings);
+      await searchForKeys(owners[1], owners[0], [request, invitation], findings);
+    },
+    async "the founder removes the agency, and its old request does not bring it back"() {
+      await testEnv.configure();
+      await testEnv.up("--skip-preview=false");
+      await expectOutput(
+        founder,
+        `org import ${request} --yes`,
+        "was removed from the chain",
+        "exit status 2",
+      );
+      await testEnv.configure((config) => {
+        config["consortium:fisco"].partners = { shop: { request: imported.request } };
+      });
+      findings.expectOutput(await testEnv.pulumiError("up", "--yes"), "was removed from the chain");
+      await testEnv.configure();
+      await agency.up("--expect-no-changes");
+      await requireDeclaredChain(testEnv);
+    },
+  };
+  return Object.entries(list).map(([title, work]) => ({
+    title,
+    maxGapSeconds,
+    run: async () => void (await work()),
+  }));
+}
+
+export const fiscoPartners: Scenario = {
+  name: "fisco-partners",
+  title:
+    "an agency with its own stack joins a FISCO BCOS chain, both owners restart nodes, and the founder removes it",
+  holds:
+    "no call fails, waiting fails no update, neither stack undoes the other's changes or stops a sealer that the quorum needs, and no owner has the other's keys",
+  starts: "network",
+  testEnv: "fisco",
+  run: (stage) =>
+    withSecondStack("faults-shop", "Pulumi.fisco3.yaml", async (agency) => {
+      const { version } = (await stage.testEnv.chain()).plan;
+      await agency.configure((config) => {
+        config["consortium:inventory"] = relative(root, inventoryFile);
+        delete config["consortium:images"]?.registry;
+        config["consortium:fisco"] = { version, invitation: "pending", agencies: { shop } };
+      });
+      await runEpisodes("fisco-partners", stage, episodes(stage, agency));
+    }).finally(async () => {
+      await stage.testEnv.configure();
+      for (const file of Object.values(imported)) await rm(checkoutPath(file), { force: true });
+      // It stays if it has other files.
+      await rmdir(checkoutPath("partners")).catch(() => {});
+    }),
+};
