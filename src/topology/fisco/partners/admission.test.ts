@@ -62,6 +62,16 @@ test("the founder keeps a sealer that the quorum needs because a partner's is do
   expect([change, unmet.length > 0]).toEqual([undefined, true]);
 });
 
+test.each([
+  ["2 1 1 1 2 fx", "shop could halt the chain on its own until 6 has joined"],
+  ["2 1 1 1 2 1", undefined],
+])("the founder lowers its own weight in %s: %s", (words, obstacle) => {
+  const health = seenBy("1234", words);
+  const wanted = desired("1 1 1 1 2 1");
+  expect(simulateChanges(membersOf(health), health, wanted, undefined)?.obstacle).toBe(obstacle);
+  expect(nextChange(membersOf(health), health, wanted, 0).unmet[0]?.condition).toBe(obstacle);
+});
+
 test("a preview lists the changes that wait for a partner separately", () => {
   const health = seenBy("1234", "1 1 1 1 f fx");
   const simulated = simulateChanges(membersOf(health), health, desired("1 1 1 1 1 o"), undefined);

@@ -1,5 +1,6 @@
 import { faultTolerance, sum } from "../fault-tolerance.js";
-import { type DesiredMember, observer, standingOf } from "../membership.js";
+import type { ChainMembers } from "../health/readings.js";
+import { type Change, type DesiredMember, observer, standingOf } from "../membership.js";
 import { type Consensus, maxBlockLag } from "../quorum/consensus.js";
 
 /** A partner's node that cannot get its role or weight yet. */
@@ -62,4 +63,31 @@ export function admit(consensus: Consensus, desired: readonly DesiredMember[], h
     connected: connected.filter((id) => !(id in chain.sealers)),
     waiting: decided.flatMap(({ node, waits }) => (waits ? { name: node.name, ...waits } : [])),
   };
+}
+
+/**
+ * Returns why the stack must not lower the weight of its own sealers while a partner's node is waiting. The rule
+ * fisco-partner-weight counts that node, but the chain does not.
+ */
+export function weightObstacle(
+  { sealers }: ChainMembers,
+  changes: readonly Change[],
+  { desired, waiting }: Admission,
+): string | undefined {
+  const partnerOf = (id: string) => desired.find((node) => node.id === id)?.partner;
+  if (waiting.length === 0 || changes.every(({ id, from, to }) => partnerOf(id) || to.weight >= from.weight))
+    return undefined;
+  const after = Object.entries({
+    ...sealers,
+    ...Object.fromEntries(changes.map(({ id, to }) => [id, to.weight])),
+  });
+  const { mayFail } = faultTolerance(after.map(([, weight]) => weight));
+  const heavy = desired.find(
+    ({ partner }) =>
+      partner && sum(after.map(([id, weight]) => (partnerOf(id) === partner ? weight : 0))) > mayFail,
+  );
+  return (
+    heavy &&
+    `${heavy.partner} could halt the chain on its own until ${waiting.map(({ name }) => name).join(", ")} has joined`
+  );
 }

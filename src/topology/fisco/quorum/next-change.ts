@@ -10,7 +10,7 @@ import {
   quorumObstacle,
   standingOf,
 } from "../membership.js";
-import { admit, type WaitingNode } from "../partners/admission.js";
+import { admit, type WaitingNode, weightObstacle } from "../partners/admission.js";
 import {
   type Consensus,
   consensusOf,
@@ -42,7 +42,8 @@ export function nextChange(
   height: number,
 ): NextChange {
   const consensus = consensusOf(quorum, health);
-  const { desired, connected, waiting } = admit(consensus, nodes, height);
+  const admission = admit(consensus, nodes, height);
+  const { desired, connected, waiting } = admission;
   const { newest, responding, active } = consensus;
   const down = quorum.members
     .filter((member) => responding.every(({ name }) => name !== member.name))
@@ -81,7 +82,7 @@ export function nextChange(
         })),
     };
   // Only this change must be possible now. A node for a later one may still be starting.
-  const obstacle = quorumObstacle(newest, [change], live);
+  const obstacle = quorumObstacle(newest, [change], live) ?? weightObstacle(newest, [change], admission);
   if (obstacle !== undefined) return blocked(obstacle);
   const condition = whyNotReady(change, consensus, height);
   if (condition !== undefined) return { unmet: [{ member: change.name, condition }] };
@@ -162,7 +163,8 @@ export function simulateChanges(
   const { newest, active, responding, tolerance } = consensus;
   if (!newest) return undefined;
   const halted = !hasQuorum(consensus);
-  const { desired, connected, waiting } = admit(consensus, nodes, 0);
+  const admission = admit(consensus, nodes, 0);
+  const { desired, connected, waiting } = admission;
   const starts = ({ name, role, partner }: DesiredMember) =>
     role !== "free" &&
     !partner &&
@@ -202,7 +204,7 @@ export function simulateChanges(
   return {
     changes,
     ...(postponed.length > 0 ? { postponed } : {}),
-    obstacle: immobile ?? quorumObstacle(newest, changes, live),
+    obstacle: immobile ?? quorumObstacle(newest, changes, live) ?? weightObstacle(newest, changes, admission),
     inactive: inactive.map(({ name }) => name),
   };
 }
