@@ -121,9 +121,9 @@ function keysIn(text: string): Set<string> {
   return new Set(
     [...bodies].map(([, body = ""]) => {
       const der = Buffer.from(body, "base64");
-      // In both SEC 1 and PKCS #8, the secret of a P-256 key follows the version.
+      // In both SEC 1 and PKCS #8, the secret of a P-256 key follows the version. Other formats are compared whole.
       const at = der.indexOf(Buffer.from("0201010420", "hex"));
-      return der.subarray(Math.max(0, at), Math.max(0, at) + 37).toString("hex");
+      return (at < 0 ? der : der.subarray(at, at + 37)).toString("hex");
     }),
   );
 }
