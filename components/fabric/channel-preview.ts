@@ -52,7 +52,8 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
     const line = history
       ? "all managed settings are reset to the values in the stack file, including any that were changed manually"
       : "created, or reset to the values in the stack file, including any that were changed manually";
-    reportTransactions(subject, [line], []);
+    const joined = "joined; the stack manages only its own organisations in it";
+    reportTransactions(subject, [(known() as Genesis).invited ? joined : line], []);
   };
   return {
     beforeCreate: [new pulumi.ResourceHook(`${channel}-reset`, reset, { onDryRun: true })],

@@ -37,7 +37,12 @@ export async function partnersUp(timed: Timed): Promise<void> {
       await owner.set("channels.trade.chaincodes.mycc.next", secondDefinition);
       await owner.up();
     }
-    await bank.up();
+  });
+  await timed("both make it their only definition", async () => {
+    for (const owner of [bank, insurer]) {
+      await owner.set("channels.trade.chaincodes.mycc", secondDefinition);
+      await owner.up();
+    }
   });
   await timed("a transaction of the insurer, read by the bank", async () => {
     await insurer.run("consortium", "chaincode", "invoke", "mycc", "invoke", "A", "B", "1", "--yes");

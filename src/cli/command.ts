@@ -79,10 +79,17 @@ export interface Outcome {
   readonly change?: Change;
 }
 
+interface ConfirmationPrompt {
+  readonly question: string;
+  readonly answer: string;
+  /** What to do without a terminal. Default: pass `--yes`. */
+  readonly withoutTerminal?: string;
+}
+
 /** The effects of a mutating command. */
 export interface Change {
   /** The confirmation prompt, which `--yes` skips. `false` disables it. Default: the user must type "yes". */
-  readonly confirm?: { readonly question: string; readonly answer: string } | false;
+  readonly confirm?: ConfirmationPrompt | false;
   /** The arguments to record in the audit log, without secrets. `false` disables the entry. */
   readonly audit: EventArguments | false;
   /** Overrides the declared `auditName`. */

@@ -503,7 +503,12 @@ test.each([...commands.keys()].filter((name) => !readOnly.includes(name)))(
     const json = await run(`${name} --dry-run --yes --json ${example.args}`.trim());
     expect([text.status, json.status, JSON.parse(json.stdout)]).toEqual([0, 0, expect.any(Object)]);
     if (example.prompts)
-      expect(await run(line)).toMatchObject({ status: 1, stderr: expect.stringContaining("Pass --yes") });
+      expect(await run(line)).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining(
+          /^(org import|channel accept)/.test(line) ? "Pass --fingerprint" : "Pass --yes",
+        ),
+      });
     expect(snapshot()).toEqual(before);
   },
   120_000,

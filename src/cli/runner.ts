@@ -146,7 +146,7 @@ async function confirm({
   if (prompt === false) return true;
   if (!process.stdin.isTTY) {
     process.stderr.write(
-      "consortium: cannot prompt without a terminal; nothing was changed. Pass --yes to continue\n",
+      `consortium: cannot prompt without a terminal; nothing was changed. ${prompt.withoutTerminal ?? "Pass --yes to continue"}\n`,
     );
     return false;
   }

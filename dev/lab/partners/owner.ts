@@ -55,6 +55,7 @@ export class Owner {
 
   /** Sets a key below `consortium:fabric`, or deletes it. @param path keys joined by dots */
   set(path: string, value: unknown): Promise<void> {
+    this.#onLine?.(`${this.name} edits fabric.${path}: ${JSON.stringify(value) ?? "removed"}`);
     const keys = ["config", "consortium:fabric", ...path.split(".")];
     return this.edit((file) =>
       value === undefined ? file.deleteIn(keys) : file.setIn(keys, file.createNode(value)),

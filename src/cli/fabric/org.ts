@@ -270,9 +270,12 @@ admission; afterwards, only the partner changes them. Import a bundle again when
       throw new UsageError(
         `the name ${name} is ${namesake ? `that of ${namesake.mspId}` : "invalid"}; choose another with --name`,
       );
-    const created = plan.networks.fabric.channels.filter(({ invitation }) => !invitation);
     for (const channel of channels) {
-      const { chaincodes } = selectNamed(created, "channel that this stack created named", channel);
+      const { chaincodes, invitation } = selectNamed(plan.networks.fabric.channels, "channel", channel);
+      if (invitation)
+        throw new UsageError(
+          `only the stack that created ${channel} admits organisations to it; omit --channel`,
+        );
       const derived = chaincodes.find(({ sequence }) => sequence === undefined);
       if (derived)
         throw new UsageError(
@@ -285,7 +288,7 @@ admission; afterwards, only the partner changes them. Import a bundle again when
       const address = bundle.hosts[parseEndpoint(endpoint).host];
       return `${bundle.peers.includes(endpoint) ? "peer" : "orderer"} ${endpoint}${address ? ` at ${address}` : ""}`;
     });
-    const admitted = created
+    const admitted = plan.networks.fabric.channels
       .filter((one) => channels.includes(one.name) && !one.partners?.includes(name))
       .flatMap(({ name: channel, chaincodes }) => [
         `admit it to channel ${channel}`,

@@ -25,7 +25,11 @@ import {
   type SigningIdentity,
   updateEnvelope,
 } from "../../topology/fabric/blocks/index.js";
-import { irremovableOwners, removeOrganization } from "../../topology/fabric/blocks/partners.js";
+import {
+  irremovableOwners,
+  removeOrganization,
+  unverifiedMembers,
+} from "../../topology/fabric/blocks/partners.js";
 import {
   readProposal,
   reviewProposal,
@@ -86,6 +90,7 @@ async function review(
           .filter(({ mspId }) => before.has(mspId) && !after.has(mspId))
           .map(({ mspId }) => `your organisation ${mspId} is removed`),
         ...(lockout ? [lockout] : []),
+        ...unverifiedMembers(root, to, stack.plan.networks.fabric?.partners ?? []),
         ...irremovableOwners(
           to,
           own.map(({ mspId }) => mspId),
@@ -203,7 +208,7 @@ function signed(stack: ConnectedStack, found: Review, admins: readonly SigningId
     const next =
       now.unmet.length > 0
         ? `send it to ${now.missing.join(" or ")}`
-        : `npx consortium proposal submit ${report.file} --stack ${stack.place.stack}`;
+        : `return it to its sender, or run npx consortium proposal submit ${report.file} --stack ${stack.place.stack}`;
     return {
       report: now,
       text: `${report.file} is signed by ${now.signed.join(", ") || "nobody"}\nNext: ${next}\n`,
@@ -242,8 +247,11 @@ export async function submit(given: Stack, file: string, print: Print): Promise<
   const found = await review(stack, file);
   const { client, config, root, proposal, report } = found;
   print(reviewText(found));
-  if (report.unmet.length > 0)
-    return refuse(found, [`it lacks signatures; send it to ${report.missing.join(" or ")}`]);
+  const isOwnMissing = adminsOf(stack).some(({ mspId }) => report.missing.includes(mspId));
+  const remedy = isOwnMissing
+    ? "run npx consortium proposal sign"
+    : `send it to ${report.missing.join(" or ")}`;
+  if (report.unmet.length > 0) return refuse(found, [`it lacks signatures; ${remedy}`]);
   const refusals = await refusalsOf(stack, found);
   if (refusals.length > 0) return refuse(found, refusals);
   const apply = async () => {

@@ -63,7 +63,11 @@ export const fingerprintOption = () =>
  */
 export function fingerprintPrompt(path: string, found: string, given: string | undefined) {
   if (given === undefined)
-    return { question: "Did the sender confirm this fingerprint by another route? Type yes:", answer: "yes" };
+    return {
+      question: "Did the sender confirm this fingerprint by another route? Type yes:",
+      answer: "yes",
+      withoutTerminal: "Pass --fingerprint with the value that the sender gave you",
+    };
   if (given.toLowerCase().replaceAll(":", "") === found) return false;
   throw new UsageError(
     `${path} has the fingerprint ${found}, not ${given}, so it is not the file that was sent; nothing was changed`,

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Definition } from "../../topology/fabric/definition.js";
+import { desiredDefinition } from "../../topology/fabric/definition.js";
 import { approveAction, commitAction, joinAction, sharedStage } from "./actions.js";
 
 test.each([
@@ -105,6 +106,18 @@ test.each([
     expect(commitAction(definition(1), committed, approvals)).toEqual(result);
   },
 );
+
+test("in a channel with other owners, a conflict names the committed settings instead of a higher sequence", () => {
+  const withPolicy = (policy: string) =>
+    desiredDefinition({ name: "mycc", version: "1.0", sequence: 1, policy, collections: [] });
+  const desired = { ...withPolicy("OR('BMSP.peer')"), packageId: "p" };
+  expect(
+    approveAction(desired, { committed: withPolicy("OR('AMSP.peer')"), approved: undefined }, "only"),
+  ).toEqual({
+    action: "refuse",
+    reason: expect.stringMatching(/differs in policy .* policy OutOf\(1, 'AMSP.peer'\)\. Use those settings/),
+  });
+});
 
 test.each([
   { role: "only", sequence: 1, committed: undefined, is: "proceed" },

@@ -1,4 +1,9 @@
-import { cannotFollow, type Definition, difference } from "../../topology/fabric/definition.js";
+import {
+  cannotFollow,
+  type Definition,
+  definitionText,
+  difference,
+} from "../../topology/fabric/definition.js";
 import type { SharedDefinition } from "./specs.js";
 
 /** Pure functions that decide, from the observed state, which action a step takes. The steps perform the action. */
@@ -42,11 +47,20 @@ function refusal(desired: Definition, committed: Definition | undefined): Refusa
   return reason === undefined ? undefined : { action: "refuse", reason };
 }
 
-/** Decides whether the organisation must approve. Re-approving a committed definition changes only its package. */
+/**
+ * Decides whether the organisation must approve. Re-approving a committed definition changes only its package.
+ * @param shared set if the channel has other owners, whose definition the stack must not simply replace
+ */
 export function approveAction(
   desired: Definition & { readonly packageId: string },
   { committed, approved }: ObservedChaincode,
+  shared?: SharedDefinition,
 ): { readonly action: "approve" | "nothing" } | Refusal {
+  if (shared && committed?.sequence === desired.sequence && committed.content !== desired.content)
+    return {
+      action: "refuse",
+      reason: `the stack file differs in ${difference(committed.content, desired.content)} from the committed definition: ${definitionText(committed)}. Use those settings. To propose others, put them under \`next\``,
+    };
   const refused = refusal(desired, committed);
   if (refused) return refused;
   const same = approved?.content === desired.content && approved.packageId === desired.packageId;

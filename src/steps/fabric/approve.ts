@@ -34,10 +34,14 @@ export const approveChaincode = adminStep(
       if (written.sequence === undefined && committed && chaincode.sequence > committed.sequence)
         await requireOwnDefinition(client, own, { channel, chaincode }, committed);
       const approved = await queryApproved(client, own, channel, chaincode);
-      const action = approveAction(desired, {
-        committed,
-        approved: approved === "lost" ? undefined : approved,
-      });
+      const action = approveAction(
+        desired,
+        {
+          committed,
+          approved: approved === "lost" ? undefined : approved,
+        },
+        shared,
+      );
       if (action.action === "nothing") return { done: desired.sequence };
       if (action.action === "refuse") throw client.error(`chaincode ${chaincode.name}`, action.reason);
       if (approved === "lost") {

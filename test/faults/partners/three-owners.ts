@@ -112,10 +112,9 @@ async function admitAuditor({ bank, insurer, cli, findings }: Owners): Promise<v
   await fromGuide(insurer, /^org import auditor-msp/, alias, "--yes");
   await insurer.up();
   const received = { [exampleProposal]: await bank.send(file, insurer) };
-  findings.expectOutput(
-    await fromGuide(insurer, /^proposal sign/, received, "--yes"),
-    "+ Channel/Application/AuditorMSP/",
-  );
+  const signed = await fromGuide(insurer, /^proposal sign/, received, "--yes");
+  findings.expectOutput(signed, "+ Channel/Application/AuditorMSP/");
+  findings.expect(!signed.includes("warning: the CAs"), "the proposal does not match the imported bundle");
   // The signed file returns to the bank's directory, where its next update finds it.
   await insurer.send(received[exampleProposal], { folder: join(bank.folder, "proposals") });
   findings.expectOutput(await fromGuide(bank, /^proposal list/), "ready");

@@ -22,6 +22,16 @@ export interface PartnerOrganization {
 
 const mspOf = ({ msp }: PartnerOrganization) => readMsp(Buffer.from(msp, "base64"));
 
+/** Returns the fingerprints of the keys that an MSP trusts. */
+const trustedBy = (one: ReturnType<typeof readMsp>) =>
+  [
+    one.getRootCertsList_asU8(),
+    one.getIntermediateCertsList_asU8(),
+    one.getTlsRootCertsList_asU8(),
+    one.getTlsIntermediateCertsList_asU8(),
+    one.getAdminsList_asU8(),
+  ].flatMap((list) => list.map(keyFingerprint));
+
 /** Builds a partner's group. Without NodeOUs, an MSP has only members and admins. */
 export function partnerGroup(partner: PartnerOrganization): common.ConfigGroup {
   const { mspId, anchors } = partner;
@@ -85,14 +95,6 @@ export function admissible(
 ): PartnerOrganization | string {
   if (Date.parse(partner.expires) < now.getTime()) return `its bundle expired at ${partner.expires}`;
   const config = mspOf(partner);
-  const trustedBy = (one: typeof config) =>
-    [
-      one.getRootCertsList_asU8(),
-      one.getIntermediateCertsList_asU8(),
-      one.getTlsRootCertsList_asU8(),
-      one.getTlsIntermediateCertsList_asU8(),
-      one.getAdminsList_asU8(),
-    ].flatMap((list) => list.map(keyFingerprint));
   const crls = config.getRevocationListList_asU8().map((crl) => Buffer.from(crl).toString());
   const cas = [...config.getRootCertsList_asU8(), ...config.getIntermediateCertsList_asU8()];
   for (const [last, ...earlier] of histories) {
@@ -153,5 +155,24 @@ export function irremovableOwners(root: common.ConfigGroup, own: readonly string
       .filter((path) => !minimalSigners([policyAt(root, path)], others));
     if (unmet.length === 0) return [];
     return `if the owner of ${owner.join(" and ")} stops responding, the others cannot remove it or satisfy ${unmet.join(" and ")}`;
+  });
+}
+
+/** Returns a warning for each organisation that an update admits, unless it has exactly the CAs of an imported bundle. */
+export function unverifiedMembers(
+  from: common.ConfigGroup,
+  to: common.ConfigGroup,
+  partners: readonly PartnerOrganization[],
+): string[] {
+  const present = mspsOf(from);
+  return [...mspsOf(to)].flatMap(([mspId, admitted]) => {
+    if (present.has(mspId)) return [];
+    const partner = partners.find((one) => one.mspId === mspId);
+    if (!partner)
+      return `the CAs of ${mspId} are unverified; first import its bundle with npx consortium org import`;
+    const [found, expected] = [admitted, mspOf(partner)].map((one) => trustedBy(one).sort().join());
+    return found === expected
+      ? []
+      : `the CAs or admins of ${mspId} differ from those in the bundle that you imported`;
   });
 }
