@@ -5,7 +5,7 @@ import { ConfigurationError } from "../../config/load.js";
 import { InvalidFileError, kindOf, requireUnexpired, seal } from "../../topology/exchange.js";
 import { exchangedOutputs } from "../../topology/fisco/history.js";
 import { standingText } from "../../topology/fisco/membership.js";
-import { refusedFiles } from "../../topology/fisco/partners/changes.js";
+import { refusedFiles, removedNodes } from "../../topology/fisco/partners/changes.js";
 import {
   invitationKind,
   parseInvitation,
@@ -117,7 +117,10 @@ async function importFile(
       ? present
       : `${partnersDirectory}/${place.label}-${joins ? "invitation" : agency}.json`;
   const chain = await planWith(place, path, joins ? undefined : agency);
-  show(joinLines(...describe(chain, agency), `fingerprint: ${fingerprint}`));
+  const removals = removedNodes(chain, resourcesOf(await exportState(place))).map(
+    (name) => `warning: the next update removes ${name} permanently`,
+  );
+  show(joinLines(...describe(chain, agency), ...removals, `fingerprint: ${fingerprint}`));
   const setting = joins ? ["invitation"] : ["partners", agency, "request"];
   const report = { file: copy, fingerprint, agency };
   const change: Change = {

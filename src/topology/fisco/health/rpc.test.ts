@@ -199,6 +199,22 @@ describe("a 3.x node", () => {
     expect(requests).toContain('{"jsonrpc":"2.0","method":"getSyncStatus","params":["group0",""],"id":1}');
   });
 
+  test.each([-1, 2 ** 53])(
+    "is read although a peer announces the height %d or an invalid ID",
+    async (blockNumber) => {
+      const peers = [
+        { nodeID: other, blockNumber },
+        { nodeID: "x", blockNumber: 1 },
+      ];
+      const node = nodeWith({ getSyncStatus: sync({ peers }), getGroupPeers: reply([id, "x"]) });
+      expect(await node.state()).toMatchObject({
+        peers: [other],
+        peerHeights: { [other]: 0 },
+        gatewayPeers: [id],
+      });
+    },
+  );
+
   test.each([
     { timeout: false, pending: 5, viewChange: "none" },
     { timeout: true, pending: 0, viewChange: "idle" },

@@ -193,12 +193,16 @@ const consensusStatus = embedded(
   }),
 );
 
+/** A list of what other nodes announce. Invalid entries are dropped, or one node could fail the probes of all others. */
+const announced = <Entry extends z.ZodType>(entry: Entry) =>
+  z.array(z.unknown()).transform((all) => all.flatMap((one) => entry.safeParse(one).data ?? []));
+
 const syncStatus = embedded(
   z.object({
     nodeID: nodeId,
     blockNumber: count,
     genesisHash: hash,
-    peers: z.array(z.object({ nodeID: nodeId, blockNumber: count })),
+    peers: announced(z.object({ nodeID: nodeId, blockNumber: count.catch(0) })),
   }),
 );
 
@@ -219,7 +223,7 @@ export function rpcAir(transport: Transport): NodeRpc {
         query("getConsensusStatus", consensusStatus),
         query("getSyncStatus", syncStatus),
         query("getObserverList", nodeIds),
-        query("getGroupPeers", nodeIds),
+        query("getGroupPeers", announced(nodeId)),
       ]);
       const sealers = Object.fromEntries(consensus.consensusNodeList.map((one) => [one.nodeID, one.weight]));
       const blocking = consensus.timeout && (await query("getPendingTxSize", count)) > 0;

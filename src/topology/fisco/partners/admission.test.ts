@@ -63,13 +63,26 @@ test("the founder keeps a sealer that the quorum needs because a partner's is do
 });
 
 test.each([
-  ["2 1 1 1 2 fx", "shop could halt the chain on its own until 6 has joined"],
+  [
+    "2 1 1 1 2 fx",
+    "shop could halt the chain on its own until 6 has joined; wait, or lower its weight in fisco.partners.shop.nodes",
+  ],
   ["2 1 1 1 2 1", undefined],
 ])("the founder lowers its own weight in %s: %s", (words, obstacle) => {
   const health = seenBy("1234", words);
   const wanted = desired("1 1 1 1 2 1");
   expect(simulateChanges(membersOf(health), health, wanted, undefined)?.obstacle).toBe(obstacle);
   expect(nextChange(membersOf(health), health, wanted, 0).unmet[0]?.condition).toBe(obstacle);
+});
+
+test.each([
+  ["1 1 1 1 2 f 1", /^shop could halt the chain/],
+  ["1 1 1 1 1 f 1", /^none$/],
+])("mall replaces its sealer with one that never connects, and the founder wants %s", (words, obstacle) => {
+  const health = seenBy("1234", "1 1 1 1 2 1 fx");
+  const wanted = desired(words).map((node) => (node.id === "7" ? { ...node, partner: "mall" } : node));
+  expect(simulateChanges(membersOf(health), health, wanted, undefined)?.obstacle ?? "none").toMatch(obstacle);
+  expect(nextChange(membersOf(health), health, wanted, 0).unmet[0]?.condition ?? "none").toMatch(obstacle);
 });
 
 test("a preview lists the changes that wait for a partner separately", () => {

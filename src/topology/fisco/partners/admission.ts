@@ -66,28 +66,31 @@ export function admit(consensus: Consensus, desired: readonly DesiredMember[], h
 }
 
 /**
- * Returns why the stack must not lower the weight of its own sealers while a partner's node is waiting. The rule
- * fisco-partner-weight counts that node, but the chain does not.
+ * Returns why the stack must not lower a weight while a partner's node is waiting: another owner would then hold too
+ * much. The rule fisco-partner-weight counts that node, but the chain does not.
+ * @param nodes all desired nodes, including the waiting ones
  */
 export function weightObstacle(
   { sealers }: ChainMembers,
   changes: readonly Change[],
-  { desired, waiting }: Admission,
+  nodes: readonly DesiredMember[],
+  { waiting }: Admission,
 ): string | undefined {
-  const partnerOf = (id: string) => desired.find((node) => node.id === id)?.partner;
-  if (waiting.length === 0 || changes.every(({ id, from, to }) => partnerOf(id) || to.weight >= from.weight))
-    return undefined;
+  if (waiting.length === 0) return undefined;
+  const partnerOf = (id: string) => nodes.find((node) => node.id === id)?.partner;
   const after = Object.entries({
     ...sealers,
     ...Object.fromEntries(changes.map(({ id, to }) => [id, to.weight])),
   });
   const { mayFail } = faultTolerance(after.map(([, weight]) => weight));
-  const heavy = desired.find(
+  const heavy = nodes.find(
     ({ partner }) =>
-      partner && sum(after.map(([id, weight]) => (partnerOf(id) === partner ? weight : 0))) > mayFail,
+      partner &&
+      changes.some(({ id, from, to }) => partnerOf(id) !== partner && to.weight < from.weight) &&
+      sum(after.map(([id, weight]) => (partnerOf(id) === partner ? weight : 0))) > mayFail,
   );
   return (
     heavy &&
-    `${heavy.partner} could halt the chain on its own until ${waiting.map(({ name }) => name).join(", ")} has joined`
+    `${heavy.partner} could halt the chain on its own until ${waiting.map(({ name }) => name).join(", ")} has joined; wait, or lower its weight in fisco.partners.${heavy.partner}.nodes`
   );
 }

@@ -9,7 +9,7 @@ import { type ChainRecord, completedUpdate, type RecordedFile, recordedFiles } f
 import type { DesiredMember } from "../membership.js";
 import type { FiscoPartner, FiscoPlan, Invitation } from "../types.js";
 import { pending } from "./files.js";
-import { fileFinding, invitationOf } from "./plan.js";
+import { fileFinding, invitationOf, partnerNodes } from "./plan.js";
 
 type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
 
@@ -76,7 +76,9 @@ function idProblem({ name: agency, nodes }: FiscoPartner, state: State): string 
   for (const { name, id } of nodes) {
     const was = recorded[id];
     const holder = was?.name ?? applied?.spec.nodes.find((node) => node.id === id)?.name;
-    if (holder !== undefined && was?.agency !== agency) return `${name} has the node ID of ${holder}`;
+    // Overrides are by name, so a renamed node would escape them.
+    if (holder !== undefined && (was?.agency !== agency || holder !== name))
+      return `${name} has the node ID of ${holder}`;
     // An unfinished removal can be reverted.
     if (was?.removed && was.changed <= (completedUpdate(state)?.revision ?? 0))
       return `${name} has a node ID that was removed from the chain, and whose key may be stolen; its owner must add a node with another name`;
@@ -111,4 +113,12 @@ export function restoreRefusal(
   return scope === "network" && now && !isDeepStrictEqual(then, now)
     ? "a partner was removed after the backup, and the restore would undo that. Select a later backup"
     : undefined;
+}
+
+/** Returns the partners' nodes that an update with this plan removes permanently. */
+export function removedNodes(chain: FiscoPlan, state: State): string[] {
+  const kept = partnerNodes(chain).map(({ id }) => id);
+  return Object.entries(recordIn(state)?.partnerNodes ?? {})
+    .filter(([id, { removed }]) => !removed && !kept.includes(id))
+    .map(([, { name }]) => name);
 }

@@ -26,7 +26,7 @@ import {
   testTime,
 } from "../testing/chain.js";
 import type { Invitation, JoinRequest } from "../types.js";
-import { refusedFiles, restoreRefusal } from "./changes.js";
+import { refusedFiles, removedNodes, restoreRefusal } from "./changes.js";
 import { invitationKind, parseInvitation, parseRequest, requestKind } from "./files.js";
 
 const rsa = (modulusLength = 2048) =>
@@ -277,6 +277,14 @@ describe("the founder", () => {
       "has no node n7",
     ],
     [
+      "a node ID with a new name",
+      founder(
+        { shop: requestWith({ nodes: [{ ...node, name: "n9" }] }, 1) },
+        founder({ shop: requestWith() }).done(),
+      ),
+      "shop/n9 has the node ID of shop/n1",
+    ],
+    [
       "the request of a removed agency",
       founder({ shop: requestWith() }, removal.done()),
       "was removed from the chain",
@@ -459,4 +467,9 @@ test.each<[Partial<FiscoInput>, string | undefined]>([
 ])("the settings %j have an error at %s", (settings, key) => {
   const findings = runRules(fiscoStackRules, stackWith({ version: "3.7.3", ...settings }, { tier: "trial" }));
   expect(findings.map(({ path }) => path)).toEqual(key ? [`fisco.${key}`] : []);
+});
+
+test("an import names the nodes that its request no longer has", () => {
+  const state = founder({ shop: requestWith({ nodes: [node, observer] }) }).done();
+  expect(removedNodes(founder({ shop: requestWith({}, 1) }, state).fisco, state)).toEqual(["shop/n2"]);
 });

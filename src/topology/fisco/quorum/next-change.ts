@@ -82,7 +82,9 @@ export function nextChange(
         })),
     };
   // Only this change must be possible now. A node for a later one may still be starting.
-  const obstacle = quorumObstacle(newest, [change], live) ?? weightObstacle(newest, [change], admission);
+  const obstacle =
+    quorumObstacle(newest, [change], live) ??
+    (weightObstacle(newest, [change], nodes, admission) && weightObstacle(newest, changes, nodes, admission));
   if (obstacle !== undefined) return blocked(obstacle);
   const condition = whyNotReady(change, consensus, height);
   if (condition !== undefined) return { unmet: [{ member: change.name, condition }] };
@@ -204,7 +206,8 @@ export function simulateChanges(
   return {
     changes,
     ...(postponed.length > 0 ? { postponed } : {}),
-    obstacle: immobile ?? quorumObstacle(newest, changes, live) ?? weightObstacle(newest, changes, admission),
+    obstacle:
+      immobile ?? quorumObstacle(newest, changes, live) ?? weightObstacle(newest, changes, nodes, admission),
     inactive: inactive.map(({ name }) => name),
   };
 }
