@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import {
   existsSync,
@@ -335,7 +335,9 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     );
     const pid = Number(readFileSync(join(temporary, run), "utf8"));
     rmSync(temporary, { recursive: true });
-    await expect.poll(() => existsSync(`/proc/${pid}`), { timeout: 10_000 }).toBe(false);
+    // The process stays a zombie if it exits before its launcher has become `sleep`, which never reaps it.
+    const state = () => spawnSync("ps", ["-o", "stat=", "-p", String(pid)], { encoding: "utf8" }).stdout;
+    await expect.poll(state, { timeout: 10_000 }).toMatch(/^(Z|$)/);
     close();
   });
 
