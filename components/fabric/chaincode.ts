@@ -35,7 +35,7 @@ interface ChaincodeDeployment {
   readonly served: readonly ChaincodeServerGate[];
   /** Other resources that must complete first. */
   readonly after: readonly pulumi.Resource[];
-  /** Set in a channel with other owners. `actor` commits. */
+  /** Set in a channel with other owners. `actor` is the organisation that commits the definition. */
   readonly shared:
     | {
         readonly role: SharedDefinition;

@@ -1,4 +1,5 @@
-import { readFileSync, statSync } from "node:fs";
+import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { InvalidFileError, maxExchangedBytes, requirePublic } from "../topology/exchange.js";
 
 /** Reads a file that another owner sent. @throws InvalidFileError if it is unreadable, too large or has a private key */
@@ -14,4 +15,11 @@ export function readExchangedFile(path: string): Buffer {
     throw new InvalidFileError(`not a regular file of at most ${maxExchangedBytes / 1024 ** 2} MiB`);
   requirePublic(bytes.toString("latin1"));
   return bytes;
+}
+
+/** Writes a file atomically, and creates its directory. */
+export function writePublicFile(path: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(`${path}.${process.pid}`, content);
+  renameSync(`${path}.${process.pid}`, path);
 }

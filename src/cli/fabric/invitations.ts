@@ -1,5 +1,5 @@
 /** Writes and accepts invitations to channels. */
-import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
 import { queryAllCommitted } from "../../steps/fabric/lifecycle.js";
 import { queryPeerHeight } from "../../steps/fabric/peers.js";
@@ -24,7 +24,6 @@ import {
   partnersDirectory,
   projectPath,
   sealedText,
-  writePublicFile,
 } from "../operations/exchange.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { joinLines, listText, logProgress } from "../output/output.js";

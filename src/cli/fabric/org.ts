@@ -3,7 +3,7 @@ import { isIPv4 } from "node:net";
 import { join, relative } from "node:path";
 import { Option } from "commander";
 import { parse } from "yaml";
-import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireDistinct, requireOwnHosts } from "../../artifacts/fabric/partners.js";
 import { certificatesIn } from "../../topology/certificate-summary.js";
 import { InvalidFileError, requireUnexpired, seal } from "../../topology/exchange.js";
@@ -23,7 +23,6 @@ import {
   partnersDirectory,
   projectPath,
   sealedText,
-  writePublicFile,
 } from "../operations/exchange.js";
 import { exportState, loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { outputsOf } from "../operations/state.js";

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import type { FiscoSettings } from "../../config/fisco/schema.js";
 import { ConfigurationError } from "../../config/load.js";
 import { InvalidFileError, kindOf, requireUnexpired, seal } from "../../topology/exchange.js";
@@ -25,7 +25,6 @@ import {
   fromFile,
   partnersDirectory,
   projectPath,
-  writePublicFile,
 } from "../operations/exchange.js";
 import { exportState, loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { resourcesOf } from "../operations/state.js";

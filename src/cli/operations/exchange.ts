@@ -1,7 +1,8 @@
 /** Reads and writes the files that owners exchange, for the commands of all network types. */
-import { mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+
+import { resolve } from "node:path";
 import { Option } from "commander";
+import { writePublicFile } from "../../artifacts/exchanged-file.js";
 import { InvalidFileError, type Sealed } from "../../topology/exchange.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, Outcome } from "../command.js";
@@ -14,13 +15,6 @@ export const partnersDirectory = "partners";
 /** Returns the absolute path of a file that a stack file refers to. */
 export function projectPath({ folder }: StackRef, path: string): string {
   return resolve(findProject(folder)?.programFolder ?? folder, path);
-}
-
-/** Writes a file atomically, and creates its directory. */
-export function writePublicFile(path: string, content: string | Uint8Array): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(`${path}.${process.pid}`, content);
-  renameSync(`${path}.${process.pid}`, path);
 }
 
 /** Returns the text of an exchanged JSON file. */

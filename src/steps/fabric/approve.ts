@@ -24,7 +24,7 @@ export const approveChaincode = adminStep(
       const { sequence = 1 } = written;
       const committed = await queryCommitted(client, own, channel, written.name);
       const stage = sharedStage(desiredDefinition({ ...written, sequence }), committed, shared);
-      // The commit step reports the reason.
+      // An empty `waiting` makes the next update run this step again. The commit step reports the reason.
       if (stage.action !== "proceed") return { sequence, ...(stage.action === "wait" && { waiting: [] }) };
     }
     const sequence = await pollUntil(client.deadline, `the approval of ${written.name}`, async () => {

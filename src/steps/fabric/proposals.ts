@@ -1,7 +1,7 @@
 /** The files of channel updates that other owners must sign. */
-import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { readExchangedFile } from "../../artifacts/exchanged-file.js";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { InvalidFileError } from "../../topology/exchange.js";
 import { proposalBytes, readProposal, type UpdateProposal } from "../../topology/fabric/blocks/proposal.js";
 
@@ -39,7 +39,5 @@ export function withStoredSignatures(proposal: UpdateProposal, file: string): Up
 
 /** Writes a proposal's file atomically. */
 export function writeProposal(file: string, proposal: UpdateProposal): void {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(`${file}.${process.pid}`, proposalBytes(proposal, new Date()));
-  renameSync(`${file}.${process.pid}`, file);
+  writePublicFile(file, proposalBytes(proposal, new Date()));
 }
