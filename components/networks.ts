@@ -10,6 +10,7 @@ import { buildImages } from "./images/builds.js";
 import { KubernetesTarget } from "./kubernetes/target.js";
 import { Monitoring } from "./monitoring/monitoring.js";
 import type { DeployedNetwork, NetworkComponents, NetworkTypeOutputs } from "./network-type.js";
+import { partnerCheck } from "./partner-check.js";
 import { revision } from "./revision.js";
 import { secretEnvMaterial } from "./service/material.js";
 import { type CheckedStack, warn } from "./stack.js";
@@ -98,6 +99,10 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
       },
       parent ? { parent } : {},
     );
+  partnerCheck(plan, previous, {
+    ...(parent && { parent }),
+    dependsOn: [...networks.map(({ network }) => network), ...(monitoring ? [monitoring] : [])],
+  });
   const certificates = monitoring?.certificates ?? ofNetworks;
   resolveIssued(certificates);
   return {

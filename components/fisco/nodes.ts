@@ -11,7 +11,7 @@ import {
 } from "../../src/topology/fisco/history.js";
 import { free } from "../../src/topology/fisco/membership.js";
 import { sealerQuorum } from "../../src/topology/fisco/node.js";
-import { isShared } from "../../src/topology/fisco/partners/plan.js";
+import { isShared, partnerNodes } from "../../src/topology/fisco/partners/plan.js";
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
@@ -138,7 +138,7 @@ export function chainNodes(
         chain: { version, chainId, groupId, sdkCertificate, nodes },
         membership: forHook(spec),
         rekeyed,
-        ...(bootstrapped && hasOtherOwners ? { owners: "several" } : {}),
+        ...(bootstrapped && hasOtherOwners ? { owners: "several", partners: partnerNodes(fisco) } : {}),
         previousVersion: completed?.version,
         directories: Object.fromEntries(
           quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),

@@ -58,7 +58,7 @@ export const inspectPartners = `cd ${relative(".", bank.folder)} && . ./env.sh &
 /** Destroys both stacks, and deletes their projects. */
 export async function partnersDown(): Promise<void> {
   for (const owner of [insurer, bank].filter(({ folder }) => existsSync(folder))) {
-    await owner.run("pulumi", "destroy", "--yes", "--skip-preview", "--non-interactive");
+    await owner.destroy();
     await rm(owner.folder, { recursive: true });
   }
 }

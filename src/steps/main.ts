@@ -46,6 +46,7 @@ const steps: Record<string, () => Promise<Step<never, never>>> = {
   "leave-namespace": async () => (await import("./kubernetes/namespace.js")).leaveNamespace,
   "replace-pod": async () => (await import("./kubernetes/replace-pod.js")).replacePod,
   ...networkSteps,
+  "partner-check": async () => (await import("./partners.js")).partnerCheck,
   teardown: async () => (await import("./teardown/teardown.js")).teardown,
 };
 

@@ -56,7 +56,8 @@ export function interruptCommand(
   return interruptProcess(stack.spawnConsortium(...args), interruption, stack.log);
 }
 
-async function interruptProcess(
+/** Interrupts a process that was just started, and appends its output to a log file. */
+export async function interruptProcess(
   child: ReturnType<LabStack["spawnPulumi"]>,
   interruption: InterruptOptions,
   log: string,

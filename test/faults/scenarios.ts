@@ -9,6 +9,7 @@ import { partnersRestored } from "./partners/restored.js";
 import { threeOwners } from "./partners/three-owners.js";
 import { randomFabric } from "./random/fabric.js";
 import { randomFisco, randomFiscoLifecycle } from "./random/fisco.js";
+import { randomPartners } from "./random/partners.js";
 import type { Scenario } from "./scenario.js";
 import { addressChanged, behindNat } from "./scenarios/addresses.js";
 import { backupScenarios } from "./scenarios/backup.js";
@@ -146,6 +147,7 @@ export const scenarios: readonly Scenario[] = [
   fiscoServerLost,
   foreignNetwork,
   partnersRestored,
+  randomPartners,
   threeOwners,
   ...backupScenarios,
   wefeBackup,

@@ -6,6 +6,7 @@ import { healFaults, injectFault } from "../../dev/lab/faults/index.js";
 import { up as labUp, presentHosts } from "../../dev/lab/hosts.js";
 import { down as clusterDown } from "../../dev/lab/kubernetes/down.js";
 import { currentLab, inventoryFile, type Lab } from "../../dev/lab/lab.js";
+import { ignoringPartners } from "../../dev/lab/partners/owner.js";
 import { cachePath, root } from "../../src/cli/checkout.js";
 import { type CommandContext, quorumWithClient } from "../../src/cli/operations/command-context.js";
 import { exportState, loadPlan, resolveStack, type StackRef } from "../../src/cli/operations/stack-ref.js";
@@ -225,7 +226,8 @@ export class TestEnvironment {
   async destroyUnprotected(...args: string[]): Promise<void> {
     const kept = (await this.plan()).data === "keep" ? ["--exclude-protected"] : [];
     const options = ["--yes", "--skip-preview", "--non-interactive", "--stack", this.stack.name];
-    assertSucceeded("pulumi destroy", await this.stack.pulumi("destroy", ...options, ...kept, ...args));
+    const destroy = () => this.stack.pulumi("destroy", ...options, ...kept, ...args);
+    assertSucceeded("pulumi destroy", await ignoringPartners(this.stack.name, destroy));
   }
 
   /** Destroys the stack and its data. @throws Error if that fails or leaves resources on a host */

@@ -1,14 +1,27 @@
+import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { type Document, parseDocument } from "yaml";
 import { cachePath, checkoutPath } from "../../../src/cli/checkout.js";
 import { type ProcessResult, tryRun } from "../../../src/runtime/process.js";
+import { partnerOverride } from "../../../src/steps/partners.js";
 import { labEnvironment } from "../environment.js";
 import { inventoryFile } from "../lab.js";
 
 /** The owners whose stack files are in this directory. */
 export type OwnerName = "bank" | "insurer";
+
+type Program = "pulumi" | "consortium";
+
+const pathOf = (program: Program) => (program === "pulumi" ? program : checkoutPath(program));
+
+/** Runs commands with the variable that the partner checks recommend. */
+export async function ignoringPartners<T>(stack: string, commands: () => Promise<T>): Promise<T> {
+  const [variable = "", value] = partnerOverride(stack).split("=");
+  process.env[variable] = value;
+  return commands().finally(() => delete process.env[variable]);
+}
 
 /** An owner's own Pulumi project, with its own state backend and passphrase. Its stack has the owner's name. */
 export class Owner {
@@ -72,16 +85,24 @@ export class Owner {
   }
 
   /** Runs a command for the stack, in the project directory. Does not throw on a non-zero exit status. */
-  async attempt(program: "pulumi" | "consortium", ...args: string[]): Promise<ProcessResult> {
+  async attempt(program: Program, ...args: string[]): Promise<ProcessResult> {
     const words = [...args, ...(args[1] === "init" ? [] : ["--stack", this.name])];
     const onLine = args.includes("--show-secrets") ? undefined : this.#onLine;
     onLine?.(`${this.name}$ ${program === "pulumi" ? "" : "npx "}${program} ${words.join(" ")}`);
     const options = { cwd: this.folder, env: await this.environment(), ...(onLine && { onLine }) };
-    return tryRun([program === "pulumi" ? program : checkoutPath("consortium"), ...words], options);
+    return tryRun([pathOf(program), ...words], options);
+  }
+
+  /** Starts a command in its own process group, so that the caller can interrupt it. */
+  async spawn(program: Program, ...args: string[]) {
+    return spawn(pathOf(program), [...args, "--stack", this.name], {
+      ...{ cwd: this.folder, env: { ...process.env, ...(await this.environment()) }, detached: true },
+      stdio: ["ignore", "pipe", "pipe"],
+    });
   }
 
   /** Like {@link attempt}, but returns the output, and throws if the command fails. */
-  async run(program: "pulumi" | "consortium", ...args: string[]): Promise<string> {
+  async run(program: Program, ...args: string[]): Promise<string> {
     const { code, stdout, stderr } = await this.attempt(program, ...args);
     if (code === 0) return stdout + stderr;
     throw new Error(
@@ -99,6 +120,13 @@ export class Owner {
       "--suppress-outputs",
       "--non-interactive",
       ...args,
+    );
+  }
+
+  /** Runs `pulumi destroy`, although the stack may have partners. */
+  destroy(): Promise<string> {
+    return ignoringPartners(this.name, () =>
+      this.run("pulumi", "destroy", "--yes", "--skip-preview", "--non-interactive"),
     );
   }
 

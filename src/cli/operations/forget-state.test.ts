@@ -177,3 +177,15 @@ test("a former server stays in the teardown until it is forgotten itself", () =>
   const former = (name: string) => teardownSpecIn(forgetServer(state, name).state).formerServers;
   expect([former("k2"), former("k0")]).toEqual([[server("k0", "10.0.0.9")], []]);
 });
+
+test("forgetting a server keeps the partner check, which depends on all containers", () => {
+  const check = {
+    urn: urn("command:local:Command", "partner-check"),
+    type: "command:local:Command",
+    inputs: { delete: `node -e "import('consortium/step')" partner-check` },
+    dependencies: [urn("docker:index/container:Container", "prod-kafka2")],
+  };
+  const resources = [...state.deployment.resources, check];
+  const { state: after } = forgetServer({ ...state, deployment: { ...state.deployment, resources } }, "k2");
+  expect(after.deployment?.resources?.at(-1)).toEqual({ ...check, dependencies: [] });
+});

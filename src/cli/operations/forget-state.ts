@@ -28,7 +28,7 @@ export function teardownSpecIn(state: StateExport): Partial<TeardownSpec> {
 /**
  * Removes a server's resources from the state: its preparation, its Docker provider with the images, volumes and
  * containers, and every step that depends on them. The next `up` reruns those steps, so gates are checked again and an
- * empty peer rejoins its channels. The teardown is retained for the remaining servers. References to removed
+ * empty peer rejoins its channels. The teardown and the partner check are retained. References to removed
  * resources are pruned.
  */
 export function forgetServer(state: StateExport, server: string): ForgetResult {
@@ -58,6 +58,7 @@ export function forgetResources(
     if (
       resource.type === step &&
       !isTeardown(resource) &&
+      !deletesWith("partner-check", resource) &&
       referencesOf(resource).some((urn) => removed.has(urn))
     )
       removed.add(resource.urn);
@@ -96,8 +97,12 @@ export function withoutReferences(resource: StateResource, removed: ReadonlySet<
  * Checks whether a resource is the teardown, which removes the volumes on every
  * server in its spec.
  */
-function isTeardown({ type, inputs }: StateResource): boolean {
-  return type === step && typeof inputs?.delete === "string" && inputs.delete.endsWith(" teardown");
+function isTeardown(resource: StateResource): boolean {
+  return deletesWith("teardown", resource);
+}
+
+function deletesWith(name: string, { type, inputs }: StateResource): boolean {
+  return type === step && typeof inputs?.delete === "string" && inputs.delete.endsWith(` ${name}`);
 }
 
 function specOf({ inputs }: StateResource): Partial<TeardownSpec> {

@@ -20,13 +20,14 @@ export const fiscoSteps: NetworkSteps = {
     if (!chain || !quorum) return;
     const { watchedQuorum } = await import("../gates/member.js");
     const { prepareStart } = await import("./start-check.js");
-    const { isShared } = await import("../../topology/fisco/partners/plan.js");
+    const { isShared, partnerNodes } = await import("../../topology/fisco/partners/plan.js");
     const owners = isShared(chain) ? "several" : "one";
     await prepareStart({
       chain,
       quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack },
       recorded,
       owners,
+      partners: partnerNodes(chain),
     });
   },
 };

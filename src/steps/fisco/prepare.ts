@@ -24,7 +24,7 @@ import { discardIncompleteCopy, type Move, moveNode } from "./move.js";
 import { type ChainStart, isRunning, type NodeSources, prepareStart } from "./start-check.js";
 
 /** The input of `fisco-prepare`. */
-export interface PrepareSpec extends Pick<ChainStart, "chain" | "owners"> {
+export interface PrepareSpec extends Pick<ChainStart, "chain" | "owners" | "partners"> {
   readonly membership: MembershipSpec;
   /** The directories of the ledgers that are outside Docker's data-root, by node. */
   readonly directories: Readonly<Record<string, string>>;
@@ -38,7 +38,7 @@ export interface PrepareSpec extends Pick<ChainStart, "chain" | "owners"> {
 /** `fisco-prepare`: runs once in an update, before any node is stopped or started. */
 export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
   run: (
-    { chain, membership, directories, move, rekeyed = [], previousVersion, owners = "one" },
+    { chain, membership, directories, move, rekeyed = [], previousVersion, owners = "one", partners = [] },
     { sources, ...secrets },
   ) =>
     ConnectionPool.during(async (connections) => {
@@ -77,7 +77,7 @@ export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sour
         return;
       if (previousVersion !== undefined && previousVersion !== chain.version)
         await refuseHaltedUpgrade(membership, previousVersion, connections);
-      await withUpLease(() => prepareStart({ chain, quorum, owners }, sources));
+      await withUpLease(() => prepareStart({ chain, quorum, owners, partners }, sources));
     }),
 };
 

@@ -11,13 +11,19 @@ import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
 import { genesisSealers } from "../../topology/fisco/material.js";
 import { genesisPath, type NodeChain, networkFiles, nodeProgram } from "../../topology/fisco/node.js";
 import { consensusOf, hasQuorum, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
-import { planStart, type StoredHeight } from "../../topology/fisco/quorum/start.js";
+import {
+  compareWithPartners,
+  nodeToCompare,
+  planStart,
+  type StoredHeight,
+} from "../../topology/fisco/quorum/start.js";
 import { nodeDirectory } from "../../topology/fisco/release.js";
-import type { FiscoPlan } from "../../topology/fisco/types.js";
+import type { FiscoPlan, PartnerNode } from "../../topology/fisco/types.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { volumeState } from "../gates/bootstrap-marker.js";
 import { observeMembers } from "../gates/observe-members.js";
-import { waitUntil } from "../gates/wait.js";
+import { WaitError, waitUntil } from "../gates/wait.js";
+import { ignoresPartners, partnerOverride } from "../partners.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
 
@@ -29,6 +35,8 @@ export interface ChainStart {
   readonly recorded?: HeightsByService;
   /** Whether other owners have nodes too. Default: one owner. */
   readonly owners?: "one" | "several";
+  /** A founder's partners' nodes. They may have blocks that all of the founder's nodes have lost. Default: none. */
+  readonly partners?: readonly PartnerNode[];
 }
 
 /** The image ID and file contents (by path) of each node. By default, they are taken from the node's container. */
@@ -51,13 +59,22 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
       // A single node cannot fork. A two-node chain can, if a transaction has turned one node into an observer.
       if (members.length === 1 && spec.owners !== "several" && Object.keys(spec.recorded ?? {}).length === 0)
         return;
+      const partners = (spec.partners ?? []).filter(({ role }) => role !== "free");
+      let isCompared = partners.length === 0 || ignoresPartners(stack);
       // Read the heights again after each synchronisation, because a node reports a block before writing it to disk.
       for (;;) {
         const heights = await Promise.all(nodes.map((node) => node.read()));
         const { refused, sync } = planStart(heights, stack, spec.recorded, spec.owners);
         if (refused) throw new Error(refused);
-        if (!sync) return;
-        await synchronize(nodes, sync, stack);
+        if (!isCompared) {
+          // A free node synchronises with no other.
+          const free = spec.chain.nodes.filter(({ role }) => role === "free").map(({ name }) => name);
+          const chosen = nodeToCompare(heights.filter(({ name }) => !free.includes(name)));
+          const node = nodes.find(({ name }) => name === chosen?.name);
+          if (node) await fetchFromPartners(node, partners, stack);
+          isCompared = true;
+        } else if (sync) await synchronize(nodes, sync, stack);
+        else return;
       }
     } finally {
       await Promise.allSettled(nodes.map((node) => node.release()));
@@ -73,6 +90,48 @@ export async function isRunning(quorum: ChainStart["quorum"], connections: Conne
     Object.values(health.members).every(({ container }) => container.status === "running") ||
     hasQuorum(consensus)
   );
+}
+
+/**
+ * Lets one node fetch the blocks that only the partners have, e.g. after all servers were restored from disk snapshots.
+ * The node verifies their signatures, so a partner can only delay the start.
+ * @throws Error with the remedy unless every partner responds, and the node then has all of its blocks
+ */
+async function fetchFromPartners(node: ProbedNode, partners: readonly PartnerNode[], stack: string) {
+  const refuse = (reason: string, next: string) =>
+    new Error(
+      `The nodes were not started: ${reason}.\nNext: ${next}\n` +
+        `Only if no node was restored from a backup or a disk snapshot, run the command again with ${partnerOverride(stack)}`,
+    );
+  await node.connect(partners.map(({ name }) => name));
+  let compared = compareWithPartners({ height: 0 }, partners);
+  await waitUntil({
+    deadlineSeconds: responseSeconds,
+    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    probe: async () => {
+      const state = await node.query().catch(() => undefined);
+      if (!state) return { unmet: [{ member: node.name, condition: "no response" }], restarts: {} };
+      compared = compareWithPartners(state, partners);
+      const conditions = [
+        ...compared.unreachable.map((agency) => `is connected to no node of ${agency}`),
+        ...compared.ahead.map(({ name, height }) => `height ${state.height} of ${height} at ${name}`),
+      ];
+      const unmet = conditions.map((condition) => ({ member: node.name, condition }));
+      return { unmet, restarts: {}, ...(compared.ahead.length === 0 && { deadlineSeconds: dialSeconds }) };
+    },
+  }).catch((error: unknown) => {
+    if (!(error instanceof WaitError)) throw error;
+    throw refuse(
+      `a partner may have later blocks (${error.unmet.map(({ member, condition }) => `${member}: ${condition}`).join("; ")})`,
+      "ask each partner to start a node, check the p2p ports, and run the command again.",
+    );
+  });
+  for (const { name, height, hash } of compared.reached)
+    if ((await node.blockHash(height)) !== hash)
+      throw refuse(
+        `block ${height} of ${node.name} differs from that of ${name}`,
+        'see "Recover the founder\'s ledgers" in docs/guides/partners-fisco.md.',
+      );
 }
 
 async function synchronize(
@@ -114,6 +173,8 @@ async function synchronize(
 
 /** Timeout for a node to open its database or to fetch its next block. */
 const responseSeconds = 120;
+/** Timeout for a connection to a partner. Nodes dial every 10 s. */
+const dialSeconds = 30;
 /** A temporary container exits after this time, in case an interrupted run leaves it behind. */
 const lifetimeSeconds = 1800;
 /** The listen address of an isolated node. No other node or client connects to this loopback address. */
@@ -181,12 +242,20 @@ class ProbedNode {
   }
 
   async query(): Promise<FiscoNodeState> {
+    return (await this.#rpc()).state();
+  }
+
+  async blockHash(number: number) {
+    return (await this.#rpc()).blockHash(number);
+  }
+
+  async #rpc() {
     const { operations } = this.#member;
     const member =
       this.#probing && operations
         ? { ...this.#member, container: this.#probe, operations: { ...operations, host: isolatedAddress } }
         : this.#member;
-    return rpcOf(await createRuntime(this.#connections).to(member), member).state();
+    return rpcOf(await createRuntime(this.#connections).to(member), member);
   }
 
   /** Restarts the temporary container, if there is one, so that it connects to these nodes. */
@@ -234,7 +303,7 @@ class ProbedNode {
 
   /** @param peers the nodes to dial, or undefined to isolate the node. Clients cannot reach its RPC port in either case */
   async #start(peers: readonly string[] | undefined): Promise<void> {
-    const { chain, quorum } = this.#spec;
+    const { chain, quorum, partners = [] } = this.#spec;
     const node = chain.nodes.find(({ name }) => name === this.name);
     if (!node) throw new Error(`no node ${this.name} in the plan`);
     const address = peers ? node.address : isolatedAddress;
@@ -248,7 +317,7 @@ class ProbedNode {
     const own = networkFiles(
       chain,
       temporary,
-      chain.nodes.filter(({ name }) => peers?.includes(name)),
+      [...chain.nodes, ...partners].filter(({ name }) => peers?.includes(name)),
     );
     const files = {
       ...this.#source?.files,

@@ -1,6 +1,7 @@
 /** Support for scenarios in which two owners have a stack each. */
 import { createPrivateKey } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { ignoringPartners } from "../../../dev/lab/partners/owner.js";
 import { nameIn, resourcesOf, revealSecrets } from "../../../src/cli/operations/state.js";
 import { chainKey, keyPem } from "../../../src/topology/fisco/keys.js";
 import { onHosts } from "../../e2e/support/hosts.js";
@@ -23,7 +24,7 @@ export async function withSecondStack(name: string, file: string, work: (stack: 
   try {
     await work(stack);
   } finally {
-    await stack.destroy();
+    await ignoringPartners(name, () => stack.destroy());
   }
 }
 

@@ -1,11 +1,15 @@
 import { rm, rmdir } from "node:fs/promises";
 import { join, relative } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { inventoryFile } from "../../../dev/lab/lab.js";
+import { ignoringPartners } from "../../../dev/lab/partners/owner.js";
 import { checkoutPath, root } from "../../../src/cli/checkout.js";
 import { loadPlan, resolveStack } from "../../../src/cli/operations/stack-ref.js";
+import { volumeDirectory } from "../../../src/runtime/volume-directory.js";
+import { onHost } from "../../e2e/support/hosts.js";
 import type { LabStack } from "../../e2e/support/stack.js";
 import { connectToChain, type FiscoClientSettings, requireOneChain } from "../../support/load/fisco.js";
-import { retryUntil } from "../../support/load/load.js";
+import { type Load, retryUntil } from "../../support/load/load.js";
 import { type Episode, runEpisodes } from "../episodes.js";
 import type { Scenario, ScenarioContext } from "../scenario.js";
 import { artifactDirectory } from "../test-environment.js";
@@ -23,6 +27,8 @@ const imported = {
   request: "partners/faults-fisco-shop.json",
   invitation: "partners/faults-shop-invitation.json",
 };
+
+const founderNodes = ["node0", "node1", "node2", "node3"];
 
 /** The names are those of the founder's nodes, as in any two stack files from `init`. */
 const shop = { nodes: { node0: "f5", node1: { server: "f6", role: "observer" } } } as const;
@@ -78,7 +84,23 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       )
         throw new Error(`status of ${stack.name}: ${output}`);
     });
-  const list: Readonly<Record<string, () => Promise<unknown>>> = {
+  const inFounderVolumes = (script: (container: string) => string) =>
+    Promise.all(
+      founderNodes.map(async (name) => {
+        const { server, container, volumes } = await testEnv.service(name);
+        await onHost(
+          server,
+          `set -e; cd "$(${volumeDirectory(volumes[0]?.name ?? "")})"; ${script(container)}`,
+        );
+      }),
+    );
+  const stopFounder = async () => {
+    // The chain halts without two sealers, so that the agency then receives every committed block.
+    for (const name of founderNodes.slice(0, 2)) await keepDown(testEnv, name);
+    await pause(5000);
+    for (const name of founderNodes.slice(2)) await keepDown(testEnv, name);
+  };
+  const list: Readonly<Record<string, (load: Load) => Promise<unknown>>> = {
     async "the agency creates its keys, and the founder imports its request"() {
       await agency.up();
       await expectOutput(agency, "status", "waiting for the founder's invitation");
@@ -130,6 +152,41 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       );
       await expectOutput(founder, "certs rotate-ca --yes", "several owners cannot be rotated");
     },
+    async "outage: the founder's nodes return to disk snapshots, and fetch the agency's later blocks"(load) {
+      await inFounderVolumes((node) => `docker pause ${node}; cp -a . /tmp/snapshot; docker unpause ${node}`);
+      await load.waitForCommits(20, 180);
+      await stopFounder();
+      await inFounderVolumes(
+        () => "find . -mindepth 1 -delete; cp -a /tmp/snapshot/. .; rm -r /tmp/snapshot",
+      );
+      await agency.consortium("stop", "node*", "--force", "--yes");
+      await expectOutput(founder, "start --yes", "is connected to no node of shop", "exit status 1");
+      findings.expectOutput(await testEnv.pulumiError("up", "--refresh", "--yes"), "no node of shop");
+      await onHost("f5", `docker start ${agency.name}-node0`);
+      await founder.consortium("start", "--yes");
+      await agency.consortium("start", "--yes");
+      await expectHealthy(founder);
+    },
+    async "outage: the founder starts its intact nodes while the agency is down"() {
+      await stopFounder();
+      await agency.consortium("stop", "node*", "--force", "--yes");
+      await ignoringPartners(founder.name, () => founder.consortium("start", "--yes"));
+      await agency.consortium("start", "--yes");
+      await expectHealthy(founder);
+    },
+    async "neither owner can destroy its stack"() {
+      for (const { stack } of owners) {
+        const { stdout } = await stack.pulumi(
+          "destroy",
+          "--yes",
+          "--exclude-protected",
+          "--stack",
+          stack.name,
+        );
+        findings.expectOutput(stdout, `stack ${stack.name} shares a network with`);
+      }
+      await requireNoChanges(owners, findings);
+    },
     async "the ledgers are compared, and the keys are searched for"() {
       const nodes = [...connectToChain(await testEnv.chain()), ...(await connectToAgency(agency))];
       const block = await requireOneChain(nodes, Date.now() + 60_000).finally(() => {
@@ -159,17 +216,17 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
   };
   return Object.entries(list).map(([title, work]) => ({
     title,
-    maxGapSeconds,
-    run: async () => void (await work()),
+    ...(title.startsWith("outage") ? { interrupts: true } : { maxGapSeconds }),
+    run: async (_stage, load) => void (await work(load)),
   }));
 }
 
 export const fiscoPartners: Scenario = {
   name: "fisco-partners",
   title:
-    "an agency with its own stack joins a FISCO BCOS chain, both owners restart nodes, and the founder removes it",
+    "an agency with its own stack joins a FISCO BCOS chain, both owners restart nodes, the founder returns to disk snapshots, and the founder removes it",
   holds:
-    "no call fails, waiting fails no update, neither stack undoes the other's changes or stops a sealer that the quorum needs, and no owner has the other's keys",
+    "no call fails while a quorum runs, the chain does not fork, waiting fails no update, neither stack undoes the other's changes or stops a sealer that the quorum needs, and no owner has the other's keys",
   starts: "network",
   testEnv: "fisco",
   run: (stage) =>

@@ -5,7 +5,7 @@ import { configDiff } from "../../../src/topology/fabric/blocks/config-diff.js";
 import { configOf, mspsOf } from "../../../src/topology/fabric/blocks/index.js";
 import type { Scenario } from "../scenario.js";
 import { auditor, CliOwner } from "./cli-owner.js";
-import { createOwner, exampleProposal, expectNoChanges, fromGuide } from "./steps.js";
+import { createOwner, exampleProposal, expectDestroyRefused, expectNoChanges, fromGuide } from "./steps.js";
 
 const signature = (rule: string) => ({ Type: "Signature", Rule: rule });
 const meta = (rule: string) => ({ Type: "ImplicitMeta", Rule: rule });
@@ -156,6 +156,7 @@ export const foreignNetwork: Scenario = {
     await fetchConfig(4);
     await expectNoChanges([insurer], findings);
     for (const command of ["status", "drift", "verify"]) await insurer.run("consortium", command);
+    await expectDestroyRefused(insurer, findings);
 
     const leaving = await fromGuide(insurer, /^channel remove/, { AuditorMSP: "InsurerMSP" }, "--yes");
     await cli.put(join(insurer.folder, /proposals\/\S+\.pb/.exec(leaving)?.[0] ?? ""), "update.pb");

@@ -77,7 +77,7 @@ export const partnersRestored: Scenario = {
         `after height ${height}, the owners have ${heights}`,
       );
       await expectNoChanges([bank, insurer], findings);
-      for (const owner of [insurer, bank]) await owner.run("pulumi", "destroy", "--yes", "--skip-preview");
+      for (const owner of [insurer, bank]) await owner.destroy();
     } finally {
       await backend.close();
     }

@@ -2,6 +2,7 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fingerprintIn, firstDefinition, Owner, type OwnerName } from "../../../dev/lab/partners/owner.js";
+import { resourcesOf } from "../../../src/cli/operations/state.js";
 import { run } from "../../../src/runtime/process.js";
 import type { Operations } from "../../../src/steps/fabric/specs.js";
 import { hasPrivateKey } from "../../../src/topology/exchange.js";
@@ -12,9 +13,12 @@ import { withExternalAddresses } from "../cluster.js";
 import type { Findings } from "../result.js";
 import { artifactDirectory } from "../test-environment.js";
 
-/** Creates an owner's project. Its commands and their output go to a log file among the scenario's artifacts. */
+/** Returns the file that has an owner's commands and their output. */
+export const logOf = (name: OwnerName) => join(artifactDirectory, `${name}.log`);
+
+/** Creates an owner's project. */
 export async function createOwner(name: OwnerName): Promise<Owner> {
-  const log = join(artifactDirectory, `${name}.log`);
+  const log = logOf(name);
   writeFileSync(log, "");
   const owner = new Owner(name, (line) => appendFileSync(log, `${line}\n`));
   await owner.create();
@@ -111,6 +115,20 @@ export async function expectNoChanges(owners: readonly Owner[], findings: Findin
     findings.expect(!output.includes("waits for"), `${owner.name} still waits for another owner`);
   }
   findings.rerun("0 changes in each stack, twice in turn");
+}
+
+/** Checks that each form of `pulumi destroy` fails before it deletes any resource. */
+export async function expectDestroyRefused(owner: Owner, findings: Findings): Promise<void> {
+  const urns = async () =>
+    resourcesOf(JSON.parse((await owner.attempt("pulumi", "stack", "export")).stdout)).map(({ urn }) => urn);
+  const before = await urns();
+  for (const flags of [[], ["--exclude-protected"], ["--run-program"]]) {
+    const { stdout } = await owner.attempt("pulumi", "destroy", "--yes", "--skip-preview", ...flags);
+    findings.expectOutput(stdout, `run the command again with CONSORTIUM_IGNORE_PARTNERS=${owner.name}`);
+    const after = await urns();
+    const deleted = before.filter((urn) => !after.includes(urn));
+    findings.expect(deleted.length === 0, `destroy ${flags} has deleted ${deleted}`);
+  }
 }
 
 /** Returns the private keys in a text, each as the part of its base64 form that encodes the secret. */

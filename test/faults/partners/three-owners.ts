@@ -20,6 +20,7 @@ import {
   admitInsurer,
   createOwner,
   exampleProposal,
+  expectDestroyRefused,
   expectNoChanges,
   fromGuide,
   keysOnHost,
@@ -95,7 +96,7 @@ export const threeOwners: Scenario = {
       auditor: { [cliHost]: await keysOnHost(cliHost) },
     };
     await scanForKeys(holdings, [bank, insurer], findings);
-    for (const owner of [insurer, bank]) await owner.run("pulumi", "destroy", "--yes", "--skip-preview");
+    for (const owner of [insurer, bank]) await owner.destroy();
     await Promise.all([cli.remove(), clusterDown(() => {})]);
   },
 };
@@ -184,6 +185,7 @@ async function addOrderer({ bank, insurer, findings }: Owners): Promise<void> {
   );
   await insurer.up();
   findings.expectOutput(await bank.run("consortium", "status"), "connected to 4 of 4");
+  for (const owner of [bank, insurer]) await expectDestroyRefused(owner, findings);
 
   await bank.run("consortium", "stop", "orderer2.example.com", "--yes");
   await untilStatus(insurer, "connected to 3 of 4");

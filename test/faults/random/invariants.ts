@@ -30,12 +30,13 @@ function readBlockFromPeers(
   { organizations }: Operations,
   user: UserCredentials,
   number: number,
+  channel = "mychannel",
 ): Promise<[string, string][]> {
   return Promise.all(
     organizations.flatMap(peersOf).map(async (node): Promise<[string, string]> => {
       const peer = new GatewayPeer(node, user);
       const result = await peer
-        .query("mychannel", "qscc", ["GetBlockByNumber", "mychannel", String(number)], "base64")
+        .query(channel, "qscc", ["GetBlockByNumber", channel, String(number)], "base64")
         .then(
           (reply) =>
             "answer" in reply ? `hash ${readBlock(Buffer.from(reply.answer, "base64")).hash}` : reply.refused,
@@ -51,9 +52,10 @@ function readBlockFromPeers(
 export async function requireRevoked(
   operations: Operations,
   users: readonly UserCredentials[],
+  channel?: string,
 ): Promise<void> {
   for (const user of users)
-    for (const [peer, result] of await readBlockFromPeers(operations, user, 0))
+    for (const [peer, result] of await readBlockFromPeers(operations, user, 0, channel))
       if (!result.includes("access denied"))
         throw new Error(`${peer} does not reject a revoked user of ${user.mspId}: ${result}`);
 }

@@ -26,6 +26,8 @@ export interface FiscoNodeState extends ChainMembers {
   readonly peers: readonly string[];
   /** 3.x: the heights that those nodes have announced, by ID. */
   readonly peerHeights?: Readonly<Record<string, number>>;
+  /** 3.x: the hashes of the blocks at those heights, by ID. */
+  readonly peerHashes?: Readonly<Record<string, string | undefined>>;
   /** 3.x: also includes the connected nodes that do not synchronise with this one, as applies to a free node. */
   readonly gatewayPeers?: readonly string[];
   /** Hash of the genesis block. Absent for a free 2.9 node, which reports nothing about its ledger. */

@@ -193,6 +193,7 @@ describe("a 3.x node", () => {
       ...{ nodeId: id, version: "3.2.0", group: "group0", height: 8, view: 4, viewChange: "none" },
       ...{ sealers: { [id]: 3 }, observers: [other], peers: [other], genesisHash: hash },
       peerHeights: { [other]: 7 },
+      peerHashes: { [other]: hash },
       gatewayPeers: [id, other, third],
       timeouts: 2,
     });

@@ -202,7 +202,9 @@ const syncStatus = embedded(
     nodeID: nodeId,
     blockNumber: count,
     genesisHash: hash,
-    peers: announced(z.object({ nodeID: nodeId, blockNumber: count.catch(0) })),
+    peers: announced(
+      z.object({ nodeID: nodeId, blockNumber: count.catch(0), latestHash: hash.optional().catch(undefined) }),
+    ),
   }),
 );
 
@@ -240,6 +242,7 @@ export function rpcAir(transport: Transport): NodeRpc {
         // Only the sync peers exclude nodes with another genesis block.
         peers: sync.peers.map(({ nodeID }) => nodeID),
         peerHeights: Object.fromEntries(sync.peers.map(({ nodeID, blockNumber }) => [nodeID, blockNumber])),
+        peerHashes: Object.fromEntries(sync.peers.map(({ nodeID, latestHash }) => [nodeID, latestHash])),
         gatewayPeers,
         genesisHash: sync.genesisHash,
       };

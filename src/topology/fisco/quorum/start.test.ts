@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { planStart, type StoredHeight } from "./start.js";
+import { compareWithPartners, nodeToCompare, planStart, type StoredHeight } from "./start.js";
 
 /** Returns a sealer list from one weight per node, e.g. `3 1 0`. */
 const listOf = (weights: string) =>
@@ -135,4 +135,42 @@ test.each([
     "several",
   );
   expect(refused ? "refused" : sync ? "sync" : "start").toBe(expected);
+});
+
+test.each([
+  ["5 9 9 5", "node1"],
+  ["9 9 r5 9", "node2"],
+  ["- ? 5 5", "node2"],
+  ["- ?", undefined],
+])("of nodes at heights %s, %s fetches the partners' blocks", (states, name) => {
+  expect(nodeToCompare(nodes(states))?.name).toBe(name);
+});
+
+test("of equal ledgers, that of the lightest node is compared, so that it cannot seal alone", () => {
+  const sealers = { a: 5, b: 1 };
+  const all = ["a", "b"].map((id) => ({
+    id,
+    name: id,
+    container: id,
+    server: id,
+    running: false,
+    height: 9,
+    sealers,
+  }));
+  expect(nodeToCompare(all)?.name).toBe("b");
+});
+
+test.each([
+  { announced: { a0: 9, b0: 8 }, unreachable: [], ahead: [], reached: ["a0", "b0"] },
+  { announced: { a0: 0, a1: 10 }, unreachable: ["b"], ahead: ["a1"], reached: [] },
+  { announced: { own: 99 }, unreachable: ["a", "b"], ahead: [], reached: [] },
+])("a node at height 9 that hears $announced lacks $unreachable and $ahead", ({ announced, ...expected }) => {
+  const partners = ["a0", "a1", "b0"].map((id) => ({ id, name: id, agency: id.charAt(0) }));
+  const peerHashes = Object.fromEntries(partners.map(({ id }) => [id, "ab"]));
+  const { unreachable, ahead, reached } = compareWithPartners(
+    { height: 9, peerHeights: announced as Record<string, number>, peerHashes },
+    partners,
+  );
+  const names = (tips: typeof ahead) => tips.map(({ name }) => name);
+  expect({ unreachable, ahead: names(ahead), reached: names(reached) }).toEqual(expected);
 });

@@ -1,5 +1,7 @@
 import type { HeightsByService } from "../../heights.js";
 import { faultTolerance, sum } from "../fault-tolerance.js";
+import type { FiscoNodeState } from "../health/readings.js";
+import type { PartnerNode } from "../types.js";
 
 /** A node's state before a start. If `height` is absent, `problem` gives the reason. */
 export interface StoredHeight {
@@ -112,4 +114,44 @@ export function planStart(
       `copy the data volume of ${source.name} to these nodes and run the command again; see "FISCO BCOS" in docs/guides/recover-quorum.md.`,
     );
   return { sync: { source: source.name, targets: targets.map(({ name }) => name), height: newest } };
+}
+
+/**
+ * Returns the node that fetches the partners' blocks before a founder's nodes start. A running node adds no weight to those
+ * that could seal a stale block, and the lightest adds the least.
+ */
+export function nodeToCompare(nodes: readonly StoredHeight[]): StoredHeight | undefined {
+  const weightOf = ({ id = "", sealers }: StoredHeight) => sealers?.[id] ?? 0;
+  return nodes
+    .filter(({ height, empty }) => height !== undefined && !empty)
+    .toSorted(
+      (a, b) =>
+        Number(b.running) - Number(a.running) ||
+        (b.height ?? 0) - (a.height ?? 0) ||
+        weightOf(a) - weightOf(b),
+    )[0];
+}
+
+/** Compares a node's ledger with those that the partners' nodes have announced to it. */
+export function compareWithPartners(
+  {
+    height,
+    peerHeights = {},
+    peerHashes = {},
+  }: Pick<FiscoNodeState, "height" | "peerHeights" | "peerHashes">,
+  partners: readonly Pick<PartnerNode, "name" | "agency" | "id">[],
+) {
+  const tips = partners.flatMap(({ name, agency, id }) => {
+    const announced = peerHeights[id];
+    return announced === undefined ? [] : [{ name, agency, height: announced, hash: peerHashes[id] }];
+  });
+  const agencies = new Set(partners.map(({ agency }) => agency));
+  return {
+    /** The partners of which no node is connected. */
+    unreachable: [...agencies].filter((agency) => tips.every((tip) => tip.agency !== agency)),
+    /** The latest blocks that the node lacks. */
+    ahead: tips.filter((tip) => tip.height > height),
+    /** The latest blocks whose hashes must be in the node's ledger. Block 0 was compared on connecting. */
+    reached: tips.filter((tip) => tip.height > 0 && tip.height <= height && tip.hash !== undefined),
+  };
 }

@@ -1,0 +1,31 @@
+import * as command from "@pulumi/command";
+import type * as pulumi from "@pulumi/pulumi";
+import type { PartnerCheckSpec } from "../src/steps/partners.js";
+import type { Plan } from "../src/topology/model/plan.js";
+import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { hiddenInput, stepCommand, stepInput } from "./step.js";
+
+const name = "partner-check";
+
+/**
+ * Makes `pulumi destroy` fail while the stack has partners. The resource stays after the last one has left, because its
+ * deletion would run the check with the earlier list.
+ * @param opts.dependsOn all networks, so that the engine deletes this resource before any other
+ */
+export function partnerCheck(
+  { stack, partners = [] }: Plan,
+  previous: readonly StoredResource[],
+  opts: pulumi.CustomResourceOptions,
+): void {
+  if (partners.length === 0 && previous.every((one) => one.name !== name)) return;
+  const spec: PartnerCheckSpec = { stack, partners: partners.map((one) => one.name) };
+  new command.local.Command(
+    name,
+    {
+      delete: stepCommand(name),
+      ...stepInput(name, undefined, { spec }),
+      logging: command.local.Logging.None,
+    },
+    { ...opts, ...hiddenInput },
+  );
+}

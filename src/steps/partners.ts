@@ -1,0 +1,34 @@
+import type { Step } from "./step.js";
+
+/** An environment variable instead of a setting, because `pulumi destroy` does not read the stack file. */
+const overrideVariable = "CONSORTIUM_IGNORE_PARTNERS";
+
+/** Returns the assignment that skips the checks that protect other owners. It names the stack, so it affects no other. */
+export const partnerOverride = (stack: string) => `${overrideVariable}=${stack}`;
+
+/** Checks whether the operator has set {@link partnerOverride}. */
+export const ignoresPartners = (stack: string) => process.env[overrideVariable] === stack;
+
+/** The other owners of a stack's networks, as of its last update. */
+export interface PartnerCheckSpec {
+  readonly stack: string;
+  readonly partners: readonly string[];
+}
+
+/**
+ * Runs first in `pulumi destroy`. It does not probe the network: even a stack whose nodes are not needed holds admin keys,
+ * without which the other owners may be unable to remove it.
+ */
+export const partnerCheck: Step<PartnerCheckSpec> = {
+  async run({ stack, partners }) {
+    if (partners.length === 0 || ignoresPartners(stack)) return;
+    throw new Error(
+      [
+        `stack ${stack} shares a network with ${partners.join(", ")}; nothing was deleted.`,
+        "Without its nodes, they may lose their quorum. Without its keys, they may be unable to change the network.",
+        'Next: leave the network first; see "Destroy a stack that has partners" in docs/guides/teardown.md.',
+        `If it has left, or all owners have agreed, run the command again with ${partnerOverride(stack)}`,
+      ].join("\n"),
+    );
+  },
+};
