@@ -171,7 +171,7 @@ describe("a 3.x node", () => {
       nodeID: id,
       blockNumber: 8,
       genesisHash: hash,
-      peers: [{ nodeID: other, blockNumber: 7 }],
+      peers: [{ nodeID: other, blockNumber: 7, latestHash: hash }],
       ...changes,
     });
   const group = { groupID: "group0", nodeList: [{ iniConfig: '{"binaryInfo":{"version":"3.2.0"}}' }] };
