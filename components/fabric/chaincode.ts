@@ -35,12 +35,12 @@ interface ChaincodeDeployment {
   readonly served: readonly ChaincodeServerGate[];
   /** Other resources that must complete first. */
   readonly after: readonly pulumi.Resource[];
-  /** Set in a channel with other owners. `actor` is the organisation that commits the definition. */
+  /** Set in a channel with other owners. `committer` is the organisation that commits the definition. */
   readonly shared:
     | {
         readonly role: SharedDefinition;
         readonly genesisHash: pulumi.Output<string>;
-        readonly actor: ChannelOrganization;
+        readonly committer: ChannelOrganization;
       }
     | undefined;
 }
@@ -69,7 +69,7 @@ export function commitChaincode(
     collections,
     ...(init ? { init } : {}),
   };
-  const firstOrganization = shared?.actor ?? organizations[0];
+  const firstOrganization = shared?.committer ?? organizations[0];
   const id = `${channel}-${name}${chaincode.isNext ? ".next" : ""}`;
   if (!firstOrganization) throw new Error(`channel ${channel} has no organisation`);
   const subject = `chaincode ${name} on ${channel}`;
@@ -136,7 +136,7 @@ export function commitChaincode(
     firstOrganization,
     {
       chaincode: { name, version, sequence, policy, collections, ...(init ? { init } : {}) },
-      organizations: (shared ? [shared.actor] : organizations).map(peersOf),
+      organizations: (shared ? [shared.committer] : organizations).map(peersOf),
       ...(shared && { shared: shared.role, genesisHash: shared.genesisHash }),
     },
     approvals,

@@ -53,11 +53,11 @@ export class Channel extends pulumi.ComponentResource {
     } = args;
     const { invitation } = channel;
     // With other owners, an organisation that is added later may have to wait for its admission.
-    const actor =
+    const admitted =
       isShared(channel) &&
       lastRun<SmokeSpec, unknown>(previous, `${name}-smoke`)?.spec.place.organization.name;
     const firstOrganization =
-      organizations.find(({ organization }) => organization.name === actor) ?? organizations[0];
+      organizations.find(({ organization }) => organization.name === admitted) ?? organizations[0];
     if (!firstOrganization) throw new Error(`channel ${channel.name} has no organisation`);
     const adminStep = channelOperations(channel.name, this);
 
@@ -155,7 +155,7 @@ export class Channel extends pulumi.ComponentResource {
       const hasNext = channel.chaincodes.some((one) => one.name === chaincode.name && one.isNext);
       const role = chaincode.isNext ? "next" : hasNext ? "current" : "only";
       const shared = isShared(channel)
-        ? ({ role, genesisHash, actor: firstOrganization } as const)
+        ? ({ role, genesisHash, committer: firstOrganization } as const)
         : undefined;
       // Another owner's endorsers are found through the anchor peers, and `next` follows the current definition.
       const after = shared ? [last, commits.get(chaincode.name) ?? last] : [];

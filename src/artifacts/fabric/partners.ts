@@ -51,8 +51,8 @@ export const partnerFiles: PackageReader = {
 
 /** @throws InvalidFileError if a partner has the MSP ID of another organisation */
 export function requireDistinct(partner: Partner, others: readonly Pick<Partner, "name" | "mspId">[]): void {
-  const twin = others.find(({ mspId }) => mspId.toLowerCase() === partner.mspId.toLowerCase());
-  if (twin) throw new InvalidFileError(`its MSP ID ${partner.mspId} is that of ${twin.name}`);
+  const duplicate = others.find(({ mspId }) => mspId.toLowerCase() === partner.mspId.toLowerCase());
+  if (duplicate) throw new InvalidFileError(`its MSP ID ${partner.mspId} is that of ${duplicate.name}`);
 }
 
 /** @throws InvalidFileError if a file redirects a name that another file has for another organisation's node */

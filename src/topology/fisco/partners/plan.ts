@@ -142,8 +142,10 @@ function requestProblem(chain: FiscoPlan, { name, request, nodes }: FiscoPartner
   const [asked, own] = [request, chain].map(({ chainId, groupId }) => `${chainId}/${groupId}`);
   if (asked !== own) return `the request is for the chain and group ${asked}, not ${own}`;
   const partners = (chain.partners ?? []).filter((other) => other.name !== name);
-  const twin = [...chain.agencies, ...partners].find((one) => one.name.toLowerCase() === name.toLowerCase());
-  if (twin) return `the chain already has an agency ${twin.name}`;
+  const duplicate = [...chain.agencies, ...partners].find(
+    (one) => one.name.toLowerCase() === name.toLowerCase(),
+  );
+  if (duplicate) return `the chain already has an agency ${duplicate.name}`;
   const key = requestedKey(request.csr);
   const holder = partners.find((other) => requestedKey(other.request.csr).equals(key));
   if (holder) return `${holder.name} has the same CA key`;

@@ -89,8 +89,8 @@ export function consensusOf({ members }: Pick<Quorum, "members">, health: Sealer
   for (const { name, state, role } of responding) {
     const { nodeId, peers, height, genesisHash = newest?.genesisHash } = state;
     const reached = sum([...new Set([nodeId, ...peers])].map(weightOf));
-    const twin = responding.find((other) => other.state.nodeId === nodeId)?.name;
-    if (twin !== name) idle.set(name, `has the same ID as ${twin}`);
+    const duplicate = responding.find((other) => other.state.nodeId === nodeId)?.name;
+    if (duplicate !== name) idle.set(name, `has the same ID as ${duplicate}`);
     else if (genesisHash !== newest?.genesisHash)
       idle.set(
         name,
