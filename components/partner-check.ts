@@ -1,8 +1,9 @@
 import * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import type { PartnerCheckSpec } from "../src/steps/partners.js";
+import { partnerCheckSpec } from "../src/steps/partners.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { refuseReplacement } from "./previous-state.js";
 import { hiddenInput, stepCommand, stepInput } from "./step.js";
 
 const name = "partner-check";
@@ -13,12 +14,12 @@ const name = "partner-check";
  * @param opts.dependsOn all networks, so that the engine deletes this resource before any other
  */
 export function partnerCheck(
-  { stack, partners = [] }: Plan,
+  plan: Plan,
   previous: readonly StoredResource[],
   opts: pulumi.CustomResourceOptions,
 ): void {
-  if (partners.length === 0 && previous.every((one) => one.name !== name)) return;
-  const spec: PartnerCheckSpec = { stack, partners: partners.map((one) => one.name) };
+  if (!plan.partners && previous.every((one) => one.name !== name)) return;
+  const spec = partnerCheckSpec(plan) ?? { stack: plan.stack, partners: [] };
   new command.local.Command(
     name,
     {
@@ -26,6 +27,6 @@ export function partnerCheck(
       ...stepInput(name, undefined, { spec }),
       logging: command.local.Logging.None,
     },
-    { ...opts, ...hiddenInput },
+    { ...opts, ...hiddenInput, hooks: refuseReplacement(name, previous) },
   );
 }

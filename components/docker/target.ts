@@ -2,6 +2,7 @@ import type * as command from "@pulumi/command";
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
+import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/steps/partners.js";
 import { preflightSpec } from "../../src/steps/preflight/specs.js";
 import { resticImage, savedServices } from "../../src/topology/backup.js";
 import { registryAddress } from "../../src/topology/images/registry.js";
@@ -55,6 +56,7 @@ export class DockerTarget implements DeploymentTarget {
   readonly #secretEnv: Material;
   readonly #servers: ReadonlyMap<string, Server>;
   readonly #bridges: ReadonlyMap<string, docker.Network>;
+  readonly #partnerCheck: PartnerCheckSpec | undefined;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
   /** The resources that a restore needs before it can fill the volumes. */
   readonly #beforeRestore: pulumi.Resource[] = [];
@@ -65,6 +67,7 @@ export class DockerTarget implements DeploymentTarget {
   constructor({ stack, secretEnv, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
     this.#secretEnv = secretEnv;
     this.#previous = stack.previous;
+    this.#partnerCheck = partnerCheckSpec(stack.plan);
     const { plan, login, mirrorCa } = stack;
     this.#keep = plan.data === "keep";
     reportContainers(plan, stack.previous);
@@ -183,7 +186,12 @@ export class DockerTarget implements DeploymentTarget {
     const describe = this.#members(options);
     const after = [...options.after, ...this.#restored];
     const args = { ...options, after, quorum, network: this.network, previous: this.#previous, describe };
-    return new Quorum(type, quorum.name, args, { parent: options.parent });
+    return new Quorum(
+      type,
+      quorum.name,
+      { ...args, partnerCheck: this.#partnerCheck },
+      { parent: options.parent },
+    );
   }
 
   /** Describes quorum members as containers. */

@@ -138,7 +138,9 @@ export function chainNodes(
         chain: { version, chainId, groupId, sdkCertificate, nodes },
         membership: forHook(spec),
         rekeyed,
-        ...(bootstrapped && hasOtherOwners ? { owners: "several", partners: partnerNodes(fisco) } : {}),
+        ...(bootstrapped && hasOtherOwners
+          ? { owners: "several", partners: fisco.invitation ? undefined : partnerNodes(fisco) }
+          : {}),
         previousVersion: completed?.version,
         directories: Object.fromEntries(
           quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),

@@ -7,6 +7,7 @@ import { resources } from "../../src/runtime/kubernetes/paths.js";
 import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
 import { serverOf } from "../../src/steps/gates/member.js";
 import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
+import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/steps/partners.js";
 import { resolvedImages } from "../../src/topology/kubernetes/images.js";
 import { clientKeys, monitorName, monitorSpecs } from "../../src/topology/kubernetes/monitors.js";
 import { type PlannedPod, podOf, podsOf } from "../../src/topology/kubernetes/pods.js";
@@ -49,6 +50,7 @@ export class KubernetesTarget implements DeploymentTarget {
   /** The health gate of each member's quorum, indexed by member name. */
   readonly #formed = new Gates();
   readonly outside: DeploymentTarget["outside"];
+  readonly #partnerCheck: PartnerCheckSpec | undefined;
   readonly #previous: DeploymentTargetArgs["stack"]["previous"];
   /** The resources that a restore needs before it can fill the volumes. */
   readonly #beforeRestore: pulumi.Resource[];
@@ -60,6 +62,7 @@ export class KubernetesTarget implements DeploymentTarget {
     { name, parent }: StateParent,
   ) {
     this.#previous = stack.previous;
+    this.#partnerCheck = partnerCheckSpec(stack.plan);
     const options = parent ? { parent } : {};
     const id = new random.RandomId(
       `${name}-id`,
@@ -178,7 +181,12 @@ export class KubernetesTarget implements DeploymentTarget {
     };
     const after = [...options.after, ...this.#restored];
     const args = { ...options, after, quorum, network: this.network, previous: this.#previous, describe };
-    const created = new Quorum(type, quorum.name, args, { parent: options.parent });
+    const created = new Quorum(
+      type,
+      quorum.name,
+      { ...args, partnerCheck: this.#partnerCheck },
+      { parent: options.parent },
+    );
     for (const { name } of quorum.members) this.#formed.set(name, created.formed);
     // A PodDisruptionBudget for a single pod would block every node drain.
     if (quorum.members.length > 1)

@@ -15,6 +15,14 @@ test("a deletion is allowed without a check if no Pulumi program is running, as 
   await expect(request(newNetwork())).resolves.toBeUndefined();
 });
 
+test("in a stack with partners, only a running Pulumi program allows a deletion", async () => {
+  const partnerCheck = { stack: "prod", partners: ["Bank"] };
+  const spec = { network: newNetwork(), quorum: "orderers", member, partnerCheck };
+  await expect(requestDeletion.run(spec, {})).rejects.toThrow("shares a network with Bank");
+  await serveDeletions(spec.network, "orderers", async () => {});
+  await expect(requestDeletion.run(spec, {})).resolves.toBeUndefined();
+});
+
 test("the running Pulumi program allows or rejects each deletion separately", async () => {
   const network = newNetwork();
   const check = vi.fn().mockResolvedValueOnce(undefined).mockRejectedValue(new Error("1 of 3 would be left"));

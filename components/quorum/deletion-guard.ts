@@ -53,10 +53,11 @@ export class DeletionGuard {
    */
   protect(
     member: GateMember,
-    args: Pick<MemberUpdate, "after"> & {
-      readonly parent: pulumi.Resource;
-      readonly firstCheck: (() => Promise<void>) | undefined;
-    },
+    args: Pick<MemberUpdate, "after"> &
+      Pick<DeletionSpec, "partnerCheck"> & {
+        readonly parent: pulumi.Resource;
+        readonly firstCheck: (() => Promise<void>) | undefined;
+      },
     create: (after: MemberUpdate["after"]) => Workload,
   ): Workload {
     this.#phases.set(member.name, "waiting");
@@ -77,7 +78,9 @@ export class DeletionGuard {
       name,
       {
         delete: stepCommand("request-deletion"),
-        ...stepInput(name, undefined, { spec: { network: this.#network, quorum: this.#quorum, member } }),
+        ...stepInput(name, undefined, {
+          spec: { network: this.#network, quorum: this.#quorum, member, partnerCheck: args.partnerCheck },
+        }),
         triggers: [running.id],
         logging: command.local.Logging.None,
       },

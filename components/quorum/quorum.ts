@@ -1,6 +1,7 @@
 import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
+import type { PartnerCheckSpec } from "../../src/steps/partners.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
@@ -21,6 +22,7 @@ export interface QuorumArgs
   /** The resources in the Pulumi state before this run. */
   readonly previous: readonly StoredResource[];
   readonly describe: DescribeMember;
+  readonly partnerCheck: PartnerCheckSpec | undefined;
 }
 
 /**
@@ -123,6 +125,7 @@ export class Quorum extends pulumi.ComponentResource {
         member,
         {
           parent: this,
+          partnerCheck: args.partnerCheck,
           after: isNew.then((created) => (created ? [ready] : [ready, before])),
           async firstCheck() {
             for (const check of firstChecks) await runStep(check);

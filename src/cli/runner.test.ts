@@ -617,6 +617,13 @@ test.each([
   120_000,
 );
 
+test("purge deletes no volume of a stack that has partners", async () => {
+  const environment = { CONSORTIUM_STEP: JSON.stringify({ stack: "dev", partners: ["Bank"] }) };
+  stubs.resources = [{ urn: "::partner-check", type: "command:local:Command", inputs: { environment } }];
+  await expect(run("purge --yes")).rejects.toThrow("shares a network with Bank");
+  expect(writes).toEqual([]);
+});
+
 test("exec does not parse the options that belong to the command it runs", async () => {
   await expect(run("exec kafka2 tool prune --yes")).rejects.toThrow("put -- before the program");
 });

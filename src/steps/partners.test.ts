@@ -12,5 +12,5 @@ test.each([
   vi.stubEnv("CONSORTIUM_IGNORE_PARTNERS", row.variable);
   const check = partnerCheck.run({ stack: "prod", partners: row.partners }, {});
   if (row.passes) await expect(check).resolves.toBeUndefined();
-  else await expect(check).rejects.toThrow("stack prod shares a network with Bank; nothing was deleted");
+  else await expect(check).rejects.toThrow("stack prod shares a network with Bank, and cannot be destroyed");
 });

@@ -1,3 +1,4 @@
+import type { Plan } from "../topology/model/plan.js";
 import type { Step } from "./step.js";
 
 /** An environment variable instead of a setting, because `pulumi destroy` does not read the stack file. */
@@ -15,6 +16,11 @@ export interface PartnerCheckSpec {
   readonly partners: readonly string[];
 }
 
+/** Returns the input of the check, or undefined if the stack has no partners. */
+export function partnerCheckSpec({ stack, partners }: Plan): PartnerCheckSpec | undefined {
+  return partners && { stack, partners: partners.map(({ name }) => name) };
+}
+
 /**
  * Runs first in `pulumi destroy`. It does not probe the network: even a stack whose nodes are not needed holds admin keys,
  * without which the other owners may be unable to remove it.
@@ -24,7 +30,7 @@ export const partnerCheck: Step<PartnerCheckSpec> = {
     if (partners.length === 0 || ignoresPartners(stack)) return;
     throw new Error(
       [
-        `stack ${stack} shares a network with ${partners.join(", ")}; nothing was deleted.`,
+        `stack ${stack} shares a network with ${partners.join(", ")}, and cannot be destroyed.`,
         "Without its nodes, they may lose their quorum. Without its keys, they may be unable to change the network.",
         'Next: leave the network first; see "Destroy a stack that has partners" in docs/guides/teardown.md.',
         `If it has left, or all owners have agreed, run the command again with ${partnerOverride(stack)}`,

@@ -1,4 +1,7 @@
+import { messageOf } from "../../runtime/ssh/errors.js";
+import { partnerCheck } from "../../steps/partners.js";
 import { componentType, inComponent } from "../../topology/model/component.js";
+import { specIn } from "../../topology/model/step-input.js";
 import { networkIdUrn } from "../../topology/stored-names.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
@@ -6,7 +9,7 @@ import { readCurrentState } from "../operations/current-state.js";
 import { runPulumi } from "../operations/pulumi.js";
 import type { PurgeDecision } from "../operations/purge-decision.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { limitedTo, resourcesOf, type StateExport } from "../operations/state.js";
+import { limitedTo, nameIn, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -48,7 +51,10 @@ export const purge: CliCommand = {
     const place = limitedTo(state, given);
     if (!place.component) refuseForeignResources(state);
     const { decision, workloadTypes, remove } = await operationsOf(plan).findRetained(place, state);
-    if (decision.kind === "purge") refuseDependents(place, state);
+    if (decision.kind === "purge") {
+      refuseDependents(place, state);
+      await refusePartners(state);
+    }
     process.stderr.write(intentText(place, decision, workloadTypes));
     const report = { stack: place.stack, removed: [], refused: [], done: false };
     if (decision.kind === "refuse") return { report: { ...report, refused: decision.reasons }, status: 1 };
@@ -80,6 +86,15 @@ function refuseForeignResources(state: StateExport): void {
         foreign.map(({ urn }) => urn),
       ),
     );
+}
+
+/** The destroy would fail after the volumes are deleted. @throws UsageError if the stack has partners */
+async function refusePartners(state: StateExport): Promise<void> {
+  const spec = specIn(resourcesOf(state).find(({ urn }) => nameIn(urn) === "partner-check")?.inputs);
+  if (spec !== undefined)
+    await partnerCheck.run(JSON.parse(spec), {}).catch((error: unknown) => {
+      throw new UsageError(messageOf(error));
+    });
 }
 
 /** A targeted destroy would fail after the volumes are deleted. @throws UsageError if other resources need the network */

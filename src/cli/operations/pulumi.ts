@@ -29,8 +29,12 @@ export async function attemptPulumi(
     "pulumi",
     ...args,
     ...(component && updates ? ["--target", `**${componentType}**`] : []),
+    // The partner check depends on the monitoring. Pulumi writes an invalid state if it skips such a dependency.
     ...(lostServer && updates
-      ? [`**${monitoringType}**`, `**RemoteImage::*-on-${lostServer}`].flatMap((urn) => ["--exclude", urn])
+      ? [`**${monitoringType}**`, `**RemoteImage::*-on-${lostServer}`, "**::partner-check"].flatMap((urn) => [
+          "--exclude",
+          urn,
+        ])
       : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;

@@ -21,13 +21,14 @@ export const fiscoSteps: NetworkSteps = {
     const { watchedQuorum } = await import("../gates/member.js");
     const { prepareStart } = await import("./start-check.js");
     const { isShared, partnerNodes } = await import("../../topology/fisco/partners/plan.js");
+    const { isAir } = await import("../../topology/fisco/release.js");
     const owners = isShared(chain) ? "several" : "one";
     await prepareStart({
       chain,
       quorum: { ...watchedQuorum(plan, quorum), stack: plan.stack },
       recorded,
       owners,
-      partners: partnerNodes(chain),
+      partners: isAir(chain) && !chain.invitation ? partnerNodes(chain) : undefined,
     });
   },
 };

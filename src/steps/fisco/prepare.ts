@@ -38,7 +38,7 @@ export interface PrepareSpec extends Pick<ChainStart, "chain" | "owners" | "part
 /** `fisco-prepare`: runs once in an update, before any node is stopped or started. */
 export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
   run: (
-    { chain, membership, directories, move, rekeyed = [], previousVersion, owners = "one", partners = [] },
+    { chain, membership, directories, move, rekeyed = [], previousVersion, owners = "one", partners },
     { sources, ...secrets },
   ) =>
     ConnectionPool.during(async (connections) => {

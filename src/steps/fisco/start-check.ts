@@ -12,7 +12,9 @@ import { genesisSealers } from "../../topology/fisco/material.js";
 import { genesisPath, type NodeChain, networkFiles, nodeProgram } from "../../topology/fisco/node.js";
 import { consensusOf, hasQuorum, type SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import {
-  compareWithPartners,
+  compareLedgers,
+  type ForeignNode,
+  foreignNodes,
   nodeToCompare,
   planStart,
   type StoredHeight,
@@ -35,8 +37,8 @@ export interface ChainStart {
   readonly recorded?: HeightsByService;
   /** Whether other owners have nodes too. Default: one owner. */
   readonly owners?: "one" | "several";
-  /** A founder's partners' nodes. They may have blocks that all of the founder's nodes have lost. Default: none. */
-  readonly partners?: readonly PartnerNode[];
+  /** The partners' nodes, which may have blocks that all nodes of a 3.x founder have lost. Default: do not compare. */
+  readonly partners?: readonly PartnerNode[] | undefined;
 }
 
 /** The image ID and file contents (by path) of each node. By default, they are taken from the node's container. */
@@ -59,19 +61,14 @@ export function prepareStart(spec: ChainStart, sources: NodeSources = {}): Promi
       // A single node cannot fork. A two-node chain can, if a transaction has turned one node into an observer.
       if (members.length === 1 && spec.owners !== "several" && Object.keys(spec.recorded ?? {}).length === 0)
         return;
-      const partners = (spec.partners ?? []).filter(({ role }) => role !== "free");
-      let isCompared = partners.length === 0 || ignoresPartners(stack);
+      let isCompared = spec.partners === undefined;
       // Read the heights again after each synchronisation, because a node reports a block before writing it to disk.
       for (;;) {
         const heights = await Promise.all(nodes.map((node) => node.read()));
         const { refused, sync } = planStart(heights, stack, spec.recorded, spec.owners);
         if (refused) throw new Error(refused);
         if (!isCompared) {
-          // A free node synchronises with no other.
-          const free = spec.chain.nodes.filter(({ role }) => role === "free").map(({ name }) => name);
-          const chosen = nodeToCompare(heights.filter(({ name }) => !free.includes(name)));
-          const node = nodes.find(({ name }) => name === chosen?.name);
-          if (node) await fetchFromPartners(node, partners, stack);
+          await compareWithPartners(nodes, heights, spec);
           isCompared = true;
         } else if (sync) await synchronize(nodes, sync, stack);
         else return;
@@ -93,45 +90,63 @@ export async function isRunning(quorum: ChainStart["quorum"], connections: Conne
 }
 
 /**
- * Lets one node fetch the blocks that only the partners have, e.g. after all servers were restored from disk snapshots.
- * The node verifies their signatures, so a partner can only delay the start.
- * @throws Error with the remedy unless every partner responds, and the node then has all of its blocks
+ * Lets one node fetch the blocks that only other owners have, e.g. after all servers were restored from disk snapshots.
+ * @throws Error with the remedy unless all their nodes respond, and it then has all of their blocks
  */
-async function fetchFromPartners(node: ProbedNode, partners: readonly PartnerNode[], stack: string) {
-  const refuse = (reason: string, next: string) =>
-    new Error(
-      `The nodes were not started: ${reason}.\nNext: ${next}\n` +
-        `Only if no node was restored from a backup or a disk snapshot, run the command again with ${partnerOverride(stack)}`,
+async function compareWithPartners(
+  nodes: readonly ProbedNode[],
+  heights: readonly StoredHeight[],
+  { chain, quorum: { stack }, partners = [] }: ChainStart,
+): Promise<void> {
+  const others = foreignNodes(heights, partners);
+  if (others.length === 0) return;
+  // A free node synchronises with no other.
+  const free = chain.nodes.filter(({ role }) => role === "free").map(({ name }) => name);
+  const chosen = nodeToCompare(heights.filter(({ name }) => !free.includes(name)));
+  const node = nodes.find(({ name }) => name === chosen?.name);
+  const problems = node ? await fetchBlocks(node, others) : ["no ledger of this stack can be read"];
+  if (problems.length === 0) return;
+  if (!ignoresPartners(stack))
+    throw new Error(
+      [
+        "The nodes were not started: another owner may have blocks that they lack.",
+        ...problems.map((problem) => `  ${problem}`),
+        'Next: ask the partners to start their nodes, and run the command again; see "Recover the founder\'s ledgers" in docs/guides/partners-fisco.md.',
+        `Only if no node was restored from a backup or a disk snapshot, run it with ${partnerOverride(stack)}`,
+      ].join("\n"),
     );
-  await node.connect(partners.map(({ name }) => name));
-  let compared = compareWithPartners({ height: 0 }, partners);
-  await waitUntil({
+  for (const problem of problems) process.stderr.write(`warning: ${problem}\n`);
+}
+
+/** The node verifies the blocks that it receives, but not the announced heights and hashes. @returns the problems */
+async function fetchBlocks(node: ProbedNode, others: readonly ForeignNode[]): Promise<string[]> {
+  await node.connect(others.map(({ name }) => name));
+  let compared = compareLedgers({ height: 0 }, others);
+  const problems = await waitUntil({
     deadlineSeconds: responseSeconds,
     logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
     probe: async () => {
       const state = await node.query().catch(() => undefined);
       if (!state) return { unmet: [{ member: node.name, condition: "no response" }], restarts: {} };
-      compared = compareWithPartners(state, partners);
+      compared = compareLedgers(state, others);
       const conditions = [
-        ...compared.unreachable.map((agency) => `is connected to no node of ${agency}`),
+        ...compared.unreachable.map(({ name }) => `is not connected to ${name}`),
         ...compared.ahead.map(({ name, height }) => `height ${state.height} of ${height} at ${name}`),
       ];
       const unmet = conditions.map((condition) => ({ member: node.name, condition }));
       return { unmet, restarts: {}, ...(compared.ahead.length === 0 && { deadlineSeconds: dialSeconds }) };
     },
-  }).catch((error: unknown) => {
-    if (!(error instanceof WaitError)) throw error;
-    throw refuse(
-      `a partner may have later blocks (${error.unmet.map(({ member, condition }) => `${member}: ${condition}`).join("; ")})`,
-      "ask each partner to start a node, check the p2p ports, and run the command again.",
-    );
-  });
+  }).then(
+    (): string[] => [],
+    (error: unknown) => {
+      if (!(error instanceof WaitError)) throw error;
+      return error.unmet.map(({ member, condition }) => `${member}: ${condition}`);
+    },
+  );
   for (const { name, height, hash } of compared.reached)
     if ((await node.blockHash(height)) !== hash)
-      throw refuse(
-        `block ${height} of ${node.name} differs from that of ${name}`,
-        'see "Recover the founder\'s ledgers" in docs/guides/partners-fisco.md.',
-      );
+      problems.push(`${node.name}: ${name} announces another hash for block ${height}`);
+  return problems;
 }
 
 async function synchronize(

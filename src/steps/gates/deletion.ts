@@ -3,6 +3,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { type PartnerCheckSpec, partnerCheck } from "../partners.js";
 import type { GateMember } from "../specs.js";
 import type { Step } from "../step.js";
 
@@ -13,6 +14,8 @@ export interface DeletionSpec {
   readonly quorum: string;
   /** The member as last applied. */
   readonly member: GateMember;
+  /** Set if the stack has partners. After a failed update, the stack's own check lacks the members that it created. */
+  readonly partnerCheck?: PartnerCheckSpec | undefined;
 }
 
 /** The Pulumi program's reply when the deletion may proceed. Any other reply is the reason for a refusal. */
@@ -38,15 +41,16 @@ export function runningProgram(network: string): string | undefined {
 }
 
 /**
- * Asks the running Pulumi program for permission to delete a member. `pulumi destroy` does not run the program, so its
- * deletions are always allowed.
+ * Asks the running Pulumi program for permission to delete a member. `pulumi destroy` does not run the program, so only
+ * the partner check applies to it.
  */
 export const requestDeletion: Step<DeletionSpec> = {
   async run(spec) {
     const reply = await text(connect(deletionSocket(spec.network)).end(JSON.stringify(spec))).catch(
-      (error: NodeJS.ErrnoException) => {
-        if (error.code === "ENOENT" || error.code === "ECONNREFUSED") return allowed;
-        throw error;
+      async (error: NodeJS.ErrnoException) => {
+        if (error.code !== "ENOENT" && error.code !== "ECONNREFUSED") throw error;
+        if (spec.partnerCheck) await partnerCheck.run(spec.partnerCheck, {});
+        return allowed;
       },
     );
     if (reply !== allowed)

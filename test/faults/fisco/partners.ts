@@ -160,11 +160,15 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
         () => "find . -mindepth 1 -delete; cp -a /tmp/snapshot/. .; rm -r /tmp/snapshot",
       );
       await agency.consortium("stop", "node*", "--force", "--yes");
-      await expectOutput(founder, "start --yes", "is connected to no node of shop", "exit status 1");
-      findings.expectOutput(await testEnv.pulumiError("up", "--refresh", "--yes"), "no node of shop");
-      await onHost("f5", `docker start ${agency.name}-node0`);
-      await founder.consortium("start", "--yes");
-      await agency.consortium("start", "--yes");
+      await expectOutput(founder, "start --yes", "is not connected to shop/node0", "exit status 1");
+      findings.expectOutput(
+        await testEnv.pulumiError("up", "--refresh", "--yes"),
+        "is not connected to shop/node0",
+      );
+      // The agency's command starts its nodes, and then waits for the founder's.
+      const started = run(agency, "start", "--yes");
+      await retryUntil(Date.now() + 120_000, () => founder.consortium("start", "--yes"));
+      findings.expectOutput(await started, "exit status 0");
       await expectHealthy(founder);
     },
     async "outage: the founder starts its intact nodes while the agency is down"() {

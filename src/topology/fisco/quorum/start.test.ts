@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compareWithPartners, nodeToCompare, planStart, type StoredHeight } from "./start.js";
+import { compareLedgers, foreignNodes, nodeToCompare, planStart, type StoredHeight } from "./start.js";
 
 /** Returns a sealer list from one weight per node, e.g. `3 1 0`. */
 const listOf = (weights: string) =>
@@ -161,16 +161,30 @@ test("of equal ledgers, that of the lightest node is compared, so that it cannot
 });
 
 test.each([
-  { announced: { a0: 9, b0: 8 }, unreachable: [], ahead: [], reached: ["a0", "b0"] },
-  { announced: { a0: 0, a1: 10 }, unreachable: ["b"], ahead: ["a1"], reached: [] },
-  { announced: { own: 99 }, unreachable: ["a", "b"], ahead: [], reached: [] },
+  { own: ["a", "b"], role: "observer", sealers: "ab", required: ["shop/n1"] },
+  { own: ["a", "b"], role: "free", sealers: "ab", required: [] },
+  { own: ["a", "b"], role: "free", sealers: "abp", required: ["shop/n1"] },
+  { own: ["a", "b"], role: "free", sealers: "abx", required: ["sealer x…, which is not in the stack file"] },
+  { own: ["a", undefined], role: "free", sealers: "ab", required: [] },
+] as const)("with a $role partner node and the sealers $sealers, $required must respond", (row) => {
+  const sealers = Object.fromEntries([...row.sealers].map((id) => [id, 1]));
+  const own = row.own.map((id) => ({
+    ...{ name: "n", container: "n", server: "s", running: false },
+    ...(id && { id, height: 9, sealers }),
+  }));
+  const found = foreignNodes(own, [{ name: "shop/n1", id: "p", role: row.role }]);
+  expect(found.map(({ name }) => name)).toEqual(row.required);
+});
+
+test.each([
+  { announced: { a: 9, b: 8 }, unreachable: [], ahead: [], reached: ["a", "b"] },
+  { announced: { a: 0, b: 10 }, unreachable: [], ahead: ["b"], reached: [] },
+  { announced: { a: 0, own: 99 }, unreachable: ["b"], ahead: [], reached: [] },
 ])("a node at height 9 that hears $announced lacks $unreachable and $ahead", ({ announced, ...expected }) => {
-  const partners = ["a0", "a1", "b0"].map((id) => ({ id, name: id, agency: id.charAt(0) }));
-  const peerHashes = Object.fromEntries(partners.map(({ id }) => [id, "ab"]));
-  const { unreachable, ahead, reached } = compareWithPartners(
-    { height: 9, peerHeights: announced as Record<string, number>, peerHashes },
-    partners,
+  const compared = compareLedgers(
+    { height: 9, peerHeights: announced as Record<string, number>, peerHashes: { a: "aa", b: "bb" } },
+    ["a", "b"].map((id) => ({ id, name: id })),
   );
-  const names = (tips: typeof ahead) => tips.map(({ name }) => name);
-  expect({ unreachable, ahead: names(ahead), reached: names(reached) }).toEqual(expected);
+  const names = Object.entries(compared).map(([key, all]) => [key, all.map(({ name }) => name)]);
+  expect(Object.fromEntries(names)).toEqual(expected);
 });

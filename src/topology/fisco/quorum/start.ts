@@ -2,6 +2,7 @@ import type { HeightsByService } from "../../heights.js";
 import { faultTolerance, sum } from "../fault-tolerance.js";
 import type { FiscoNodeState } from "../health/readings.js";
 import type { PartnerNode } from "../types.js";
+import { shortId } from "./consensus.js";
 
 /** A node's state before a start. If `height` is absent, `problem` gives the reason. */
 export interface StoredHeight {
@@ -132,23 +133,41 @@ export function nodeToCompare(nodes: readonly StoredHeight[]): StoredHeight | un
     )[0];
 }
 
-/** Compares a node's ledger with those that the partners' nodes have announced to it. */
-export function compareWithPartners(
+/** A node that may have blocks that the stack's nodes lack. */
+export type ForeignNode = Pick<PartnerNode, "name" | "id">;
+
+/** Returns the partners' nodes, and the sealers that the stack file no longer lists. Free nodes receive no blocks. */
+export function foreignNodes(
+  own: readonly StoredHeight[],
+  partners: readonly Pick<PartnerNode, "name" | "id" | "role">[],
+): ForeignNode[] {
+  const sealers = Object.keys(nodeToCompare(own)?.sealers ?? {});
+  // The ID of an unreadable node is unknown, so it could be any of them.
+  const unlisted = own.every(({ id }) => id !== undefined)
+    ? sealers.filter((id) => [...own, ...partners].every((node) => node.id !== id))
+    : [];
+  return [
+    ...partners.filter(({ id, role }) => role !== "free" || sealers.includes(id)),
+    ...unlisted.map((id) => ({ id, name: `sealer ${shortId(id)}, which is not in the stack file` })),
+  ];
+}
+
+/** Compares a node's ledger with those that other nodes have announced to it. */
+export function compareLedgers(
   {
     height,
     peerHeights = {},
     peerHashes = {},
   }: Pick<FiscoNodeState, "height" | "peerHeights" | "peerHashes">,
-  partners: readonly Pick<PartnerNode, "name" | "agency" | "id">[],
+  others: readonly ForeignNode[],
 ) {
-  const tips = partners.flatMap(({ name, agency, id }) => {
+  const tips = others.flatMap(({ name, id }) => {
     const announced = peerHeights[id];
-    return announced === undefined ? [] : [{ name, agency, height: announced, hash: peerHashes[id] }];
+    return announced === undefined ? [] : [{ name, height: announced, hash: peerHashes[id] }];
   });
-  const agencies = new Set(partners.map(({ agency }) => agency));
   return {
-    /** The partners of which no node is connected. */
-    unreachable: [...agencies].filter((agency) => tips.every((tip) => tip.agency !== agency)),
+    /** The nodes that are not connected. */
+    unreachable: others.filter(({ id }) => peerHeights[id] === undefined),
     /** The latest blocks that the node lacks. */
     ahead: tips.filter((tip) => tip.height > height),
     /** The latest blocks whose hashes must be in the node's ledger. Block 0 was compared on connecting. */
