@@ -28,7 +28,7 @@ const imported = {
   invitation: "partners/faults-shop-invitation.json",
 };
 
-const founderNodes = ["node0", "node1", "node2", "node3"];
+const founderNodes = ["node0", "node1", "node2", "node3", "node4"];
 
 /** The names are those of the founder's nodes, as in any two stack files from `init`. */
 const shop = { nodes: { node0: "f5", node1: { server: "f6", role: "observer" } } } as const;
@@ -153,11 +153,11 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       await expectOutput(founder, "certs rotate-ca --yes", "several owners cannot be rotated");
     },
     async "outage: the founder's nodes return to disk snapshots, and fetch the agency's later blocks"(load) {
-      await inFounderVolumes((node) => `docker pause ${node}; cp -a . /tmp/snapshot; docker unpause ${node}`);
+      await inFounderVolumes((node) => `docker pause ${node}; cp -a . /tmp/${node}; docker unpause ${node}`);
       await load.waitForCommits(20, 180);
       await stopFounder();
       await inFounderVolumes(
-        () => "find . -mindepth 1 -delete; cp -a /tmp/snapshot/. .; rm -r /tmp/snapshot",
+        (node) => `find . -mindepth 1 -delete; cp -a /tmp/${node}/. .; rm -r /tmp/${node}`,
       );
       await agency.consortium("stop", "node*", "--force", "--yes");
       await expectOutput(founder, "start --yes", "is not connected to shop/node0", "exit status 1");
@@ -167,7 +167,7 @@ function episodes({ testEnv, findings }: ScenarioContext, agency: LabStack): Epi
       );
       // The agency's command starts its nodes, and then waits for the founder's.
       const started = run(agency, "start", "--yes");
-      await retryUntil(Date.now() + 120_000, () => founder.consortium("start", "--yes"));
+      await retryUntil(Date.now() + 120_000, () => testEnv.up("--refresh"));
       findings.expectOutput(await started, "exit status 0");
       await expectHealthy(founder);
     },
