@@ -131,10 +131,15 @@ class PartnerRun {
     await signer.run("consortium", "proposal", "sign", file, "--yes");
     const submit = ["proposal", "submit", file, "--yes"];
     const kill = { how: "kill", when: () => true, delayMs: this.#stage.chance() * 600 } as const;
-    await interruptProcess(await signer.spawn("consortium", ...submit), kill, logOf(signer.name));
+    const child = await signer.spawn("consortium", ...submit);
+    const { at } = await interruptProcess(child, kill, logOf(signer.name));
     const { code, stderr } = await signer.attempt("consortium", ...submit);
     if (code !== 0 && !stderr.includes("it is stale"))
       throw new Error(`${file} was not submitted: ${stderr}`);
+    if (at !== undefined)
+      this.#stage.findings.note(
+        `${signer.name}: submit was killed ${code === 0 ? "before" : "after"} it sent ${file}`,
+      );
   }
 
   /** @throws Error unless the peers of both owners reject every revoked user */
