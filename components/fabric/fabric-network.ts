@@ -133,7 +133,13 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       {
         type: "consortium:fabric:Orderers",
         name: ordererQuorum,
-        startCheck: { step: "start-check", spec: ledgerVolumes(plan, (one) => target.templateOf?.(one)) },
+        startCheck: {
+          step: "start-check",
+          spec: {
+            ...ledgerVolumes(plan, (one) => target.templateOf?.(one)),
+            hasPartners: plan.partners !== undefined,
+          },
+        },
         newKeys: consenterKeys(plan, signers, target, this.#previous, this),
       },
     ];

@@ -10,6 +10,11 @@ export const partnerOverride = (stack: string) => `${overrideVariable}=${stack}`
 /** Checks whether the operator has set {@link partnerOverride}. */
 export const ignoresPartners = (stack: string) => process.env[overrideVariable] === stack;
 
+/** Sets {@link partnerOverride} for this process and its children, in a command that has compared the partners' heights. */
+export function ignorePartners(stack: string): void {
+  process.env[overrideVariable] = stack;
+}
+
 /** The other owners of a stack's networks, as of its last update. */
 export interface PartnerCheckSpec {
   readonly stack: string;

@@ -2,6 +2,7 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
+import { ignorePartners } from "../../steps/partners.js";
 import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { blocksUpdates, restoreMarkerIn } from "../../topology/model/restore-marker.js";
@@ -319,12 +320,14 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
       );
       return problems.length > 0 ? [...problems, "To try this backup, restore it onto other servers"] : [];
     },
-    perform: () =>
-      restoreNetwork(
+    perform() {
+      ignorePartners(plan.stack);
+      return restoreNetwork(
         run,
         planned.map(({ machine }) => machine),
         discardData ? "discard" : "resume",
-      ),
+      );
+    },
   };
 }
 

@@ -34,7 +34,12 @@ export const fabricSteps: NetworkSteps = {
     if (starting.length === 0 || !hasFabric(plan)) return;
     const { ledgerVolumes } = await import("./ledger-volumes.js");
     const { checkStart } = await import("./start-check.js");
-    await checkStart({ ...ledgerVolumes(plan), starting, recorded });
+    await checkStart({
+      ...ledgerVolumes(plan),
+      starting,
+      recorded,
+      hasPartners: plan.partners !== undefined,
+    });
   },
   checks: { couchdb: couchdbChecks },
 };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { startRefusal } from "./start-check.js";
+import { partnerRefusal, startRefusal } from "./start-check.js";
 import { StoredLedger } from "./stored-ledger.js";
 import { blockFile, extended, newChain, type Stored, storedNetwork } from "./testing/stored-network.js";
 
@@ -33,6 +33,17 @@ test.each<[string, Stored[], Stored[], string]>([
 ])("the start check decides correctly with %s", async (_, orderers, peers, outcome) => {
   const { spec, open } = storedNetwork(orderers, peers);
   expect((await startRefusal(spec, open)) ?? "allowed").toContain(outcome);
+});
+
+test.each<[string, Stored[], string]>([
+  ["all three consenters", [old, current, old], "channel mychannel: their height is 6"],
+  ["two of three consenters", [old, old], "CONSORTIUM_IGNORE_PARTNERS=prod"],
+  ["one of three consenters", [old], "allowed"],
+  ["new orderers", ["lost", "lost", "lost"], "allowed"],
+  ["an orderer on Kafka", [newChain("kafka")], "their height is 1"],
+])("with partners, a start of %s is answered with: %s", async (_, orderers, outcome) => {
+  const { spec, open } = storedNetwork(orderers, []);
+  expect((await partnerRefusal(spec, open)) ?? "allowed").toContain(outcome);
 });
 
 test("after a crash, blocks in a follower's write-ahead log count as present", async () => {

@@ -9,6 +9,7 @@ import { raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
 import { hasRaftLog, quorumSize, usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { highest } from "../../topology/quorum/heights.js";
+import { ignoresPartners, partnerOverride } from "../partners.js";
 import type { Step } from "../step.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { isLogged } from "./stored-ledger.js";
@@ -20,6 +21,8 @@ export interface StartCheckSpec extends LedgerVolumes {
   readonly starting?: readonly string[];
   /** Heights recorded by `hibernate`. Default: none. */
   readonly recorded?: HeightsByService;
+  /** Whether other owners may have ledgers, which cannot be read from here. Default: false. */
+  readonly hasPartners?: boolean;
 }
 
 /** Prevents a fork: fails if the orderers could reuse block numbers that a peer has already committed. */
@@ -36,7 +39,13 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     );
     // If a majority is already running, skip the slow helper pods and read only the running orderers' volumes.
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
-    const refusal = await withVolumes(connections, access, (open) => startRefusal(spec, open));
+    const needsConfirmation = spec.hasPartners && running.length === 0 && !ignoresPartners(spec.stack);
+    const refusal = await withVolumes(
+      connections,
+      access,
+      async (open) =>
+        (await startRefusal(spec, open)) ?? (needsConfirmation ? partnerRefusal(spec, open) : undefined),
+    );
     if (refusal !== undefined) throw new Error(refusal);
   }, interactiveDialPolicy);
 }
@@ -102,6 +111,31 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
     lower,
     `if you restored a backup and accept losing the later blocks, run: npx consortium wake --force --stack ${spec.stack}`,
   );
+}
+
+/**
+ * Returns a refusal if the stack's orderers can order a channel alone. If all its servers were restored from disk
+ * snapshots, only the other owners have the later blocks.
+ */
+export async function partnerRefusal(
+  { stack, endpoints, orderers: volumes }: LedgerVolumes,
+  open: OpenVolume,
+): Promise<string | undefined> {
+  const orderers = await readNodes("orderer", volumes, open);
+  const heights: Record<string, number> = {};
+  for (const [channel, ledger] of orderers.flatMap(({ ledgers }) => [...ledgers])) {
+    const { type, consenters } = readChannelConfig(await ledger.configAt(ledger.height - 1)).ordering;
+    const voters = orderers.filter(({ name }) => isConsenter(name, endpoints[name], consenters));
+    if (usesBrokers({ type }) || voters.length >= quorumSize({ type }, consenters.length))
+      heights[channel] = Math.max(heights[channel] ?? 0, ledger.height);
+  }
+  if (Object.keys(heights).length === 0) return undefined;
+  return [
+    "The orderers were not started: all of them are stopped, and they would fork the chain if another owner has later blocks.",
+    ...Object.entries(heights).map(([channel, height]) => `  channel ${channel}: their height is ${height}`),
+    `Next: if no server was restored from a backup or a disk snapshot, or no other owner reports a greater height, run the command again with ${partnerOverride(stack)}`,
+    'Otherwise, see "Backup and restore" in docs/guides/partners.md.',
+  ].join("\n");
 }
 
 /** An orderer that lacks a peer's blocks. */

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { ensureImages } from "../../../dev/lab/images/build.js";
-import type { Owner } from "../../../dev/lab/partners/owner.js";
+import { ignoringPartners, type Owner } from "../../../dev/lab/partners/owner.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
 import { type BackupServer, startBackupServer } from "../../support/backup-server.js";
 import type { Scenario } from "../scenario.js";
@@ -34,7 +34,8 @@ const transfer = (owner: Owner) =>
 
 export const partnersRestored: Scenario = {
   name: "partners-restored",
-  title: "an owner with only a peer hibernates and restores it; the owner of the orderers restores them",
+  title:
+    "an owner with only a peer hibernates and restores it; the owner of the orderers stops and restores them",
   holds:
     "the peer catches up; orderers are restored only if the partner's height is known and not above theirs",
   starts: "nothing",
@@ -53,7 +54,14 @@ export const partnersRestored: Scenario = {
         (await bank.attempt("consortium", "hibernate", "--yes")).stderr,
         "--ignore-partners",
       );
-      await bank.run("consortium", "hibernate", "--ignore-partners", "--dry-run");
+      await bank.run("consortium", "hibernate", "--ignore-partners", "--yes");
+      const unconfirmed = await bank.attempt("consortium", "wake", "--yes");
+      findings.expectOutput(unconfirmed.stdout + unconfirmed.stderr, "channel trade: their height is");
+      await ignoringPartners("bank", () => bank.run("consortium", "wake", "--yes"));
+      await bank.run("consortium", "stop", "orderer*", "--force", "--yes");
+      const update = await bank.up("--refresh").then(() => "", String);
+      findings.expectOutput(update, "CONSORTIUM_IGNORE_PARTNERS=bank");
+      await ignoringPartners("bank", () => bank.up("--refresh"));
       await insurer.run("consortium", "hibernate", "--yes");
       await transfer(bank);
       await insurer.run("consortium", "wake", "--yes");
