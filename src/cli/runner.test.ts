@@ -619,7 +619,7 @@ test.each([
 
 test("purge deletes no volume of a stack that has partners", async () => {
   const environment = { CONSORTIUM_STEP: JSON.stringify({ stack: "dev", partners: ["Bank"] }) };
-  stubs.resources = [{ urn: "::partner-check", type: "command:local:Command", inputs: { environment } }];
+  stubs.resources = [{ urn: "::partner-check", type: "command:local:Command", outputs: { environment } }];
   await expect(run("purge --yes")).rejects.toThrow("shares a network with Bank");
   expect(writes).toEqual([]);
 });

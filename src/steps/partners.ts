@@ -1,4 +1,6 @@
 import type { Plan } from "../topology/model/plan.js";
+import { specIn } from "../topology/model/step-input.js";
+import type { StoredResource } from "../topology/model/stored-resource.js";
 import type { Step } from "./step.js";
 
 /** An environment variable instead of a setting, because `pulumi destroy` does not read the stack file. */
@@ -24,6 +26,21 @@ export interface PartnerCheckSpec {
 /** Returns the input of the check, or undefined if the stack has no partners. */
 export function partnerCheckSpec({ stack, partners }: Plan): PartnerCheckSpec | undefined {
   return partners && { stack, partners: partners.map(({ name }) => name) };
+}
+
+type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
+
+/** Returns the input of the check in a state, if it has one. */
+export function storedPartnerCheck(state: State): PartnerCheckSpec | undefined {
+  const spec = specIn(state.find(({ urn }) => urn?.endsWith("::partner-check"))?.outputs);
+  return spec === undefined ? undefined : JSON.parse(spec);
+}
+
+/** Keeps the deployed partners' names in a plan whose stack file has none, so that deleting them skips no start check. */
+export function withDeployedPartners(plan: Plan, state: State): Plan {
+  const names = storedPartnerCheck(state)?.partners ?? [];
+  if (plan.partners || names.length === 0) return plan;
+  return { ...plan, partners: names.map((name) => ({ name, sources: [], dials: [], endpoints: [] })) };
 }
 
 /**

@@ -1,7 +1,6 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
-import { partnerCheck } from "../../steps/partners.js";
+import { partnerCheck, storedPartnerCheck } from "../../steps/partners.js";
 import { componentType, inComponent } from "../../topology/model/component.js";
-import { specIn } from "../../topology/model/step-input.js";
 import { networkIdUrn } from "../../topology/stored-names.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";
@@ -9,7 +8,7 @@ import { readCurrentState } from "../operations/current-state.js";
 import { runPulumi } from "../operations/pulumi.js";
 import type { PurgeDecision } from "../operations/purge-decision.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { limitedTo, nameIn, resourcesOf, type StateExport } from "../operations/state.js";
+import { limitedTo, resourcesOf, type StateExport } from "../operations/state.js";
 import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
@@ -90,9 +89,9 @@ function refuseForeignResources(state: StateExport): void {
 
 /** The destroy would fail after the volumes are deleted. @throws UsageError if the stack has partners */
 async function refusePartners(state: StateExport): Promise<void> {
-  const spec = specIn(resourcesOf(state).find(({ urn }) => nameIn(urn) === "partner-check")?.inputs);
+  const spec = storedPartnerCheck(resourcesOf(state));
   if (spec !== undefined)
-    await partnerCheck.run(JSON.parse(spec), {}).catch((error: unknown) => {
+    await partnerCheck.run(spec, {}).catch((error: unknown) => {
       throw new UsageError(messageOf(error));
     });
 }

@@ -7,6 +7,7 @@ import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
+import { withDeployedPartners } from "../../steps/partners.js";
 import { networkHistory, servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { decryptedSpec, hasSpecOnStdin, specIn } from "../../topology/model/step-input.js";
@@ -92,15 +93,16 @@ export async function loadPlanAndSettings(place: StackRef, edit = (written: RawS
   const directory = findProject(folder)?.programFolder ?? folder;
   resolveSshPathsFrom(directory);
   const loaded = loadStack(edit(raw), { stack: label, directory });
+  const { resources, ...deployed } = await readDeployed(place, loaded, directory);
   const { good, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
     "package",
-    await readDeployed(place, loaded, directory),
+    deployed,
   );
   throwOnErrors(label, all);
   if (!good) throw new UsageError(`${file}: cannot be planned; run npx consortium validate ${file}`);
-  return good;
+  return { ...good, plan: withDeployedPartners(good.plan, resources) };
 }
 
 /** The stack files that this command planned like new stacks, because their state could not be read. */
@@ -110,11 +112,16 @@ export const plannedWithoutState = new Set<string>();
 async function readDeployed(place: StackRef, loaded: LoadedStack, directory: string) {
   const { ids, unreadable } = await readImageIds(loaded, directory);
   const hasBuilds = Object.keys(ids).length + unreadable.length > 0;
-  if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key])) return {};
+  if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key]))
+    return { resources: [] };
   const state = await exportState(place, scaled(20)).catch(() => undefined);
   if (!state) plannedWithoutState.add(place.file);
   const resources = state?.deployment?.resources ?? [];
-  return { imageIds: hasBuilds ? servingBuilds(ids, resources) : {}, ...networkHistory(resources) };
+  return {
+    resources,
+    imageIds: hasBuilds ? servingBuilds(ids, resources) : {},
+    ...networkHistory(resources),
+  };
 }
 
 async function runExport(

@@ -1,4 +1,6 @@
 import { randomBytes } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { ensureImages } from "../../../dev/lab/images/build.js";
 import { ignoringPartners, type Owner } from "../../../dev/lab/partners/owner.js";
 import type { StatusReport } from "../../../src/topology/status/report.js";
@@ -59,6 +61,14 @@ export const partnersRestored: Scenario = {
       findings.expectOutput(unconfirmed.stdout + unconfirmed.stderr, "channel trade: their height is");
       await ignoringPartners("bank", () => bank.run("consortium", "wake", "--yes"));
       await bank.run("consortium", "stop", "orderer*", "--force", "--yes");
+      // Deleting the partner from the stack file does not skip the check.
+      const stackFile = join(bank.folder, "Pulumi.bank.yaml");
+      const written = await readFile(stackFile);
+      await bank.set("partners", undefined);
+      await bank.set("channels.trade.organizations", ["Bank"]);
+      const started = await bank.attempt("consortium", "start", "--yes");
+      findings.expectOutput(started.stdout + started.stderr, "channel trade: their height is");
+      await writeFile(stackFile, written);
       const update = await bank.up("--refresh").then(() => "", String);
       findings.expectOutput(update, "CONSORTIUM_IGNORE_PARTNERS=bank");
       await ignoringPartners("bank", () => bank.up("--refresh"));
