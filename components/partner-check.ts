@@ -1,12 +1,10 @@
 import * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
-import { partnerCheckSpec } from "../src/steps/partners.js";
+import { partnerCheckName as name, partnerCheckSpec } from "../src/steps/partners.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { refuseReplacement } from "./previous-state.js";
 import { hiddenInput, stepCommand, stepInput } from "./step.js";
-
-const name = "partner-check";
 
 /**
  * Makes `pulumi destroy` fail while the stack has partners. The resource stays after the last one has left, because its

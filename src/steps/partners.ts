@@ -3,6 +3,9 @@ import { specIn } from "../topology/model/step-input.js";
 import type { StoredResource } from "../topology/model/stored-resource.js";
 import type { Step } from "./step.js";
 
+/** The name of the check's resource and step. States store it. */
+export const partnerCheckName = "partner-check";
+
 /** An environment variable instead of a setting, because `pulumi destroy` does not read the stack file. */
 const overrideVariable = "CONSORTIUM_IGNORE_PARTNERS";
 
@@ -10,10 +13,10 @@ const overrideVariable = "CONSORTIUM_IGNORE_PARTNERS";
 export const partnerOverride = (stack: string) => `${overrideVariable}=${stack}`;
 
 /** Checks whether the operator has set {@link partnerOverride}. */
-export const ignoresPartners = (stack: string) => process.env[overrideVariable] === stack;
+export const hasPartnerOverride = (stack: string) => process.env[overrideVariable] === stack;
 
 /** Sets {@link partnerOverride} for this process and its children, in a command that has compared the partners' heights. */
-export function ignorePartners(stack: string): void {
+export function setPartnerOverride(stack: string): void {
   process.env[overrideVariable] = stack;
 }
 
@@ -32,7 +35,7 @@ type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
 
 /** Returns the input of the check in a state, if it has one. */
 export function storedPartnerCheck(state: State): PartnerCheckSpec | undefined {
-  const spec = specIn(state.find(({ urn }) => urn?.endsWith("::partner-check"))?.outputs);
+  const spec = specIn(state.find(({ urn }) => urn?.endsWith(`::${partnerCheckName}`))?.outputs);
   return spec === undefined ? undefined : JSON.parse(spec);
 }
 
@@ -49,7 +52,7 @@ export function withDeployedPartners(plan: Plan, state: State): Plan {
  */
 export const partnerCheck: Step<PartnerCheckSpec> = {
   async run({ stack, partners }) {
-    if (partners.length === 0 || ignoresPartners(stack)) return;
+    if (partners.length === 0 || hasPartnerOverride(stack)) return;
     throw new Error(
       [
         `stack ${stack} shares a network with ${partners.join(", ")}, and cannot be destroyed.`,

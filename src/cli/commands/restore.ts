@@ -2,7 +2,7 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
-import { ignorePartners } from "../../steps/partners.js";
+import { setPartnerOverride } from "../../steps/partners.js";
 import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { blocksUpdates, restoreMarkerIn } from "../../topology/model/restore-marker.js";
@@ -321,7 +321,7 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
       return problems.length > 0 ? [...problems, "To try this backup, restore it onto other servers"] : [];
     },
     perform() {
-      ignorePartners(plan.stack);
+      setPartnerOverride(plan.stack);
       return restoreNetwork(
         run,
         planned.map(({ machine }) => machine),

@@ -1,6 +1,6 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
-import { ignorePartners } from "../../steps/partners.js";
+import { setPartnerOverride } from "../../steps/partners.js";
 import { sharedOrdering } from "../../topology/fabric/known-channels.js";
 import { raftRules } from "../../topology/fabric/ordering/raft/quorum-rules.js";
 import { hasFabric } from "../../topology/fabric/types.js";
@@ -116,7 +116,7 @@ export const recoverQuorum: CliCommand<Options> = {
       },
       audit: { from, ignorePeer },
       async apply(withLease) {
-        ignorePartners(plan.stack);
+        setPartnerOverride(plan.stack);
         await recover(run, found, withLease).catch((error: unknown) => {
           throw new UsageError(
             `${messageOf(error)}\nThe recovery is not finished. Fix the cause and run the command again.`,

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Host } from "../../runtime/host.js";
+import { partnerCheckName } from "../../steps/partners.js";
 import type { TeardownSpec } from "../../steps/teardown/teardown.js";
 import { specIn, withSpec } from "../../topology/model/step-input.js";
 import type { StackRef } from "./stack-ref.js";
@@ -58,7 +59,7 @@ export function forgetResources(
     if (
       resource.type === step &&
       !isTeardown(resource) &&
-      !deletesWith("partner-check", resource) &&
+      !deletesWith(partnerCheckName, resource) &&
       referencesOf(resource).some((urn) => removed.has(urn))
     )
       removed.add(resource.urn);

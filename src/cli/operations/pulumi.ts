@@ -1,4 +1,5 @@
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
+import { partnerCheckName } from "../../steps/partners.js";
 import { componentType } from "../../topology/model/component.js";
 import { lostServerVariable, monitoringType } from "../../topology/monitoring/roles.js";
 import { UsageError } from "../cli-command.js";
@@ -31,10 +32,9 @@ export async function attemptPulumi(
     ...(component && updates ? ["--target", `**${componentType}**`] : []),
     // The partner check depends on the monitoring. Pulumi writes an invalid state if it skips such a dependency.
     ...(lostServer && updates
-      ? [`**${monitoringType}**`, `**RemoteImage::*-on-${lostServer}`, "**::partner-check"].flatMap((urn) => [
-          "--exclude",
-          urn,
-        ])
+      ? [`**${monitoringType}**`, `**RemoteImage::*-on-${lostServer}`, `**::${partnerCheckName}`].flatMap(
+          (urn) => ["--exclude", urn],
+        )
       : []),
     ...(stack === undefined ? [] : ["--stack", stack]),
   ] as const;

@@ -9,7 +9,7 @@ import { raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
 import { hasRaftLog, quorumSize, usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { highest } from "../../topology/quorum/heights.js";
-import { ignoresPartners, partnerOverride } from "../partners.js";
+import { hasPartnerOverride, partnerOverride } from "../partners.js";
 import type { Step } from "../step.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { isLogged } from "./stored-ledger.js";
@@ -39,7 +39,7 @@ export function checkStart(spec: StartCheckSpec): Promise<void> {
     );
     // If a majority is already running, skip the slow helper pods and read only the running orderers' volumes.
     const access = running.length >= raftQuorum(states.length) ? "inspect" : "read";
-    const needsConfirmation = spec.hasPartners && running.length === 0 && !ignoresPartners(spec.stack);
+    const needsConfirmation = spec.hasPartners && running.length === 0 && !hasPartnerOverride(spec.stack);
     const refusal = await withVolumes(
       connections,
       access,

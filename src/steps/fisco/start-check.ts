@@ -25,7 +25,7 @@ import type { HeightsByService } from "../../topology/heights.js";
 import { volumeState } from "../gates/bootstrap-marker.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { WaitError, waitUntil } from "../gates/wait.js";
-import { ignoresPartners, partnerOverride } from "../partners.js";
+import { hasPartnerOverride, partnerOverride } from "../partners.js";
 import type { GateMember, GateQuorum } from "../specs.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
 
@@ -106,7 +106,7 @@ async function compareWithPartners(
   const node = nodes.find(({ name }) => name === chosen?.name);
   const problems = node ? await fetchBlocks(node, others) : ["no ledger of this stack can be read"];
   if (problems.length === 0) return;
-  if (!ignoresPartners(stack))
+  if (!hasPartnerOverride(stack))
     throw new Error(
       [
         "The nodes were not started: another owner may have blocks that they lack.",
@@ -249,8 +249,8 @@ class ProbedNode {
         }
         await this.#start(undefined);
       }
-      const { nodeId: id, height, sealers } = await this.#firstResponse();
-      return { ...node(), id, height, sealers };
+      const { nodeId: id, height, sealers, observers } = await this.#firstResponse();
+      return { ...node(), id, height, sealers, observers };
     } catch (error) {
       return { ...node(), problem: messageOf(error) };
     }

@@ -164,7 +164,7 @@ test.each([
   { own: ["a", "b"], role: "observer", sealers: "ab", required: ["shop/n1"] },
   { own: ["a", "b"], role: "free", sealers: "ab", required: [] },
   { own: ["a", "b"], role: "free", sealers: "abp", required: ["shop/n1"] },
-  { own: ["a", "b"], role: "free", sealers: "abx", required: ["sealer x…, which is not in the stack file"] },
+  { own: ["a", "b"], role: "free", sealers: "abx", required: ["node x…, which is not in the stack file"] },
   { own: ["a", undefined], role: "free", sealers: "ab", required: [] },
 ] as const)("with a $role partner node and the sealers $sealers, $required must respond", (row) => {
   const sealers = Object.fromEntries([...row.sealers].map((id) => [id, 1]));
@@ -187,4 +187,11 @@ test.each([
   );
   const names = Object.entries(compared).map(([key, all]) => [key, all.map(({ name }) => name)]);
   expect(Object.fromEntries(names)).toEqual(expected);
+});
+
+test("an observer that was deleted from the stack file must still respond", () => {
+  const own = { name: "n", container: "n", server: "s", running: false, id: "a", height: 9 };
+  expect(foreignNodes([{ ...own, sealers: { a: 1 }, observers: ["x"] }], [])).toEqual([
+    { id: "x", name: "node x…, which is not in the stack file" },
+  ]);
 });

@@ -17,6 +17,8 @@ export interface StoredHeight {
    * volume is empty.
    */
   readonly sealers?: Readonly<Record<string, number>>;
+  /** IDs of the observers in its own ledger. */
+  readonly observers?: readonly string[];
   /** Whether the node's volume is empty or does not exist. */
   readonly empty?: true;
   readonly problem?: string;
@@ -136,19 +138,20 @@ export function nodeToCompare(nodes: readonly StoredHeight[]): StoredHeight | un
 /** A node that may have blocks that the stack's nodes lack. */
 export type ForeignNode = Pick<PartnerNode, "name" | "id">;
 
-/** Returns the partners' nodes, and the sealers that the stack file no longer lists. Free nodes receive no blocks. */
+/** Returns the partners' nodes, and the chain's nodes that the stack file no longer lists. Free nodes receive no blocks. */
 export function foreignNodes(
   own: readonly StoredHeight[],
   partners: readonly Pick<PartnerNode, "name" | "id" | "role">[],
 ): ForeignNode[] {
-  const sealers = Object.keys(nodeToCompare(own)?.sealers ?? {});
+  const { sealers = {}, observers = [] } = nodeToCompare(own) ?? {};
+  const registered = [...Object.keys(sealers), ...observers];
   // The ID of an unreadable node is unknown, so it could be any of them.
   const unlisted = own.every(({ id }) => id !== undefined)
-    ? sealers.filter((id) => [...own, ...partners].every((node) => node.id !== id))
+    ? registered.filter((id) => [...own, ...partners].every((node) => node.id !== id))
     : [];
   return [
-    ...partners.filter(({ id, role }) => role !== "free" || sealers.includes(id)),
-    ...unlisted.map((id) => ({ id, name: `sealer ${shortId(id)}, which is not in the stack file` })),
+    ...partners.filter(({ id, role }) => role !== "free" || registered.includes(id)),
+    ...unlisted.map((id) => ({ id, name: `node ${shortId(id)}, which is not in the stack file` })),
   ];
 }
 
