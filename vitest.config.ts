@@ -13,8 +13,7 @@ const withoutLab = {
   hookTimeout: 60_000,
 };
 
-/** `steps` is a symbolic link to src/steps. */
-const generated = ["node_modules/**", ".cache/**", "dist/**", "steps/**"];
+const generated = ["node_modules/**", ".cache/**", "dist/**"];
 /** Pulumi's mocks and module mocks apply to a whole process, so these files are isolated. */
 const mocked = [
   "test/{resources,operations}/**/*.test.ts",

@@ -78,6 +78,8 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   readonly startCheck?: StepArgs | undefined;
   /** Returns a step that runs in a hook before a member's quorum check. */
   readonly beforeStop?: ((member: string) => StepArgs) | undefined;
+  /** Registers a status record that is stored after the ready gate, and before any member is updated. */
+  readonly record?: ((ready: command.local.Command) => pulumi.Resource) | undefined;
   /** Set if the members serve channels together with those of other quorums. */
   readonly channels?: ChannelRollout;
   /** The members whose new key the others do not know yet, by name. */

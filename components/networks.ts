@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { formatRecord } from "../src/state/records.js";
 import { referencesByName } from "../src/topology/images/catalogue.js";
 import { hasCluster } from "../src/topology/model/plan.js";
 import type { DeploymentTarget, DeploymentTargetArgs } from "./deployment-target.js";
@@ -54,10 +55,19 @@ export function createNetworks(stack: CheckedStack, parent?: pulumi.Resource): S
   });
   const holder = networks.find(({ ownsSharedResources }) => ownsSharedResources);
   const [issued, resolveIssued] = pulumi.deferredOutput<unknown>();
+  const format = new pulumi.Stash(
+    formatRecord.name,
+    { input: formatRecord.input },
+    { ...(parent && { parent }), protect: plan.data === "keep" },
+  );
   const args: DeploymentTargetArgs = {
     stack: { ...stack, plan },
     secretEnv: secretEnvMaterial(stack.secretEnv ?? new Map(), parent ? { parent } : {}),
-    founded: (id) => networks.reduce((known, { network }) => network.afterGenesisCheck?.(known) ?? known, id),
+    founded: (id) =>
+      networks.reduce(
+        (known, { network }) => network.afterGenesisCheck?.(known) ?? known,
+        format.urn.apply(() => id),
+      ),
     revision: (network, checked) => {
       const opts = parent ? { parent } : {};
       const { published, isRecorded } = revision(

@@ -17,13 +17,14 @@ import {
 } from "../src/config/load.js";
 import { locate } from "../src/config/servers.js";
 import { readYaml } from "../src/config/yaml-file.js";
+import { requireFormat, StatusError } from "../src/state/records.js";
 import type { MirrorCa, Packages } from "../src/topology/context.js";
 import {
   type DeploymentRecord,
   deployedIdentities,
   networkHistory,
-  plannedBuilds,
   plannedIdentities,
+  statusRefusals,
 } from "../src/topology/deployed.js";
 import { identityChanges, inRestore } from "../src/topology/identities.js";
 import {
@@ -47,6 +48,7 @@ import { lockFindings } from "../src/topology/rules/images.js";
 import { comparableSettings } from "../src/topology/summary/settings.js";
 import { readPreviousState } from "./previous-state.js";
 import { planDigest, refuseStaleState } from "./revision.js";
+import { runError } from "./run-error.js";
 import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
 import type { SecretEnv } from "./service/material.js";
@@ -139,10 +141,10 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
   try {
     const sources = await readImageIds(loaded, process.cwd());
     const previous = await readPreviousState();
+    requireFormat(previous, `the state of stack ${stack}`);
     prepareStepCommands(previous);
-    const builds = plannedBuilds(sources.ids, previous);
     const checked = await checkWithPackages(loaded, process.cwd(), "package and images", {
-      imageIds: builds.imageIds,
+      imageIds: sources.ids,
       ...networkHistory(previous),
     });
     const { good, findings, packages } = checked;
@@ -180,6 +182,8 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
       stack,
       unsafe.map((one) => ({ ...one, path: locate(one.path, settings.inventory) })),
     );
+    // Separately, because a renamed organisation or broker would also count as a removed one.
+    throwOnErrors(stack, statusRefusals(plan, previous));
     warn(unsafe);
     const { credentials } = settings.images;
     return {
@@ -190,7 +194,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
       previous,
       record: {
         digest,
-        ...builds,
+        imageIds: sources.ids,
         identities: identities.map(({ id, fixed, traits }) => ({ id, fixed, traits })),
       },
       mirrorCa: packages.mirrorCa,
@@ -198,6 +202,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
       ...(credentials ? { login: credentials } : {}),
     };
   } catch (error) {
+    if (error instanceof StatusError) throw runError(error.message);
     throw error instanceof ConfigurationError ? new SettingsError(error) : error;
   }
 }

@@ -1,10 +1,9 @@
-import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
-import { ownResources } from "../src/topology/model/component.js";
+import { ownResources } from "../src/state/component.js";
 import { waitingIn } from "../src/topology/model/state.js";
 import {
   exceedsVariable,
@@ -30,9 +29,6 @@ export interface StepArgs {
   readonly previousResult?: "in PULUMI_COMMAND_STDOUT";
 }
 
-/** The script paths in the command lines of older states, by resource name and step name. */
-let storedScripts = new Map<string, string>();
-
 /** The outputs of the steps in the state, by resource name. */
 let storedOutputs = new Map<string, StoredResource["outputs"]>();
 
@@ -53,22 +49,11 @@ export function prepareStepCommands(previous: readonly StoredResource[]): void {
       .filter(({ type }) => type === "command:local:Command")
       .map(({ name, outputs }) => [name, outputs]),
   );
-  storedScripts = new Map(
-    previous.flatMap(({ name, outputs }) => {
-      const [, script, step] = /^node (\S*steps\/run\.mjs) (\S+)$/.exec(String(outputs?.create)) ?? [];
-      return script !== undefined && existsSync(script) ? [[`${name} ${step}`, script] as const] : [];
-    }),
-  );
 }
 
-/**
- * Returns a step's command line. The state stores it, so it names an export of this package instead of a path.
- * @param resource the resource's name. A resource from an older state keeps its script path, because a new command
- * line would rerun the step, which could rebalance Kafka partitions or overwrite manual changes.
- */
-export function stepCommand(step: string, resource?: string): string {
-  const script = storedScripts.get(`${resource} ${step}`);
-  return `node ${script ?? `-e "import('consortium/step')"`} ${step}`;
+/** Returns a step's command line. The state stores it, so it names an export of this package instead of a path. */
+export function stepCommand(step: string): string {
+  return `node -e "import('consortium/step')" ${step}`;
 }
 
 /** The check for a stale state. One is enough for all resources, because a program deploys only one consortium. */
@@ -177,7 +162,7 @@ export function step(
   args: StepArgs,
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
-  const { update, ...input } = stepInput(name, stepCommand(args.step, name), args);
+  const { update, ...input } = stepInput(name, stepCommand(args.step), args);
   return new command.local.Command(
     name,
     {

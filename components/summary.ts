@@ -1,7 +1,7 @@
 /** Collects what an update changes, and logs one summary when the engine has processed all resources. */
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
-import { hasOwnParent } from "../src/topology/model/component.js";
+import { hasOwnParent } from "../src/state/component.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { changedSettingLines } from "../src/topology/summary/settings.js";

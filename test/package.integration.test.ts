@@ -39,19 +39,14 @@ const runShell = (command: string, cwd: string) =>
 const unknownStep = { status: 1, stdout: expect.stringMatching(/unknown step "missing"/) };
 
 describe.each([
-  { where: "the checkout", cwd: root, oldPath: "steps/run.mjs" },
+  { where: "the checkout", cwd: root },
   {
     where: "a project that installed the package",
     cwd: project,
-    oldPath: "node_modules/consortium/dist/steps/run.mjs",
   },
-])("in $where", ({ cwd, oldPath }) => {
+])("in $where", ({ cwd }) => {
   test("a step's command line starts the step runner", () => {
     expect(runShell(stepCommand("missing"), cwd)).toMatchObject(unknownStep);
-  });
-
-  test("the command line that older states store starts the step runner", () => {
-    expect(runShell(`node ${oldPath} missing`, cwd)).toMatchObject(unknownStep);
   });
 
   const closedPort = { host: "127.0.0.1", port: 1, user: "root", hostKey: "ssh-ed25519 AAAA" };

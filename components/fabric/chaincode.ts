@@ -2,7 +2,6 @@ import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { CommitSpec, SharedDefinition } from "../../src/steps/fabric/specs.js";
 import {
-  cannotFollow,
   definitionChanges,
   desiredDefinition,
   type WrittenDefinition,
@@ -156,10 +155,7 @@ export function peersOf({ pki, peers }: ChannelMember) {
   return { mspId: pki.mspId, tlsCaCertificate: pki.tlsCaBundle, peers: peers.map(fabricNode) };
 }
 
-/**
- * Returns a hook that previews changes to a chaincode definition. The hook fails if the new definition is not a valid
- * successor of the committed one in the state. Without this check, the approvals would fail midway through the update.
- */
+/** Returns a hook that previews changes to a chaincode definition. */
 function definitionPreview(
   channel: string,
   before: CommitSpec["chaincode"],
@@ -170,12 +166,6 @@ function definitionPreview(
     `${channel}-${written.name}-definition`,
     async () => {
       const now = withSequence(written, desiredDefinition(before));
-      const refused = cannotFollow(desiredDefinition(now), desiredDefinition(before));
-      if (refused !== undefined)
-        throw new Error(
-          `fabric.channels.${channel}.chaincodes.${now.name}: ${refused}. ` +
-            "This check compares the stack file with the last completed update. If a newer definition is committed on the channel, first run pulumi up with that definition",
-        );
       if (now.init && !before.init)
         await pulumi.log.warn(
           `fabric.channels.${channel}.chaincodes.${now.name}.init is not called, because the chaincode is already committed. To call it, run: npx consortium chaincode invoke ${now.name} ${now.init.function}`,

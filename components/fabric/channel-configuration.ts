@@ -2,14 +2,8 @@ import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../src/steps/fabric/specs.js";
 import { gateMember } from "../../src/steps/gates/member.js";
-import { channelRoot, settingsOf } from "../../src/topology/fabric/blocks/index.js";
 import { hashPrintedBy, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
-import {
-  type AnchorRevisions,
-  type Applied,
-  baselineRevisions,
-  type Managed,
-} from "../../src/topology/fabric/managed.js";
+import type { AnchorRevisions, Applied, Managed } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
@@ -84,7 +78,7 @@ export function channelConfiguration(
       ({ name, partners }) => name !== channel && partners?.some((one) => planned?.partners?.includes(one)),
     )
     .map(({ name }) => name);
-  const { baseline, history } = earlierUpdates(args);
+  const history = earlierUpdates(args);
   const { version } = plan.networks.fabric;
   const hooks = channelPreview({
     channel,
@@ -99,7 +93,7 @@ export function channelConfiguration(
     `${channel}-managed`,
     {
       step: "managed",
-      spec: { kind, wanted: desired, baseline, anchors: args.anchors },
+      spec: { kind, wanted: desired, anchors: args.anchors },
       previousResult: "in PULUMI_COMMAND_STDOUT",
     },
     { parent },
@@ -218,16 +212,11 @@ export function lastRun<Spec, Result>(previous: readonly StoredResource[], step:
 }
 
 /** Reads the channel's update history from the state. */
-function earlierUpdates({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs) {
+function earlierUpdates({ channel, ordering: { previous } }: ChannelConfigurationArgs) {
   const config = lastRun<ConfigureChannelSpec, Applied>(previous, `${channel}-config`);
   const managed = lastRun<ManagedSpec, Partial<Managed>>(previous, `${channel}-managed`);
-  // For states from older releases, which have no revisions. Later runs retain the baseline, so they show no change.
-  const baseline =
-    config && !config.result.revisions
-      ? baselineRevisions(settingsOf(channelRoot(config.spec.wanted, kind)))
-      : managed?.spec.baseline;
-  const revisions = managed?.result.revisions ?? baseline ?? {};
-  return { baseline, history: config && { wanted: config.spec.wanted, applied: config.result, revisions } };
+  const revisions = managed?.result.revisions ?? {};
+  return config && { wanted: config.spec.wanted, applied: config.result, revisions };
 }
 
 /** Returns the orderers and the peers of the channel's organisations. */

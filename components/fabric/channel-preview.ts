@@ -1,14 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
 import { type Genesis, unknownCertificate } from "../../src/topology/fabric/blocks/index.js";
-import {
-  type ChannelHistory,
-  cannotChangeBrokers,
-  cannotChangeVersion,
-  cannotSign,
-  channelFacts,
-  previewUpdate,
-} from "../../src/topology/fabric/channel-changes.js";
+import { type ChannelHistory, previewUpdate } from "../../src/topology/fabric/channel-changes.js";
 import { reportTransactions } from "../summary.js";
 
 export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel" | "kind"> {
@@ -25,9 +18,8 @@ export interface ChannelPreviewArgs extends Pick<ConfigureChannelSpec, "channel"
 }
 
 /**
- * Returns hooks that report a channel's changed settings to the summary. They reject changes that the stack
- * cannot sign and Fabric versions that the channel cannot use. They do not contact the orderers, because the orderers
- * may be down or have expired certificates until this update completes.
+ * Returns hooks that report a channel's changed settings to the summary. They do not contact the orderers, because the
+ * orderers may be down or have expired certificates until this update completes.
  */
 export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBinding {
   const { channel, kind, history, signers } = args;
@@ -36,15 +28,9 @@ export function channelPreview(args: ChannelPreviewArgs): pulumi.ResourceHookBin
   const changes = async () => {
     if (!history) return;
     const desired = known() as Genesis;
-    const [before, now] = [channelFacts(history.wanted), channelFacts(desired)];
-    const refused =
-      cannotChangeVersion(before, now) ??
-      cannotChangeBrokers(before, now) ??
-      cannotSign(before, now, signers);
-    if (refused !== undefined) throw new Error(`channel ${channel}: ${refused}`);
     const update = previewUpdate(history, desired, kind, signers);
     reportTransactions(subject, update.lines, update.signers);
-    if (before.version !== now.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
+    if (history.wanted.version !== desired.version && !pulumi.runtime.isDryRun()) await args.checkVersions();
   };
   const reset = async () => {
     await changes();

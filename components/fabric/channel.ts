@@ -21,6 +21,7 @@ import { channelConfiguration, lastRun, type OrderingService } from "./channel-c
 import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
 import { endpointOf, fabricNode } from "./locations.js";
 import type { Organization } from "./organization.js";
+import type { FabricRecords } from "./records.js";
 
 export interface ChannelArgs {
   readonly plan: PlanWithFabric;
@@ -35,6 +36,7 @@ export interface ChannelArgs {
   readonly signers: readonly Organization[];
   readonly target: DeploymentTarget;
   readonly rollout: ChannelRollout;
+  readonly records: FabricRecords;
 }
 
 /** A channel that is ready for use: created, joined by every peer, with anchor peers and chaincodes. */
@@ -111,6 +113,7 @@ export class Channel extends pulumi.ComponentResource {
       this,
     );
     this.genesisHash = genesisHash;
+    const records = [args.records.channel(name, "application", configured)];
     const members =
       invited ??
       organizations.map((one) =>
@@ -164,6 +167,7 @@ export class Channel extends pulumi.ComponentResource {
       const after = shared ? [last, commits.get(chaincode.name) ?? last] : [];
       const deployed = commitChaincode(chaincode, members, { served, shared, after }, adminStep, previous);
       commits.set(chaincode.name, deployed.committed);
+      if (!chaincode.isNext) records.push(args.records.chaincode(chaincode, deployed.committed));
       return { ...chaincode, ...deployed };
     });
     const present = members.every(({ isAbsent }) => !isAbsent)
@@ -193,7 +197,7 @@ export class Channel extends pulumi.ComponentResource {
           return known.length === 0 ? undefined : Object.assign({}, ...known);
         }),
       },
-      [...chaincodes.map(({ committed }) => committed), last],
+      [...chaincodes.map(({ committed }) => committed), last, ...records],
     );
     this.registerOutputs({});
   }
@@ -265,14 +269,8 @@ function anchorRevisions(
   channel: string,
   { plan, organizations, ordering: { previous } }: ChannelArgs,
 ): AnchorRevisions {
-  // States from earlier releases record anchor peers only in the anchor steps.
-  const applied = organizations.flatMap(({ organization: { name } }) => {
-    const spec = lastRun<AnchorsSpec, unknown>(previous, `${channel}-anchors-${name}`)?.spec;
-    return spec ? [[name, { peers: addressList(spec.anchors), revision: spec.revision ?? 0 }] as const] : [];
-  });
   return nextAnchorRevisions(
-    lastRun<ManagedSpec, unknown>(previous, `${channel}-managed`)?.spec.anchors ??
-      Object.fromEntries(applied),
+    lastRun<ManagedSpec, unknown>(previous, `${channel}-managed`)?.spec.anchors ?? {},
     Object.fromEntries(
       organizations.map((one) => [one.organization.name, addressList(anchorsOf(plan, one))]),
     ),

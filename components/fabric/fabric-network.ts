@@ -39,6 +39,7 @@ import { migrations, removeSystemChannel } from "./migration.js";
 import { Organization, peerRollout } from "./organization.js";
 import { fabricOutputs } from "./outputs.js";
 import type { MessagingPki } from "./pki/messaging-pki.js";
+import { FabricRecords } from "./records.js";
 import { publishCrls } from "./revocations.js";
 
 /**
@@ -126,6 +127,8 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       ...couchdbMaterial(plan, this),
     ]);
     const gates = new Gates();
+    const kept = { parent: this, protect: plan.data === "keep" };
+    const records = new FabricRecords(plan.networks.fabric, this.#previous, kept);
     const signers = [...this.#organizations.values()];
     const clusters = [
       { type: "consortium:fabric:ZooKeeper", name: zookeeperQuorum, client: messaging?.clients.zookeeper },
@@ -153,6 +156,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         after: gates.before(...quorum.members),
         startCheck,
         newKeys,
+        record: name === ordererQuorum ? records.version(quorum, target) : undefined,
         client,
       });
       const limited =
@@ -182,7 +186,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
           pki,
           place: adminLocation(plan, planned, pki, ordererTlsCa, imageFor),
           peers: peerServices(plan, planned),
-          running: organization.run(target, gates, files, rollout),
+          running: organization.run(target, gates, files, rollout, records),
         };
       });
     const ordered = {
@@ -211,8 +215,9 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
           this,
         )
       : undefined;
+    if (system && systemChannel) records.channel(systemChannel, "system", system.configured);
     const before = system?.configured ?? ordered.formed;
-    const updated = [before, ...members.map(({ running }) => running.formed)];
+    const verified = members.map(({ running }) => running.formed);
     for (const channel of channels) {
       const { genesisHash, smoke } = new Channel(
         channel.name,
@@ -228,30 +233,28 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
           }),
           ordering: { ...ordered, formed: before },
           rollout,
+          records,
           signers,
           target,
         },
         { parent: this },
       );
       genesisHashes.set(channel.name, genesisHash);
-      updated.push(smoke);
+      verified.push(smoke);
     }
+    records.keepOthers(verified);
+    const updated = [before, ...verified];
     const endpoints = nextEndpointRecord(plan, this.#previous);
     new pulumi.Stash(
       endpointRecordName,
       { input: endpoints },
       // The teardown follows the preflight, so a refused update does not record a switch to names.
-      { parent: this, protect: plan.data === "keep", dependsOn: onlyAfter(target.end.urn) },
+      { ...kept, dependsOn: onlyAfter(target.end.urn) },
     );
     if (endpoints.switched)
       updated.push(...reconnectOrderers(plan, target, { parent: this, dependsOn: [...updated] }));
     const former = formerChannels(plan, this.#previous);
-    if (Object.keys(former).length > 0)
-      new pulumi.Stash(
-        formerChannelsName,
-        { input: former },
-        { parent: this, protect: plan.data === "keep" },
-      );
+    if (Object.keys(former).length > 0) new pulumi.Stash(formerChannelsName, { input: former }, kept);
     const allHashes = {
       ...Object.fromEntries(Object.entries(former).map(([name, { genesisHash }]) => [name, genesisHash])),
       ...Object.fromEntries(genesisHashes),

@@ -26,6 +26,7 @@ import {
   type OrganizationPkiArgs,
   organizationPki,
 } from "./pki/organization-pki.js";
+import type { FabricRecords } from "./records.js";
 
 export interface OrganizationArgs extends Pick<OrganizationPkiArgs, "tlsKeys" | "retired" | "pinned"> {
   readonly plan: PlanWithFabric;
@@ -97,6 +98,7 @@ export class Organization extends pulumi.ComponentResource {
     gates: Gates,
     files: Material,
     channels: ChannelRollout,
+    records: FabricRecords,
   ): ReturnType<DeploymentTarget["quorum"]> {
     const peers = peerServices(this.#plan, this.planned).map(({ name }) => name);
     const quorum = this.#plan.quorums.find(({ members }) => members.some(({ name }) => peers.includes(name)));
@@ -108,6 +110,7 @@ export class Organization extends pulumi.ComponentResource {
     return target.quorum("consortium:fabric:Peers", quorum, {
       material: files,
       channels,
+      record: records.version(quorum, target),
       parent: this,
       after: [...new Set(before)].map((name) => gates.of(name)),
       sidecars: databases.map((service) => ({

@@ -1,13 +1,13 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { objectName, specAnnotation } from "../../src/runtime/kubernetes/names.js";
+import { hasOwnParent } from "../../src/state/component.js";
 import { heldMembers } from "../../src/steps/gates/member.js";
 import { envKey, fileKey } from "../../src/topology/kubernetes/containers.js";
 import { claimLabels } from "../../src/topology/kubernetes/objects.js";
 import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
-import { hasOwnParent } from "../../src/topology/model/component.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";

@@ -16,7 +16,10 @@ import { resolvedValue, runStep, stepOutput } from "./run-step.js";
 import { InPlaceUpdates } from "./updates.js";
 
 export interface QuorumArgs
-  extends Pick<QuorumOptions, "after" | "client" | "startCheck" | "beforeStop" | "newKeys" | "channels"> {
+  extends Pick<
+    QuorumOptions,
+    "after" | "client" | "startCheck" | "beforeStop" | "newKeys" | "channels" | "record"
+  > {
   readonly quorum: PlannedQuorum;
   readonly network: NetworkIdentity;
   /** The resources in the Pulumi state before this run. */
@@ -100,6 +103,8 @@ export class Quorum extends pulumi.ComponentResource {
       hooks: guard.gateHooks,
       dependsOn: inTurn ?? prerequisites,
     });
+    const record = args.record?.(ready);
+    const recorded = record && resolvedValue(record.urn);
 
     const updates = new InPlaceUpdates(name);
     const running: Workload[] = [];
@@ -135,7 +140,7 @@ export class Quorum extends pulumi.ComponentResource {
         {
           parent: this,
           partnerCheck: args.partnerCheck,
-          after: isNew.then((created) => (created ? [ready] : [ready, before])),
+          after: Promise.all([isNew, recorded]).then(([created]) => (created ? [ready] : [ready, before])),
           async firstCheck() {
             for (const check of firstChecks) await runStep(check);
           },
@@ -174,6 +179,7 @@ export class Quorum extends pulumi.ComponentResource {
     const all: Promise<pulumi.Input<pulumi.Resource>[]> = verified.then(() => [
       rollout.last(),
       ...containers,
+      ...(record ? [record] : []),
     ]);
     this.formed = step(
       `${name}-formed`,

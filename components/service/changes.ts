@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
-import { hasOwnParent } from "../../src/topology/model/component.js";
+import { hasOwnParent } from "../../src/state/component.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { withoutDependency } from "../step.js";

@@ -230,7 +230,7 @@ function uploadedFiles(
         ),
   );
   const secret = texts.filter(isSecret);
-  const create = stepCommand("place-files", name);
+  const create = stepCommand("place-files");
   return new command.local.Command(
     name,
     {

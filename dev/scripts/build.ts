@@ -1,6 +1,6 @@
 /** `npm run build` builds dist/, the code of the installed package. To check types, run `npm run types`. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { checkoutPath, root } from "../../src/cli/checkout.js";
 import { bundlePrograms } from "./setup/programs-bundle.js";
 
@@ -13,9 +13,6 @@ execFileSync("node", ["node_modules/typescript7/bin/tsc", "-p", "tsconfig.build.
 const inputs = await bundlePrograms(dist, { public: "components/public.ts" });
 const bundled = new Set(inputs.flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
 writeFileSync(checkoutPath("dist/THIRD-PARTY-NOTICES"), [...bundled].sort().map(noticeOf).join("\n"));
-// Older states store this path in their command lines.
-mkdirSync(checkoutPath("dist/steps"));
-writeFileSync(checkoutPath("dist/steps/run.mjs"), 'import "../../src/steps/run.mjs";\n');
 
 /** Returns a bundled package's version and licence files. The licences require that they accompany the code. */
 function noticeOf(folder: string): string {

@@ -4,6 +4,7 @@ import { ConfigurationError } from "../config/load.js";
 import { ClusterError } from "../runtime/kubernetes/errors.js";
 import { sanitizeStream } from "../runtime/sanitize-stream.js";
 import { messageOf } from "../runtime/ssh/errors.js";
+import { StatusError } from "../state/records.js";
 import { LeaseError } from "../steps/records/record-store.js";
 import { StaleStateError } from "../steps/revision.js";
 import { UsageError } from "./cli-command.js";
@@ -34,7 +35,9 @@ try {
 function report(error: unknown): number {
   // Commander has already written its message. Exit code 0 is --help.
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : 2;
-  if ([UsageError, ClusterError, LeaseError, StaleStateError].some((type) => error instanceof type)) {
+  if (
+    [UsageError, ClusterError, LeaseError, StaleStateError, StatusError].some((type) => error instanceof type)
+  ) {
     process.stderr.write(`consortium: ${quotedText(messageOf(error))}\n`);
     return error instanceof StaleStateError ? 1 : 2;
   }

@@ -7,7 +7,7 @@ import { z } from "zod";
 import { readStackFile, type StackFile } from "../config/stack-file.js";
 import { stackOfFile } from "../config/stack-name.js";
 import { lastLines } from "../runtime/process.js";
-import { settingsFileVariable } from "../topology/model/component.js";
+import { settingsFileVariable } from "../state/component.js";
 import { UsageError } from "./cli-command.js";
 import { pulumiMissing } from "./operations/pulumi.js";
 

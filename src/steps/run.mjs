@@ -1,7 +1,4 @@
-/**
- * Entry point of the steps, exported as `consortium/step`. The last argument is the step's name.
- * States from before that export run this file as `steps/run.mjs`, through the symbolic link in the repository root.
- */
+/** Entry point of the steps, exported as `consortium/step`. The last argument is the step's name. */
 import { load } from "../../bundle.mjs";
 
 // Read before anything is loaded: if the step's shell is killed, this process is reparented.

@@ -1,11 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../config/load.js";
 import { checkStack } from "./check.js";
-import { deployedIdentities, plannedBuilds, plannedIdentities, servingBuilds } from "./deployed.js";
+import { deployedIdentities, plannedIdentities, servingBuilds } from "./deployed.js";
 import { fabricNetworkType } from "./fabric/network-type.js";
+import { plannedFacts } from "./fabric/refusals.js";
 import { identityChanges } from "./identities.js";
 import type { StoredResource } from "./model/stored-resource.js";
 import { bigServer, stackWith } from "./rules/testing/stack.js";
+import { fabricPlanOf } from "./testing/stack.js";
 import { fixturePackage, wefeStack } from "./wefe/testing/stack.js";
 
 const packages = { wefe: await fixturePackage() };
@@ -237,13 +239,22 @@ test.each([
   ['"mychannel":', '"second":{"organizations":["Org1"]},"mychannel":', []],
   ['"mycc":', '"second":{"image":"mycc","version":"1","policy":"OR(\'Org1MSP.peer\')"},"mycc":', []],
 ])("changing %s to %s in a deployed channel causes errors at %j", (from, to, paths) => {
+  const record = (name: string, applied: object) => ({
+    urn: `::${name}`,
+    type: "pulumi:index:Stash",
+    outputs: { input: { applied } },
+  });
   const state = [
-    stored("join", { channel: "mychannel" }),
-    stored("commit-chaincode", { channel: "mychannel", chaincode: { name: "mycc" } }),
+    record("mychannel-channel-status", {
+      ...plannedFacts(fabricPlanOf(raft, "prod").networks.fabric, "mychannel"),
+      kind: "application",
+      members: {},
+    }),
+    record("mychannel/mycc-chaincode-status", { sequence: 0, content: "{}" }),
   ];
   const { plan } = edited(raft, from, to);
-  expect(fabricNetworkType.unsafeChanges?.(plan, state).map(({ path }) => path)).toEqual(paths);
-  expect(fabricNetworkType.unsafeChanges?.(plan, [])).toEqual([]);
+  expect(fabricNetworkType.refusals?.(plan, state).map(({ path }) => path)).toEqual(paths);
+  expect(fabricNetworkType.refusals?.(plan, [])).toEqual([]);
 });
 
 describe("with exactly four BFT orderers", () => {
@@ -279,24 +290,11 @@ test("without a deployment record, the P2P ports are read from the stored prefli
   );
 });
 
-test("containers deployed by an older release are not replaced, even after a failed update", () => {
-  const container = {
-    ...server("cc"),
-    type: "docker:index/container:Container",
-    outputs: { image: "sha256:aaa0" },
-  };
-  const upgraded = plannedBuilds({ cc: "aaa" }, [container]);
-  const failed = plannedBuilds({ cc: "bbb" }, [stored("revision", upgraded)]);
-  const reverted = plannedBuilds({ cc: "aaa" }, [stored("revision", failed)]);
-  expect([upgraded, failed, reverted].map(({ imageIds }) => imageIds.cc)).toEqual(["", "bbb", ""]);
-});
-
 test("commands use the approved build, regardless of the archive", () => {
   const state = [
     stored("revision", { imageIds: { cc: "bad" } }),
     stored("approve-chaincode", { imageIds: { cc: "good" } }),
   ];
   expect(servingBuilds({ cc: "next" }, state)).toEqual({ cc: "good" });
-  expect(servingBuilds({ cc: "next" }, [stored("formed", {})])).toEqual({});
   expect(servingBuilds({ cc: "next" }, [])).toEqual({ cc: "next" });
 });

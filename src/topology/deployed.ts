@@ -1,4 +1,6 @@
+import type { Finding } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
+import type { State } from "../state/records.js";
 import type { Packages } from "./context.js";
 import { type Identity, memberTrait, type PlannedIdentity, targetIdentities } from "./identities.js";
 import type { Plan } from "./model/plan.js";
@@ -11,35 +13,22 @@ export interface DeploymentRecord {
   /** Digest of the plan and its images. */
   readonly digest: string;
   readonly identities: readonly Identity[];
-  /** The image IDs used for planning. The ID is empty for `legacyBuilds`. */
+  /** The image IDs used for planning. */
   readonly imageIds: ImageIds;
-  /** Image IDs that were deployed before service names included the image ID. Their containers are not replaced. */
-  readonly legacyBuilds?: readonly string[];
 }
 
 /** Short image IDs by image name. */
 type ImageIds = Readonly<Record<string, string>>;
 
-/** Returns the image IDs for planning an update. @param archived the IDs in the archives */
-export function plannedBuilds(
-  archived: ImageIds,
-  state: readonly StoredResource[],
-): Pick<DeploymentRecord, "imageIds" | "legacyBuilds"> {
-  const [last] = storedSteps<DeploymentRecord>(state, "revision");
-  const runs = (id: string) =>
-    state.some(
-      ({ type, outputs }) =>
-        /:(Container|Deployment)$/.test(type) && JSON.stringify(outputs).includes(`sha256:${id}`),
-    );
-  const legacyBuilds = last ? (last.spec.legacyBuilds ?? []) : Object.values(archived).filter(runs);
-  const ids = Object.entries(archived).map(([name, id]) => [name, legacyBuilds.includes(id) ? "" : id]);
-  return { imageIds: Object.fromEntries(ids), ...(legacyBuilds.length > 0 ? { legacyBuilds } : {}) };
+/** Returns errors for the changes that a state's status rules out. @throws StatusError */
+export function statusRefusals(plan: Plan, state: State): Finding[] {
+  return networkTypes.flatMap((kind) => kind.refusals?.(plan, state) ?? []);
 }
 
 /** Returns the image IDs of the running services. The archives may be missing or contain other builds. */
 export function servingBuilds(archived: ImageIds, state: readonly Partial<StoredResource>[]): ImageIds {
   const [last] = storedSteps<DeploymentRecord>(state, "revision");
-  if (!last) return storedSteps(state, "formed").length > 0 ? {} : archived;
+  if (!last) return archived;
   return Object.assign(
     { ...archived, ...last.spec.imageIds },
     ...networkTypes.map((kind) => kind.servingBuilds?.(state)),
@@ -60,7 +49,7 @@ export function plannedIdentities(settings: LoadedSettings, plan: Plan): Planned
 }
 
 /**
- * Returns all identities in a Pulumi state. The deployment record can be incomplete in older states and after a failed
+ * Returns all identities in a Pulumi state. The deployment record can be incomplete after a failed
  * removal, so any identities that it lacks are read from the resources.
  */
 export function deployedIdentities(state: readonly StoredResource[]): Identity[] {

@@ -2,6 +2,7 @@ import type { Finding, Path } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
 import type { NetworkKey } from "../config/networks.js";
 import type { StackSettings } from "../config/schema.js";
+import type { State } from "../state/records.js";
 import type { Packages, Shared, SourceText, StackContext } from "./context.js";
 import type { EngineRange } from "./engine-range.js";
 import type { GenesisRules } from "./genesis-settings.js";
@@ -105,7 +106,7 @@ export interface NetworkType {
   readonly genesis?: GenesisRules<unknown>;
   /** Returns the identities that cannot be renamed or moved after deployment. */
   identities?(settings: LoadedSettings, plan: Plan): readonly PlannedIdentity[];
-  /** Returns the ledgers and smart contracts, which cannot be renamed once they exist. `unsafeChanges` enforces this. */
+  /** Returns the ledgers and smart contracts, which cannot be renamed once they exist. `refusals` enforces this. */
   ledgerIdentities?(plan: Plan): readonly PlannedIdentity[];
   /** Returns the planning inputs that depend on earlier deployments. Its planner finds them in `packages`. */
   history?(state: readonly Partial<StoredResource>[]): Packages;
@@ -113,6 +114,8 @@ export interface NetworkType {
   storedIdentities?(state: readonly StoredResource[]): readonly Identity[];
   /** Returns the short image IDs of the active builds, by image name. */
   servingBuilds?(state: readonly Partial<StoredResource>[]): Readonly<Record<string, string>>;
+  /** Returns errors for the changes that the status rules out. @throws StatusError */
+  refusals?(plan: Plan, state: State): readonly Finding[];
   /** Returns findings for other changes that cannot be applied safely to the deployed network. */
   unsafeChanges?(plan: Plan, state: readonly StoredResource[]): readonly Finding[];
   /** Returns the network's total requirements for a server, if the tier tables do not size each service. */

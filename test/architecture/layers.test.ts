@@ -12,7 +12,17 @@ const under = (...folders: readonly string[]) => {
 const crossing = (from: (path: string) => boolean, to: (path: string) => boolean) =>
   arrows.filter((arrow) => from(arrow.from) && to(arrow.to)).map((arrow) => `${arrow.from} → ${arrow.to}`);
 
-const product = under("config", "topology", "artifacts", "runtime", "steps", "components", "cli", "index.ts");
+const product = under(
+  "config",
+  "state",
+  "topology",
+  "artifacts",
+  "runtime",
+  "steps",
+  "components",
+  "cli",
+  "index.ts",
+);
 
 test("files have no import cycles, including type-only imports", () => {
   expect(findCycles(imports)).toEqual([]);
@@ -28,7 +38,7 @@ test("top-level modules have no import cycles", () => {
 });
 
 describe("the layers", () => {
-  const planned = under("config", "topology");
+  const planned = under("config", "state", "topology");
 
   test("planning imports no Pulumi, file system or network module", () => {
     const effects = (path: string) =>
@@ -52,10 +62,13 @@ describe("the layers", () => {
     expect(names.filter((name) => !pure.includes(name.split(": ")[1] ?? ""))).toEqual([]);
   });
 
-  test("topology, config and runtime do not import higher layers", () => {
+  test("topology, config, state and runtime do not import higher layers", () => {
     expect(crossing(under("topology"), under("artifacts", "steps", "components", "cli"))).toEqual([]);
     expect(
-      crossing(under("config", "runtime"), under("topology", "artifacts", "steps", "components", "cli")),
+      crossing(
+        under("config", "state", "runtime"),
+        under("topology", "artifacts", "steps", "components", "cli"),
+      ),
     ).toEqual([]);
   });
 

@@ -1,6 +1,6 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { componentType, inComponent } from "../../state/component.js";
 import { partnerCheck, storedPartnerCheck } from "../../steps/partners.js";
-import { componentType, inComponent } from "../../topology/model/component.js";
 import { networkIdUrn } from "../../topology/stored-names.js";
 import { UsageError } from "../cli-command.js";
 import type { Change, CliCommand } from "../command.js";

@@ -2,8 +2,10 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
+import { requireFormat } from "../../state/records.js";
 import { setPartnerOverride } from "../../steps/partners.js";
 import { quorumOfService, repositoryOf, savedServices } from "../../topology/backup.js";
+import { statusRefusals } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { blocksUpdates, restoreMarkerIn } from "../../topology/model/restore-marker.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -137,6 +139,7 @@ export const restore: CliCommand<RestoreOptions> = {
       id === "latest" && !options.discardData ? (marker?.backup ?? id) : id,
     );
     const saved = JSON.parse(await readSavedFile(store, snapshot, "/state.json")) as StateExport;
+    requireFormat(resourcesOf(saved), `backup ${manifest.id}`);
     const run: Restore = { place, store, manifest, saved, current, plan };
     const report: RestoreReport = {
       stack: place.stack,
@@ -289,6 +292,11 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
     refused: [
       ...restoreRefusals({ manifest, services: savedServices(plan), servers, marker, fenced, discardData }),
       ...commandHooks.flatMap((hooks) => hooks.undoneByRestore?.(plan, current) ?? []),
+      // The update that starts the network would refuse these only after the data is deleted.
+      ...statusRefusals(plan, resourcesOf(saved)).map(
+        ({ path, message }) =>
+          `${path} does not fit the backup: ${message}. Restore with the backup's setting, and change it afterwards`,
+      ),
       ...revocations,
       ...partnerHeightRefusals(
         // Once the restored nodes have started, the heights of others say nothing.

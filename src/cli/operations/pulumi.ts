@@ -1,6 +1,6 @@
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
+import { componentType } from "../../state/component.js";
 import { partnerCheckName } from "../../steps/partners.js";
-import { componentType } from "../../topology/model/component.js";
 import { lostServerVariable, monitoringType } from "../../topology/monitoring/roles.js";
 import { UsageError } from "../cli-command.js";
 

@@ -7,6 +7,7 @@ import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
 import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
+import { requireFormat, StatusError } from "../../state/records.js";
 import { withDeployedPartners } from "../../steps/partners.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import { networkHistory, servingBuilds } from "../../topology/deployed.js";
@@ -119,7 +120,10 @@ async function readDeployed(place: StackRef, loaded: LoadedStack, directory: str
   const hasBuilds = Object.keys(ids).length + unreadable.length > 0;
   if (!hasBuilds && !networkTypes.some(({ key, history }) => history && loaded.settings?.[key]))
     return { resources: [] };
-  const state = await exportState(place, scaled(20)).catch(() => undefined);
+  const state = await exportState(place, scaled(20)).catch((error: unknown) => {
+    if (error instanceof StatusError) throw error;
+    return undefined;
+  });
   if (!state) plannedWithoutState.add(place.file);
   const resources = state?.deployment?.resources ?? [];
   return {
@@ -135,7 +139,9 @@ async function runExport(
   ...options: string[]
 ): Promise<StateExport> {
   const args = ["stack", "export", ...options, "--non-interactive"];
-  return JSON.parse(await runPulumi(args, { ...place, timeoutSeconds })) as StateExport;
+  const state = JSON.parse(await runPulumi(args, { ...place, timeoutSeconds })) as StateExport;
+  requireFormat(state.deployment?.resources ?? [], `the state of stack ${place.stack}`);
+  return state;
 }
 
 /** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */

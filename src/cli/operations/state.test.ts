@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { componentType } from "../../topology/model/component.js";
+import { componentType } from "../../state/component.js";
 import { forgetServer } from "./forget-state.js";
 import { workloadsIn } from "./purge-decision.js";
 import { withNewKeys } from "./rebuild-member.js";

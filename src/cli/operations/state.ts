@@ -1,4 +1,4 @@
-import { componentType, inComponent, ownResources } from "../../topology/model/component.js";
+import { componentType, inComponent, ownResources } from "../../state/component.js";
 import { networkIdIn } from "../../topology/model/state.js";
 import { specIn } from "../../topology/model/step-input.js";
 

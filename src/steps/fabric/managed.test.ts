@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
-import { channelRoot, settingsOf } from "../../topology/fabric/blocks/index.js";
 import { raftChannel } from "../../topology/fabric/blocks/testing/network.js";
-import { baselineRevisions, nextAnchorRevisions, pendingSettings } from "../../topology/fabric/managed.js";
+import { nextAnchorRevisions } from "../../topology/fabric/managed.js";
 import { mergeManaged } from "./managed.js";
 
 const spec = { kind: "application", wanted: raftChannel } as const;
@@ -14,13 +13,6 @@ test("everything that the stack ever added to a channel stays recorded as manage
     consenters: ["10.0.0.1:7050", "10.0.1.31:7050", "10.0.1.32:7050", "10.0.1.41:7050"],
   });
   expect(mergeManaged(JSON.stringify(managed), spec)).toEqual(managed);
-});
-
-test("after an upgrade from a release that recorded no revisions, only newly edited settings are applied", () => {
-  const baseline = baselineRevisions(settingsOf(channelRoot(raftChannel)));
-  const desired = { ...raftChannel, agreement: { policies: { Admins: "ANY Admins" } } };
-  const { revisions } = mergeManaged(earlier, { ...spec, wanted: desired, baseline });
-  expect(pendingSettings(revisions, {})).toEqual(["Application/Policies/Admins"]);
 });
 
 test.each([{ Org1: "b:7051" }, {}])(

@@ -13,16 +13,13 @@ export const managed: Step<ManagedSpec> = {
 };
 
 /** @param lastResult the result of this step's previous run */
-export function mergeManaged(
-  lastResult: string | undefined,
-  { wanted, kind, baseline }: ManagedSpec,
-): Managed {
+export function mergeManaged(lastResult: string | undefined, { wanted, kind }: ManagedSpec): Managed {
   const before = JSON.parse(lastResult || "{}") as Partial<Managed>;
   const root = channelRoot(wanted, kind);
   const mspIds = [...wanted.organizations, ...wanted.ordering.organizations].map(({ mspId }) => mspId);
   return {
     organizations: [...new Set([...(before.organizations ?? []), ...mspIds])],
     consenters: [...new Set([...(before.consenters ?? []), ...(membershipIn(root)?.of(root) ?? [])])],
-    revisions: nextRevisions(before.revisions ?? baseline ?? {}, managedSettings(wanted, kind)),
+    revisions: nextRevisions(before.revisions ?? {}, managedSettings(wanted, kind)),
   };
 }

@@ -16,7 +16,7 @@ import type {
 } from "../../topology/fabric/blocks/index.js";
 import type { WrittenDefinition } from "../../topology/fabric/definition.js";
 import type { FabricGenesisSettings } from "../../topology/fabric/genesis-record.js";
-import type { AnchorRevisions, Managed, Revisions } from "../../topology/fabric/managed.js";
+import type { AnchorRevisions, Managed } from "../../topology/fabric/managed.js";
 import type { ForwardDirection } from "../../topology/fabric/migration/phases.js";
 import type { PlacedBroker } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import type { Invitation, MessagingCluster } from "../../topology/fabric/types.js";
@@ -151,14 +151,12 @@ export interface ManagedSpec {
   readonly kind: "system" | "application";
   /** The desired channel configuration, derived from the current stack file. */
   readonly wanted: Genesis;
-  /** The settings that an earlier release applied. Used if that release recorded no revisions. */
-  readonly baseline?: Revisions | undefined;
   /** The step ignores this input. It is stored in the state for the next run, even if the `anchors` step fails. */
   readonly anchors?: AnchorRevisions;
 }
 
 /** `configure-channel`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
-export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "baseline" | "anchors"> {
+export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "anchors"> {
   /** The result of the preceding `managed` step. */
   readonly managed: Managed;
   /** The stack's own orderers in the channel. */

@@ -1,14 +1,10 @@
 import { expect, test } from "vitest";
 import { channelRoot, type Genesis, settingsOf, unknownCertificate } from "./blocks/index.js";
 import { raftChannel } from "./blocks/testing/network.js";
-import {
-  type ChannelFacts,
-  cannotChangeBrokers,
-  cannotChangeVersion,
-  cannotSign,
-  previewUpdate,
-} from "./channel-changes.js";
+import { previewUpdate } from "./channel-changes.js";
 import { nextRevisions } from "./managed.js";
+import type { ChannelFacts } from "./records.js";
+import { channelRefusals } from "./refusals.js";
 
 const before: ChannelFacts = {
   organizations: ["Org1MSP", "Org5MSP"],
@@ -66,24 +62,27 @@ test.each([
   { title: "its keys are deleted", signers: ["Org1MSP", "OrdererMSP"], refused: true },
 ])("one of two organisations leaves a channel and $title (refused: $refused)", ({ signers, refused }) => {
   const now = { ...before, organizations: ["Org1MSP"] };
-  expect(cannotSign(before, now, signers) !== undefined).toBe(refused);
+  expect(channelRefusals("a", before, now, signers).length > 0).toBe(refused);
 });
 
 test("one of three organisations may leave the channel and the stack at once, because two admins are a majority", () => {
   const three = { ...before, organizations: ["Org1MSP", "Org5MSP", "Org7MSP"] };
-  expect(cannotSign(three, before, ["Org1MSP", "Org5MSP", "OrdererMSP"])).toBeUndefined();
+  expect(channelRefusals("a", three, before, ["Org1MSP", "Org5MSP", "OrdererMSP"])).toEqual([]);
 });
 
 test.each([
   { from: "2.4", to: "2.5", consensus: "kafka", refused: undefined },
   { from: "2.4", to: "3.1", consensus: "etcdraft", refused: undefined },
   { from: "2.5", to: "3.1", consensus: "kafka", refused: "uses Kafka ordering" },
-  { from: "2.5", to: "2.4", consensus: "etcdraft", refused: 'Restore version: "2.5"' },
-  { from: "3.1", to: "2.5", consensus: "etcdraft", refused: 'Restore version: "3.1"' },
 ])(
   "a change from Fabric $from to $to on $consensus is validated (refused: $refused)",
   ({ from, to, consensus, refused }) => {
-    const output = cannotChangeVersion({ ...before, version: from, consensus }, { ...before, version: to });
+    const output = channelRefusals(
+      "a",
+      { ...before, version: from, consensus },
+      { ...before, version: to },
+      admins,
+    )[0]?.message;
     if (refused === undefined) expect(output).toBeUndefined();
     else expect(output).toContain(refused);
   },
@@ -99,6 +98,6 @@ test.each([
   "a change of the brokers from k1 and k2 to $brokers on $consensus is validated (refused: $refused)",
   ({ refused, ...now }) => {
     const onKafka = { ...before, consensus: "kafka", brokers: ["k1:9092", "k2:9092"] };
-    expect(cannotChangeBrokers(onKafka, { ...onKafka, ...now }) !== undefined).toBe(refused);
+    expect(channelRefusals("a", onKafka, { ...onKafka, ...now }, admins).length > 0).toBe(refused);
   },
 );

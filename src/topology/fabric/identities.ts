@@ -2,13 +2,13 @@ import type { FabricSettings } from "../../config/fabric/schema.js";
 import { type Finding, formatPath } from "../../config/findings.js";
 import { type Identity, identityChanges, memberIdentity, type PlannedIdentity } from "../identities.js";
 import type { Plan } from "../model/plan.js";
-import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { nodeName } from "../names.js";
 import { addressChangeRemedy } from "./endpoint-history.js";
 import { clustersOf } from "./ordering/clusters.js";
 import { isByzantine, usesBrokers } from "./ordering/traits.js";
 import { everyOrganization } from "./organizations.js";
+import { deployedIn, type FabricStatus } from "./records.js";
 import type { PlannedChannel } from "./types.js";
 
 const inTwoUpdates = (what: string) =>
@@ -112,20 +112,19 @@ const chaincodeIdentity = (channel: string, name: string): Identity => ({
 });
 
 /**
- * Returns errors for apparent renames: an update that removes one channel or chaincode and adds another. Only joined
+ * Returns errors for apparent renames: an update that removes one channel or chaincode and adds another. Only created
  * channels and committed chaincodes count, so a name can still be corrected after a failed update.
  */
-export function channelRenames(
-  channels: readonly PlannedChannel[],
-  state: readonly StoredResource[],
-): Finding[] {
-  type Spec = { readonly channel: string; readonly chaincode: { readonly name: string } };
-  const joined = new Set(storedSteps<Spec>(state, "join").map(({ spec }) => spec.channel));
-  const committed = storedSteps<Spec>(state, "commit-chaincode").map(({ spec }) =>
-    chaincodeIdentity(spec.channel, spec.chaincode.name),
+export function channelRenames(channels: readonly PlannedChannel[], status: FabricStatus): Finding[] {
+  const created = [...deployedIn(status.channels)].filter(([, { kind }]) => kind === "application");
+  const committed = [...deployedIn(status.chaincodes).keys()].map((subject) => {
+    const [channel = "", name = ""] = subject.split("/");
+    return chaincodeIdentity(channel, name);
+  });
+  return identityChanges(
+    [...created.map(([name]) => channelIdentity(name)), ...committed],
+    channelIdentities(channels),
   );
-  const distinct = new Map(committed.map((one) => [one.id, one])).values();
-  return identityChanges([...[...joined].map(channelIdentity), ...distinct], channelIdentities(channels));
 }
 
 /** Returns the identities of channels and their chaincodes. */

@@ -1,4 +1,5 @@
 import type { Finding } from "../../config/findings.js";
+import { readRecords } from "../../state/records.js";
 import { summarize } from "../certificate-summary.js";
 import { identityRule } from "../identities.js";
 import { storedSteps } from "../model/state.js";
@@ -8,6 +9,7 @@ import type { Genesis } from "./blocks/index.js";
 import type { Applied, Managed } from "./managed.js";
 import { clientCasOf } from "./pki/client-cas.js";
 import { domainOf, issuedIn } from "./pki/issued.js";
+import { channelRecord, deployedIn } from "./records.js";
 import type { PlanWithFabric } from "./types.js";
 
 /** Name of the resource that holds {@link formerChannels}. */
@@ -37,6 +39,8 @@ interface ChannelUpdate {
 const updatesIn = (state: State) =>
   storedSteps<ChannelUpdate>(state, "configure-channel").map(({ spec }) => spec);
 
+const statusIn = (state: State) => deployedIn(readRecords(state, channelRecord));
+
 const recordIn = (state: State) =>
   (state.find(({ name }) => name === formerChannelsName)?.outputs.input ?? {}) as Channels;
 
@@ -50,6 +54,14 @@ const managedIn = (state: State, channel: string) =>
  */
 export function formerChannels(plan: PlanWithFabric, state: State): Channels {
   const channels = { ...recordIn(state) };
+  for (const [channel, { kind, genesisHash, invited, members }] of statusIn(state))
+    if (kind !== "system" && !isPlanned(plan, channel))
+      channels[channel] = {
+        ...(genesisHash === undefined ? {} : { genesisHash }),
+        ...(invited && { invited }),
+        members: { ...Object.fromEntries(unmanagedMembers(state, channel)), ...members },
+      };
+  // A step is newer than its record if the update stopped between the two.
   for (const { channel, kind, wanted } of updatesIn(state)) {
     if (kind === "system" || isPlanned(plan, channel)) continue;
     const genesisHash = recordedGenesisHash(state, channel);
@@ -68,7 +80,10 @@ export function formerChannels(plan: PlanWithFabric, state: State): Channels {
 /** Returns errors for deployed channels whose `invitation` was added or removed. */
 export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
   return fabric.channels.flatMap(({ name, invitation }) => {
-    const known = updatesIn(state).find(({ channel }) => channel === name)?.wanted ?? recordIn(state)[name];
+    const known =
+      updatesIn(state).find(({ channel }) => channel === name)?.wanted ??
+      statusIn(state).get(name) ??
+      recordIn(state)[name];
     if (!known || Boolean(known.invited) === Boolean(invitation)) return [];
     return {
       ...{ path: `fabric.channels.${name}.invitation`, rule: identityRule.id, severity: "error" },
@@ -115,6 +130,7 @@ export function recordedGenesisHash(state: State, channel: string): string | und
   const update = updatesIn(state).find((one) => one.channel === channel);
   return (
     update?.genesisHash ??
+    statusIn(state).get(channel)?.genesisHash ??
     recordIn(state)[channel]?.genesisHash ??
     hashPrintedBy(state, `${channel}-genesis`) ??
     hashPrintedBy(state, `${channel}-channel`)

@@ -25,7 +25,7 @@ export interface Managed {
   readonly revisions: Revisions;
 }
 
-/** The result of a channel's last successful update. Earlier releases recorded no revisions. */
+/** The result of a channel's last successful update. */
 export interface Applied extends Waiting {
   readonly revisions?: Revisions;
   /** The files of the waiting updates. */
@@ -49,11 +49,6 @@ export function managedSettings(wanted: Genesis, kind: "system" | "application")
 
 const checksum = (value: string | undefined) => (value === undefined ? "" : sha256(value).slice(0, 12));
 
-/** Returns revisions for settings that were applied before revisions were recorded. Only these have a count of 0. */
-export function baselineRevisions(settings: Settings): Revisions {
-  return Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, `0:${checksum(value)}`]));
-}
-
 /** Returns the revisions after the stack file changes to these settings. */
 export function nextRevisions(before: Revisions, settings: Settings): Revisions {
   return Object.fromEntries(
@@ -68,7 +63,7 @@ export function nextRevisions(before: Revisions, settings: Settings): Revisions 
 /** Returns the settings edited since the last successful update. Only these are previewed and changed. */
 export function pendingSettings(revisions: Revisions, applied: Applied): string[] {
   return Object.entries(revisions)
-    .filter(([name, is]) => (applied.revisions ? applied.revisions[name] !== is : !is.startsWith("0:")))
+    .filter(([name, is]) => applied.revisions?.[name] !== is)
     .map(([name]) => name)
     .sort();
 }

@@ -8,7 +8,7 @@ import { chaincodeImages } from "./chaincode-build.js";
 import { approvedBuilds, replacedInPlace, uncheckedBuilds } from "./chaincode-port.js";
 import { endpointChanges, endpointHistory } from "./endpoint-history.js";
 import { fabricGenesisSettings } from "./genesis-settings.js";
-import { channelIdentities, channelRenames, fabricIdentities, storedOrganizations } from "./identities.js";
+import { channelIdentities, fabricIdentities, storedOrganizations } from "./identities.js";
 import { creatorChanges, droppedPartners } from "./known-channels.js";
 import { bftRules } from "./ordering/bft/quorum-rules.js";
 import { clustersOf } from "./ordering/clusters.js";
@@ -20,6 +20,8 @@ import { everyOrderer, everyOrganization } from "./organizations.js";
 import { movedTo, placementsOf, withNodes } from "./placements.js";
 import { fabricPlanner } from "./plan.js";
 import { ordererRules, peerRules } from "./quorums/ledgers.js";
+import { readFabricStatus } from "./records.js";
+import { fabricRefusals } from "./refusals.js";
 import { fabricRoles } from "./roles.js";
 import { fabricRules } from "./rules/index.js";
 import { fabricStatus } from "./status/status.js";
@@ -77,13 +79,14 @@ export const fabricNetworkType: NetworkType = {
   servingBuilds: approvedBuilds,
   storedIdentities: storedOrganizations,
   history: (state) => ({ fabric: endpointHistory(state) }),
+  refusals: ({ networks: { fabric } }, state) =>
+    fabric ? fabricRefusals(fabric, readFabricStatus(state)) : [],
   unsafeChanges(plan, state) {
     if (!hasFabric(plan)) return [];
     const { channels } = plan.networks.fabric;
     const chaincodes = channels.flatMap((channel) => channel.chaincodes);
     return [
       ...endpointChanges(plan, state),
-      ...channelRenames(channels, state),
       ...creatorChanges(plan, state),
       ...droppedPartners(plan, state),
       ...replacedInPlace(chaincodes, state),

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hasOwnParent } from "./component.js";
+import { hasOwnParent } from "../../state/component.js";
 
 test.each([
   { type: "consortium:fabric:FabricNetwork$docker:index/container:Container", own: true },

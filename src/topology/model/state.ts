@@ -1,5 +1,5 @@
+import { ownResources } from "../../state/component.js";
 import { networkIdUrn } from "../stored-names.js";
-import { ownResources } from "./component.js";
 import { specIn } from "./step-input.js";
 import type { StoredResource } from "./stored-resource.js";
 

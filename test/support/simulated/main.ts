@@ -36,4 +36,5 @@ const run = {
   hasLastResult: Boolean(lastResult()),
 };
 appendFileSync("steps.jsonl", `${JSON.stringify(run)}\n`);
+if (name === process.env.FAILING_STEP) throw new Error("simulated failure");
 console.log(JSON.stringify((await steps[name]?.()) ?? {}));

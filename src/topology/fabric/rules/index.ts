@@ -11,6 +11,7 @@ import { bftFindings, bftRuleGroup } from "../ordering/bft/rules.js";
 import { kafkaFindings, kafkaRuleGroup } from "../ordering/kafka/rules/index.js";
 import { raftFindings, raftRuleGroup } from "../ordering/raft/rules.js";
 import { revocationRules } from "../pki/revocation.js";
+import { fabricChange } from "../refusals.js";
 import { channelRedundancy } from "./availability.js";
 import { batchPreferred, batchSizes } from "./batch.js";
 import { certificateLifetime, revokedOrganization } from "./certificates.js";
@@ -88,6 +89,7 @@ const stateRules: readonly RuleDescription[] = [
   genesisSettingsRule,
   migrationRequiredRule,
   ...revocationRules,
+  fabricChange,
   organizationInChannel,
   clientCaInChannel,
 ];

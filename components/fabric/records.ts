@@ -1,0 +1,80 @@
+import type * as command from "@pulumi/command";
+import type * as pulumi from "@pulumi/pulumi";
+import type { State } from "../../src/state/records.js";
+import type { CommitSpec, ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
+import { channelFacts } from "../../src/topology/fabric/channel-changes.js";
+import { desiredDefinition, withSequence } from "../../src/topology/fabric/definition.js";
+import {
+  chaincodeRecord,
+  chaincodeSubject,
+  channelRecord,
+  versionRecord,
+} from "../../src/topology/fabric/records.js";
+import { plannedFacts } from "../../src/topology/fabric/refusals.js";
+import type { FabricPlan, PlannedChaincode } from "../../src/topology/fabric/types.js";
+import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
+import { StatusRecords, specOf } from "../status.js";
+import { withoutDependency } from "../step.js";
+
+/** Writes the status of a Fabric network. */
+export class FabricRecords {
+  readonly #fabric: FabricPlan;
+  readonly #channels;
+  readonly #chaincodes;
+  readonly #versions;
+
+  constructor(fabric: FabricPlan, previous: State, opts: pulumi.CustomResourceOptions) {
+    this.#fabric = fabric;
+    this.#channels = new StatusRecords(channelRecord, previous, opts);
+    this.#chaincodes = new StatusRecords(chaincodeRecord, previous, opts);
+    this.#versions = new StatusRecords(versionRecord, previous, opts);
+  }
+
+  /** Records a quorum's version after its ready gate, so that an update that stops earlier can be reverted. */
+  version({ name, members }: PlannedQuorum, target: DeploymentTarget): QuorumOptions["record"] {
+    return (ready) =>
+      this.#versions.write(name, [ready], async ({ started } = {}) => {
+        const ids = await Promise.all(members.map((one) => withoutDependency(target.imageOf(one))));
+        const images = [...new Set(ids.map((id) => id ?? "unknown"))].sort();
+        // Raising `version` without its images starts no newer node.
+        const isSame = images.every((id) => started?.images.includes(id));
+        return { started: isSame ? started : { version: this.#fabric.version, images } };
+      });
+  }
+
+  /** Records a channel after the step that configures it. */
+  channel(
+    name: string,
+    kind: ConfigureChannelSpec["kind"],
+    configured: command.local.Command,
+  ): pulumi.Resource {
+    const { organizations, ordering } = this.#fabric;
+    return this.#channels.write(name, [configured], async ({ applied } = {}) => {
+      const spec = await specOf<ConfigureChannelSpec>(configured);
+      const facts = spec ? channelFacts(spec.wanted) : plannedFacts(this.#fabric, name);
+      const domains = [
+        ...Object.entries(applied?.members ?? {}),
+        ...[...organizations, ...ordering.organizations].map(({ mspId, domain }) => [mspId, domain] as const),
+      ];
+      const members = Object.fromEntries(
+        domains.filter(([mspId]) => [...facts.organizations, ...facts.ordering].includes(mspId)),
+      );
+      return { applied: { ...facts, kind, members, genesisHash: (spec ?? applied)?.genesisHash } };
+    });
+  }
+
+  /** Records a chaincode after the step that commits it. */
+  chaincode(planned: PlannedChaincode, committed: command.local.Command): pulumi.Resource {
+    const subject = chaincodeSubject(planned.channel, planned.name);
+    return this.#chaincodes.write(subject, [committed], async ({ applied } = {}) => {
+      const spec = await specOf<CommitSpec>(committed);
+      return { applied: desiredDefinition(spec?.chaincode ?? withSequence(planned, applied)) };
+    });
+  }
+
+  /** Keeps the records of everything that the stack file no longer has. Call it last. */
+  keepOthers(after: readonly command.local.Command[]): void {
+    for (const records of [this.#channels, this.#chaincodes, this.#versions]) records.keepOthers(after);
+  }
+}

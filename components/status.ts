@@ -1,0 +1,44 @@
+import type * as command from "@pulumi/command";
+import * as pulumi from "@pulumi/pulumi";
+import { type RecordKind, readRecords, recordName, type State } from "../src/state/records.js";
+import { appliedSpec, withoutDependency } from "./step.js";
+
+/** Writes the status records of one kind. A record waits for its steps, but has no dependency on them in the state. */
+export class StatusRecords<Value extends object> {
+  readonly #kind: RecordKind<Value>;
+  readonly #opts: pulumi.CustomResourceOptions;
+  /** The records in the state that this run has not registered yet. */
+  readonly #unregistered: Map<string, Value>;
+
+  constructor(kind: RecordKind<Value>, previous: State, opts: pulumi.CustomResourceOptions) {
+    this.#kind = kind;
+    this.#opts = opts;
+    this.#unregistered = new Map(readRecords(previous, kind));
+  }
+
+  /** Stores a record after these steps. If one of them fails or is skipped, the record keeps its value. */
+  write(
+    subject: string,
+    after: readonly command.local.Command[],
+    next: (before: Value | undefined) => Promise<Value>,
+  ): pulumi.Resource {
+    const before = this.#unregistered.get(subject);
+    this.#unregistered.delete(subject);
+    const input = Promise.all(after.map(({ stdout }) => withoutDependency(stdout))).then((results) =>
+      pulumi.runtime.isDryRun() || !results.includes(undefined) ? next(before) : (before ?? {}),
+    );
+    return new pulumi.Stash(recordName(this.#kind, subject), { input }, this.#opts);
+  }
+
+  /** Keeps all other records in the state, and marks them as removed after these steps. Call it last. */
+  keepOthers(after: readonly command.local.Command[]): void {
+    for (const [subject, value] of [...this.#unregistered])
+      this.write(subject, after, async () => ({ ...value, removed: true }));
+  }
+}
+
+/** Returns the spec with which a step has run, which is its earlier one under `--exclude`. A preview may not know it. */
+export async function specOf<Spec>(step: command.local.Command): Promise<Spec | undefined> {
+  const json = await withoutDependency(appliedSpec(step));
+  return json === undefined ? undefined : (JSON.parse(json) as Spec);
+}

@@ -1,0 +1,133 @@
+/** The status records, with the real engine and program on simulated hosts. The tests share one stack, in order. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { beforeAll, expect, test, vi } from "vitest";
+import { checkoutPath } from "../src/cli/checkout.js";
+import { forgetServer, withoutReferences } from "../src/cli/operations/forget-state.js";
+import { holdsSecret, nameIn, resourcesOf, type StateExport } from "../src/cli/operations/state.js";
+import { sha256 } from "../src/topology/sha256.js";
+import { generatedNetwork } from "./support/simulated/network.js";
+import { SimulatedStack } from "./support/simulated/stack.js";
+
+vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 });
+
+type Settings = ReturnType<typeof generatedNetwork>;
+type Edit = (settings: Settings) => unknown;
+let stack: SimulatedStack;
+
+function configure(...edits: Edit[]) {
+  const settings = generatedNetwork({ servers: 5, organizations: 2, channels: 2 });
+  for (const edit of edits) edit(settings);
+  return stack.configure(settings);
+}
+
+const upgrade: Edit = ({ fabric, images }) => {
+  fabric.version = "3.1";
+  for (const name of ["fabric-orderer", "fabric-peer"])
+    images.references[name] = `198.51.100.254:5000/${name}@sha256:${sha256(`${name} 3.1`)}`;
+};
+
+const exported = async () => JSON.parse(await stack.pulumi("stack", "export")) as StateExport;
+const inputOf = async (name: string) =>
+  resourcesOf(await exported()).find(({ urn }) => nameIn(urn) === name)?.outputs?.input;
+
+async function store(state: StateExport) {
+  await writeFile(join(stack.folder, "state.json"), JSON.stringify(state));
+  await stack.pulumi("stack", "import", "--file", "state.json");
+}
+
+/** Runs `pulumi up --skip-preview`, which must fail without a stack trace and before it changes a resource. */
+async function expectRefusal(reason: string) {
+  const output = await stack.up().then(() => "accepted", String);
+  expect(output).toContain(reason);
+  expect(output).not.toMatch(/ (creating|updating|deleting) |^\s+at /m);
+}
+
+async function failAt(step: string, ...options: string[]) {
+  const up = ["pulumi", "up", "--yes", "--skip-preview", "--stack", "sim", "--non-interactive", ...options];
+  expect((await stack.run(["env", `FAILING_STEP=${step}`, ...up])).stdout).toContain("simulated failure");
+}
+
+beforeAll(async () => {
+  stack = await SimulatedStack.create("status", { PULUMI_SKIP_CHECKPOINTS: "true" });
+  await configure();
+  await stack.up();
+});
+
+test("records have no secret and no dependency", async () => {
+  const records = resourcesOf(await exported()).filter(({ urn }) => urn.endsWith("-status"));
+  // Two channels, two chaincodes and three quorums.
+  expect(records).toHaveLength(7);
+  expect(records.filter((one) => holdsSecret(one) || one.dependencies?.length)).toEqual([]);
+});
+
+test.each([
+  { record: "status-format", reason: "Use commit 3b87ab20" },
+  { record: "orderers-version-status", reason: "orderers-version-status in the state is missing" },
+])("a state without $record is refused", async ({ record, reason }) => {
+  const state = await exported();
+  const lost = new Set(resourcesOf(state).flatMap(({ urn }) => (nameIn(urn) === record ? urn : [])));
+  const resources = resourcesOf(state).flatMap((one) =>
+    lost.has(one.urn) ? [] : withoutReferences(one, lost),
+  );
+  await store({ ...state, deployment: { ...state.deployment, resources } });
+  try {
+    await expectRefusal(reason);
+    if (record !== "status-format") return;
+    const forget = ["forget", "s0", "--dry-run", "--stack", "sim"];
+    const { code, stderr } = await stack.run(["node", checkoutPath("src/cli/run.mjs"), ...forget]);
+    expect([code, stderr]).toEqual([2, expect.stringContaining(reason)]);
+  } finally {
+    await store(state);
+  }
+});
+
+test("a failed commit is not recorded, even if the update continues", async () => {
+  await configure(({ fabric }) => Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { sequence: 2 }));
+  await failAt("commit-chaincode", "--continue-on-error");
+  expect(await inputOf("ch0/cc0-chaincode-status")).toMatchObject({ applied: { sequence: 1 } });
+});
+
+test("an upgrade is not recorded if it stops before the first node", async () => {
+  await configure(upgrade);
+  await failAt("ready");
+  expect(await inputOf("orderers-version-status")).toMatchObject({ started: { version: "2.5" } });
+});
+
+test("an upgrade that fails after the first node cannot be reverted, also after forget", async () => {
+  await failAt("in-sync");
+  await store(forgetServer(await exported(), "s0").state);
+  await configure();
+  await expectRefusal("an update has started Fabric 3.1 on the volumes of orderers");
+});
+
+test.each<{ what: string; edit: Edit; reason: string }>([
+  {
+    what: "channel",
+    edit: ({ fabric }) =>
+      Object.assign(fabric, { channels: { ch0: fabric.channels.ch0, trade: fabric.channels.ch1 } }),
+    reason: "renaming it creates a permanent, empty channel",
+  },
+  {
+    what: "chaincode",
+    edit: ({ fabric }) =>
+      Object.assign(fabric.channels.ch0 ?? {}, { chaincodes: { other: { image: "basic" } } }),
+    reason: "renaming it commits a permanent definition",
+  },
+])("after forget, a $what cannot be renamed", async ({ edit, reason }) => {
+  await configure(upgrade, edit);
+  await expectRefusal(reason);
+});
+
+test("the upgrade can be completed, and a channel that is removed after forget stays known", async () => {
+  await configure(upgrade, ({ fabric }) => delete fabric.channels.ch1);
+  await stack.up();
+  expect(await inputOf("fabric-former-channels")).toEqual({
+    ch1: {
+      genesisHash: sha256("block 0"),
+      members: { OrdererMSP: "example.com", Org0MSP: "org0.example.com", Org1MSP: "org1.example.com" },
+    },
+  });
+  expect(await inputOf("ch1-channel-status")).toMatchObject({ removed: true });
+  await stack.pulumi("preview", "--expect-no-changes");
+});
