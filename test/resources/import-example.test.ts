@@ -55,6 +55,7 @@ test("a non-Fabric network and the stack-wide resources are children of the comp
     "revision",
     "revision-publish",
     "settings",
+    "status-format",
   ]);
   expect(below.flatMap(({ aliases }) => aliases)).toEqual([]);
 });

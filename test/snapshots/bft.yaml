@@ -92,6 +92,12 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: c969c32fe4bfcc7e
   fabric-orderer-endpoints: 949b5346afb9f980
+  mychannel-channel-status: 14dd6835cbb5dfa3
+  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  orderers-version-status: d382bd067628a76c
+  peers-Org1-version-status: 5b7cf9002934ba7d
+  peers-Org5-version-status: 372e68b978ffc310
+  status-format: 29d1372a56187d16
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

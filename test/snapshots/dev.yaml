@@ -87,6 +87,12 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 1e15e31d886747ed
+  mychannel-channel-status: a9a465794ec10b06
+  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  orderers-version-status: 51e3f73a06c5331b
+  peers-Org1-version-status: b45ac4787d470cdd
+  peers-Org5-version-status: 7e38d14c8de571f8
+  status-format: 29d1372a56187d16
 pulumi:providers:docker:
   s1-docker: cf9fbc86470daab9
   s2-docker: 5ccd30eb45942d83

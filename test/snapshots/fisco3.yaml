@@ -50,6 +50,8 @@ docker:index/volume:Volume:
   fisco3-node4-data: b475c2460d1b641c
   fisco3-node4-log: 867bd451aff324e8
   fisco3-registry-data: 242022c069fe7419
+pulumi:index:Stash:
+  status-format: 29d1372a56187d16
 pulumi:providers:docker:
   a1-docker: dbcffcf32ed42be4
   a2-docker: 3a6edf68e65f29f4

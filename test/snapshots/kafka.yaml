@@ -128,6 +128,13 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
+  mychannel-channel-status: e7ab6abfcaa8d351
+  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  orderers-version-status: cd9ec543ef57b3b9
+  peers-Org1-version-status: e2caf8758f3e53a3
+  peers-Org5-version-status: a33835affec7004d
+  status-format: 29d1372a56187d16
+  system-channel-channel-status: 82e3cbb9d47a65fc
 pulumi:providers:docker:
   b1-docker: a49be1e25bdddb9c
   b2-docker: 021d5e763d984f03

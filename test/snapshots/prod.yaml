@@ -135,6 +135,13 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: aec9820e9b8e329e
   fabric-orderer-endpoints: 87bbbc52cb6c8736
+  mychannel-channel-status: e7ab6abfcaa8d351
+  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  orderers-version-status: a1fa35c6314b7a99
+  peers-Org1-version-status: a3e4e43725b84591
+  peers-Org5-version-status: ea57b7104e7d0ad4
+  status-format: 29d1372a56187d16
+  system-channel-channel-status: 82e3cbb9d47a65fc
 pulumi:providers:docker:
   k1-docker: 8d9fe073ebed78fe
   k2-docker: e5e17e9cd782b547

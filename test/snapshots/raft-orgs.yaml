@@ -83,6 +83,12 @@ docker:index/volume:Volume:
 pulumi:index:Stash:
   fabric-ca-database: f21c54928562aa30
   fabric-orderer-endpoints: 766a87b303aa8fc5
+  mychannel-channel-status: cd77a8a3e5a3f056
+  mychannel/mycc-chaincode-status: dfa17a3cace60253
+  orderers-version-status: 51e3f73a06c5331b
+  peers-Org1-version-status: 0038fe967e1f5d8f
+  peers-Org5-version-status: 7e38d14c8de571f8
+  status-format: 29d1372a56187d16
 pulumi:providers:docker:
   s1-docker: 53dc00aecc69ad7a
   s2-docker: 899c9f386c81ca92

@@ -225,6 +225,8 @@ docker:index/volume:Volume:
   wefe-prod-union-wefe-blockchain-data-sync-data-logs-wefe-blockchain-data-sync-b2c067: 3f6d933e8119db9d
   wefe-prod-union-wefe-manager-service-data-logs-wefe-manager-service-4b6b35: d32986e57904fa52
   wefe-prod-union-wefe-union-service-data-logs-wefe-union-service-3dfe96: e49034ba13785c45
+pulumi:index:Stash:
+  status-format: 29d1372a56187d16
 pulumi:providers:docker:
   f1-docker: e293897589beac72
   f2-docker: e0daae44ff6dcc00

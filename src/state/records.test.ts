@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { z } from "zod";
+import { readRecords, requireFormat } from "./records.js";
+
+const stash = (urn: string, input: unknown) => ({ urn, type: "pulumi:index:Stash", outputs: { input } });
+const step = (name: string) => ({ outputs: { create: `node -e "import('consortium/step')" ${name}` } });
+const kind = { name: "ledger", schema: z.strictObject({ height: z.int() }) };
+
+test.each([
+  { what: "an empty state", state: [] },
+  { what: "a first update that was killed before its preflight", state: [step("founding")] },
+  { what: "a user's own command", state: [{ outputs: { create: "make preflight" } }] },
+  { what: "the current format", state: [step("revision"), stash("::status-format", { format: 1 })] },
+])("$what is accepted", ({ state }) => {
+  expect(() => requireFormat(state, "the state")).not.toThrow();
+});
+
+test.each([
+  { state: [step("revision")], reason: "Use commit 3b87ab20" },
+  { state: [{ outputs: { create: "node steps/run.mjs preflight" } }], reason: "Use commit 3b87ab20" },
+  { state: [stash("::status-format", { format: 2 })], reason: "the state has format 2" },
+])("another format is refused: $reason", ({ state, reason }) => {
+  expect(() => requireFormat(state, "the state")).toThrow(reason);
+});
+
+test("an invalid or missing record is an error", () => {
+  expect(() => readRecords([stash("::a-ledger-status", { height: "1" })], kind)).toThrow(
+    'a-ledger-status in the state is invalid at "height"',
+  );
+  expect(() => readRecords([], kind, ["a"])).toThrow("a-ledger-status in the state is missing");
+});
+
+test("the other resources of a user's program are not records", () => {
+  const own = stash("consortium:index:Consortium$pulumi:index:Stash::a-ledger-status", { height: 1 });
+  expect([...readRecords([own, stash("::b-ledger-status", "up")], kind)]).toEqual([["a", { height: 1 }]]);
+});
