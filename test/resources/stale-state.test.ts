@@ -14,6 +14,12 @@ vi.mock("../../components/previous-state.js", async (original) => ({
   readPreviousState: async () => [
     { urn: "::fabric-id", type: "random:index/randomId:RandomId", outputs: { hex: "0011223344556677" } },
     {
+      urn: "::status-format",
+      name: "status-format",
+      type: "pulumi:index:Stash",
+      outputs: { input: { format: 1 } },
+    },
+    {
       urn: "::revision",
       type: "command:local:Command",
       outputs: {
