@@ -98,7 +98,7 @@ test("an upgrade that fails after the first node cannot be reverted, also after 
   await failAt("in-sync");
   await store(forgetServer(await exported(), "s0").state);
   await configure();
-  await expectRefusal("an update has started Fabric 3.1 on the volumes of orderers");
+  await expectRefusal("an update may have started Fabric 3.1 on the volumes of orderers");
 });
 
 test.each<{ what: string; edit: Edit; reason: string }>([

@@ -13,6 +13,7 @@ import {
 import { plannedFacts } from "../../src/topology/fabric/refusals.js";
 import type { FabricPlan, PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import { waitingIn } from "../../src/topology/model/state.js";
 import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
 import { StatusRecords, specOf } from "../status.js";
 import { withoutDependency } from "../step.js";
@@ -68,6 +69,7 @@ export class FabricRecords {
   chaincode(planned: PlannedChaincode, committed: command.local.Command): pulumi.Resource {
     const subject = chaincodeSubject(planned.channel, planned.name);
     return this.#chaincodes.write(subject, [committed], async ({ applied } = {}) => {
+      if (waitingIn(await withoutDependency(committed.stdout))) return { applied };
       const spec = await specOf<CommitSpec>(committed);
       return { applied: desiredDefinition(spec?.chaincode ?? withSequence(planned, applied)) };
     });

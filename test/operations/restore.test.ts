@@ -236,6 +236,14 @@ describe("a restore of one service", () => {
     return stack;
   }
 
+  test("changes nothing if the status rules out the update that it would run", async () => {
+    const stack = await lostPeer();
+    stack.store("orderers-version-status", "pulumi:index:Stash", {
+      input: { started: { version: "3.1", images: [] } },
+    });
+    await stack.expectRefusal(restore, "may have started Fabric 3.1");
+  });
+
   test("blocks updates until its volumes are filled, and touches no other service", async () => {
     const stack = await lostPeer();
     await stack.expectSuccess(restore);

@@ -295,7 +295,7 @@ async function planNetwork(run: Restore, options: RestoreOptions): Promise<Plann
       // The update that starts the network would refuse these only after the data is deleted.
       ...statusRefusals(plan, resourcesOf(saved)).map(
         ({ path, message }) =>
-          `${path} does not fit the backup: ${message}. Restore with the backup's setting, and change it afterwards`,
+          `${path} does not fit the backup: ${message}. Restore with the backup's setting, or without the entry if the backup lacks it, and change it afterwards`,
       ),
       ...revocations,
       ...partnerHeightRefusals(

@@ -1,3 +1,4 @@
+import { throwOnErrors } from "../../config/load.js";
 import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Action, Runtime } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
@@ -10,6 +11,7 @@ import { writeSignals } from "../../steps/monitoring.js";
 import { Silences } from "../../steps/silences.js";
 import type { WatchedQuorum } from "../../steps/specs.js";
 import { affectedChannels, channelsOf } from "../../topology/availability/channels.js";
+import { statusRefusals } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
@@ -19,7 +21,7 @@ import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
 import { listText, logProgress } from "../output/output.js";
 import { exportState, type StackRef } from "./stack-ref.js";
-import { limitedTo } from "./state.js";
+import { limitedTo, resourcesOf } from "./state.js";
 
 /** A stack's plan and the connections to its servers, for commands that start and stop services. */
 export interface CommandContext {
@@ -121,12 +123,16 @@ export async function lostMonitoring(
 /**
  * Returns the stack as a repair updates it: only the network's component, and without an unreachable monitoring server.
  * @throws UsageError if both apply, because Pulumi cannot combine `--target` and `--exclude`
+ * @throws ConfigurationError if the status rules out the stack file's pending changes
  */
 export async function stackToRepair(
   given: StackRef,
   context: Pick<CommandContext, "plan" | "runtime">,
 ): Promise<StackRef> {
-  const place = limitedTo(await exportState(given), given);
+  const state = await exportState(given);
+  // The update would refuse these only after the command has deleted data.
+  throwOnErrors(given.label, statusRefusals(context.plan, resourcesOf(state)));
+  const place = limitedTo(state, given);
   const [lost] = await lostMonitoring(context);
   if (!lost) return place;
   if (place.component)

@@ -44,7 +44,7 @@ export const channelRecord = {
   }),
 };
 
-/** A chaincode's last committed `Definition`, by {@link chaincodeSubject}. With other owners, the last approved one. */
+/** A chaincode's last committed `Definition`, by {@link chaincodeSubject}. */
 export const chaincodeRecord = {
   name: "chaincode",
   schema: z.strictObject({

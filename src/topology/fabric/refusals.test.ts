@@ -6,6 +6,7 @@ import { fabricRefusals, plannedFacts } from "./refusals.js";
 
 const fabric = { ...fabricPlanOf(referenceStack(), "prod").networks.fabric, version: "2.5" } as const;
 const applied = { ...plannedFacts(fabric, "mychannel"), kind: "application", members: {} } as const;
+const withOrg9 = { ...applied, organizations: ["Org1MSP", "Org9MSP"] };
 const volumes = (version: string) => new Map([["Org1-peers", { started: { version, images: [] } }]]);
 const withCollection = desiredDefinition({
   ...{ name: "mycc", version: "1", sequence: 1, policy: "OR('Org1MSP.peer')" },
@@ -14,6 +15,16 @@ const withCollection = desiredDefinition({
 
 test.each<{ what: string; status: Partial<FabricStatus>; paths: string[] }>([
   { what: "an unchanged channel", status: { channels: new Map([["mychannel", { applied }]]) }, paths: [] },
+  {
+    what: "a removed organisation that must sign in a channel",
+    status: { channels: new Map([["mychannel", { applied: withOrg9 }]]) },
+    paths: ["fabric.organizations"],
+  },
+  {
+    what: "a removed organisation in the system channel",
+    status: { channels: new Map([["system-channel", { applied: { ...withOrg9, kind: "system" } }]]) },
+    paths: [],
+  },
   { what: "volumes of an older version", status: { versions: volumes("2.4") }, paths: [] },
   { what: "volumes of a newer version", status: { versions: volumes("3.1") }, paths: ["fabric.version"] },
   {

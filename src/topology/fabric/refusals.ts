@@ -28,9 +28,11 @@ export function fabricRefusals(fabric: FabricPlan, status: FabricStatus): Findin
   const findings = [
     ...downgrade(fabric, status),
     ...channelRenames(fabric.channels, status),
-    ...[...channels].flatMap(([name, before]) =>
-      planned.includes(name) ? channelRefusals(name, before, plannedFacts(fabric, name), signers) : [],
-    ),
+    ...[...channels].flatMap(([name, applied]) => {
+      // The orderers' admins alone sign changes to the system channel's consortium.
+      const before = applied.kind === "system" ? { ...applied, organizations: [] } : applied;
+      return planned.includes(name) ? channelRefusals(name, before, plannedFacts(fabric, name), signers) : [];
+    }),
     ...definitionRefusals(fabric, status),
   ];
   return findings.filter((one) => findings.find(({ path }) => path === one.path) === one);
@@ -69,7 +71,7 @@ function downgrade({ version }: FabricPlan, { versions, channels }: FabricStatus
       started
         ? {
             lowest: started.version,
-            message: `an update has started Fabric ${started.version} on the volumes of ${quorum}, and older nodes may be unable to read them`,
+            message: `an update may have started Fabric ${started.version} on the volumes of ${quorum}, and older nodes may be unable to read them`,
           }
         : [],
     ),

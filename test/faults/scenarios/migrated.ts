@@ -50,7 +50,7 @@ const brokerStays: Episode = {
     );
     await testEnv.configure((config) => delete config["consortium:fabric"].ordering.kafka?.kafka5);
     findings.expectOutput(await testEnv.pulumiError("preview"), "keep each of them with its id");
-    findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "kafka5 can be removed");
+    findings.expectOutput(await testEnv.pulumiError("up", "--skip-preview"), "keep each of them with its id");
     await testEnv.configure();
     await testEnv.up();
   },
