@@ -5,3 +5,6 @@ runtime:
   name: nodejs
   options:
     typescript: false
+plugins:
+  providers:
+    - { name: consortium, path: bin }

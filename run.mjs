@@ -1,6 +1,6 @@
 /** Entry point of the Pulumi program, exported as `consortium/program`. */
 import { createRequire, Module } from "node:module";
-import { load } from "./bundle.mjs";
+import { load } from "./bin/bundle.mjs";
 
 const require = createRequire(import.meta.url);
 

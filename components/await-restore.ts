@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { blocksUpdates, restoreMarkerIn } from "../src/topology/model/restore-marker.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
-import { step } from "./step.js";
+import { ActionResource } from "./action.js";
 
 /**
  * During a restore, returns a step that fails until the volumes are filled. Every service must depend on it.
@@ -16,5 +16,5 @@ export function awaitRestore(
   if (!marker || !blocksUpdates(marker)) return [];
   const dependsOn = Promise.resolve().then<pulumi.Input<pulumi.Resource>[], never>(() => [...prepared]);
   const spec = { stack, backup: marker.backup, services: marker.services };
-  return [step("restore", { step: "await-restore", spec }, { dependsOn })];
+  return [new ActionResource("restore", { action: "gate:Restore", spec }, { dependsOn })];
 }

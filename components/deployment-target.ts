@@ -1,4 +1,3 @@
-import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import type { PodTemplate } from "../src/runtime/kubernetes/volume.js";
 import type { HostOrPod } from "../src/runtime/pod.js";
@@ -6,12 +5,12 @@ import type { TlsClient } from "../src/steps/tls-over.js";
 import type { PlannedQuorum } from "../src/topology/model/quorum.js";
 import type { PlannedService } from "../src/topology/model/service.js";
 import type { TlsFiles } from "../src/topology/monitoring/types.js";
+import type { ActionCall, ActionResource } from "./action.js";
 import type { NetworkIdentity } from "./network-identity.js";
 import type { ChannelRollout } from "./quorum/channel-rollout.js";
 import type { Workload } from "./quorum/member.js";
 import type { Material } from "./service/material.js";
 import type { CheckedStack } from "./stack.js";
-import type { StepArgs } from "./step.js";
 
 /** The inputs of a deployment target. */
 export interface DeploymentTargetArgs {
@@ -24,7 +23,7 @@ export interface DeploymentTargetArgs {
    */
   readonly founded: (id: pulumi.Output<string>) => pulumi.Output<string>;
   /** Records the update's revision after the preflight has passed. `checked` is the preflight's output. */
-  readonly revision: (id: pulumi.Output<string>, checked: pulumi.Output<string>) => pulumi.Resource;
+  readonly revision: (id: pulumi.Output<string>, checked: pulumi.OutputInstance<unknown>) => pulumi.Resource;
 }
 
 /** The parent of the deployment target's resources in the Pulumi state. */
@@ -75,11 +74,11 @@ export interface QuorumOptions extends Omit<ServiceOptions, "after" | "hooks"> {
   /** Certificate and key that the gates present to members that require a client certificate. Secret. */
   readonly client?: pulumi.Input<TlsClient> | undefined;
   /** A step that must pass before any member starts. It runs in a hook, so it is not recorded in the state. */
-  readonly startCheck?: StepArgs | undefined;
+  readonly startCheck?: ActionCall | undefined;
   /** Returns a step that runs in a hook before a member's quorum check. */
-  readonly beforeStop?: ((member: string) => StepArgs) | undefined;
+  readonly beforeStop?: ((member: string) => ActionCall) | undefined;
   /** Registers a status record that is stored after the ready gate, and before any member is updated. */
-  readonly record?: ((ready: command.local.Command) => pulumi.Resource) | undefined;
+  readonly record?: ((ready: ActionResource) => pulumi.Resource) | undefined;
   /** Set if the members serve channels together with those of other quorums. */
   readonly channels?: ChannelRollout;
   /** The members whose new key the others do not know yet, by name. */
@@ -123,7 +122,7 @@ export interface DeploymentTarget {
   /** Checks whether an update stops a service before its successor runs. Docker only: a Deployment does the reverse. */
   isReplaced?(service: PlannedService, material: Material): Promise<boolean>;
   /** Records a service's readiness gate, so that a subnet change can proceed one server at a time. Docker only. */
-  recordGate?(service: PlannedService, gate: command.local.Command): void;
+  recordGate?(service: PlannedService, gate: ActionResource): void;
   /** Creates the objects that make the cluster's Prometheus scrape the exporter with this client. Kubernetes only. */
   monitor?(client: pulumi.Output<TlsFiles>, opts: pulumi.CustomResourceOptions): void;
   /** External `host:port` by service name. Undefined if clients use the services' own addresses. */
@@ -138,7 +137,7 @@ export interface DeploymentTarget {
     quorum: PlannedQuorum,
     options: QuorumOptions,
   ): {
-    readonly formed: command.local.Command;
+    readonly formed: ActionResource;
     readonly refilled: RebuildDates;
     readonly isNew: Promise<boolean>;
   };

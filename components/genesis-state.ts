@@ -1,18 +1,17 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { type Finding, hasErrors } from "../src/config/findings.js";
 import { ConfigurationError } from "../src/config/load.js";
+import type { ResourceType } from "../src/steps/registry.js";
 import {
   currentGenesisSettings,
   type GenesisHistory,
   type GenesisRules,
-  readTransition,
   type Transition,
 } from "../src/topology/genesis-settings.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import { runStep } from "./quorum/run-step.js";
+import type { ActionCall } from "./action.js";
+import { ActionResource, requiredResult, runCheck, runsOnce } from "./action.js";
 import { runError } from "./run-error.js";
-import { appliedSpec, runsOnce, type StepArgs, step } from "./step.js";
 
 /** The genesis handling that is specific to a network type. */
 export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
@@ -23,7 +22,7 @@ export interface GenesisStateArgs<Values extends Wanted, Wanted = Values> {
   /** The bootstrap step's resource name and spec. The genesis record is added to the spec. */
   readonly first: {
     readonly name: string;
-    readonly step: string;
+    readonly action: ResourceType;
     readonly spec: Readonly<Record<string, unknown>>;
   };
   /** Changes to genesis settings that a running network supports, in the order in which they can occur. */
@@ -42,7 +41,7 @@ export interface PossibleTransition<Values, Wanted = Values> {
    */
   readonly foreseen: (now: Values, desired: Wanted) => Transition<Values> | undefined;
   /** Returns a step that verifies that the transition has been performed, and prints it as the step's output. */
-  readonly proof: (foreseen: Transition<Values>) => Pick<StepArgs, "step" | "spec">;
+  readonly proof: (foreseen: Transition<Values>) => ActionCall<ResourceType>;
 }
 
 /**
@@ -51,7 +50,7 @@ export interface PossibleTransition<Values, Wanted = Values> {
  */
 export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi.ComponentResource {
   /** The output of the bootstrap step. */
-  readonly result: pulumi.Output<string>;
+  readonly result: pulumi.OutputInstance<unknown>;
   /** The values recorded at bootstrap. */
   readonly firstDay: pulumi.Output<Values>;
   /** The kinds of the applied transitions. Usually empty. */
@@ -69,16 +68,16 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
     if (planned === undefined) throw new Error(`the plan has no network for ${name}`);
     const desired = record(planned);
     const frozen = { parent: this, protect: plan.data === "keep", ...runsOnce };
-    const created = step(
+    const created = new ActionResource(
       first.name,
-      { step: first.step, spec: { ...first.spec, founding: desired } },
+      { action: first.action, spec: { ...first.spec, founding: desired } },
       frozen,
     );
-    this.result = created.stdout;
+    this.result = requiredResult(created);
     this.firstDay = bootstrapValues<Values>(created);
     const history = this.firstDay.apply((firstDay) => {
       const foreseen: Transition<Values>[] = [];
-      const taken: command.local.Command[] = [];
+      const taken: ActionResource[] = [];
       for (const one of transitions) {
         const next = one.foreseen(currentGenesisSettings({ firstDay, transitions: foreseen }), planned);
         if (!next) continue;
@@ -86,7 +85,7 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
         const proof = one.proof(next);
         const named = `${name}-transition-${foreseen.length}`;
         const hooks = { beforeCreate: [verifyInPreview(named, proof)] };
-        taken.push(step(named, proof, { ...frozen, hooks }));
+        taken.push(new ActionResource(named, proof, { ...frozen, hooks }));
       }
       return { firstDay, foreseen, taken };
     });
@@ -114,16 +113,16 @@ export class GenesisState<Values extends Wanted, Wanted = Values> extends pulumi
 }
 
 /** Returns a hook that verifies a new transition during preview, and fails if the transition was not performed. */
-function verifyInPreview(name: string, proof: StepArgs): pulumi.ResourceHook {
+function verifyInPreview(name: string, proof: ActionCall): pulumi.ResourceHook {
   const query = async () => {
-    if (pulumi.runtime.isDryRun()) await runStep(proof);
+    if (pulumi.runtime.isDryRun()) await runCheck(proof);
   };
   return new pulumi.ResourceHook(`${name}-done`, query, { onDryRun: true });
 }
 
 /** Reads the genesis record from the bootstrap step's original inputs, which `ignoreChanges` preserves. */
-function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<Values> {
-  return appliedSpec(created).apply((spec) => {
+function bootstrapValues<Values>(created: ActionResource): pulumi.Output<Values> {
+  return created.applied.apply((spec) => {
     if (spec === undefined)
       throw new Error("the network's bootstrap step in the state has no genesis record");
     return (JSON.parse(spec) as { readonly founding: Values }).founding;
@@ -134,13 +133,12 @@ function bootstrapValues<Values>(created: command.local.Command): pulumi.Output<
 function recordedGenesis<Values>(
   firstDay: Values,
   foreseen: readonly Transition<Values>[],
-  taken: readonly command.local.Command[],
+  taken: readonly ActionResource[],
 ): pulumi.Output<GenesisHistory<Values>> {
-  const printed = pulumi.runtime.isDryRun() ? [] : taken.map(({ stdout }) => stdout);
-  return pulumi.all(printed).apply((texts) => ({
-    firstDay,
-    transitions: pulumi.runtime.isDryRun() ? foreseen : texts.map((text) => readTransition<Values>(text)),
-  }));
+  const results = pulumi.runtime.isDryRun() ? undefined : taken.map(requiredResult);
+  return pulumi
+    .all(results ?? [])
+    .apply((known) => ({ firstDay, transitions: results ? (known as Transition<Values>[]) : foreseen }));
 }
 
 /** Fails the preview or update if the configuration conflicts with the genesis settings. @throws pulumi.RunError */

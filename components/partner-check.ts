@@ -1,10 +1,9 @@
-import * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import { partnerCheckName as name, partnerCheckSpec } from "../src/steps/partners.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
+import { commandOnDelete } from "./action.js";
 import { refuseReplacement } from "./previous-state.js";
-import { hiddenInput, stepCommand, stepInput } from "./step.js";
 
 /**
  * Makes `pulumi destroy` fail while the stack has partners. The resource stays after the last one has left, because its
@@ -18,13 +17,5 @@ export function partnerCheck(
 ): void {
   if (!plan.partners && previous.every((one) => one.name !== name)) return;
   const spec = partnerCheckSpec(plan) ?? { stack: plan.stack, partners: [] };
-  new command.local.Command(
-    name,
-    {
-      delete: stepCommand(name),
-      ...stepInput(name, undefined, { spec }),
-      logging: command.local.Logging.None,
-    },
-    { ...opts, ...hiddenInput, hooks: refuseReplacement(name, previous) },
-  );
+  commandOnDelete(name, { action: name, spec }, { ...opts, hooks: refuseReplacement(name, previous) });
 }

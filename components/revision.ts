@@ -1,18 +1,17 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { appliedResources, networkIdIn } from "../src/state/applied.js";
 import { stepServer } from "../src/steps/gates/member.js";
 import { type RecordLocation, recordLocationOf } from "../src/steps/records/record-store.js";
 import { containerSpecV1 } from "../src/topology/container-spec.js";
 import type { DeploymentRecord } from "../src/topology/deployed.js";
 import type { ResolvedImage } from "../src/topology/images/catalogue.js";
 import type { Plan } from "../src/topology/model/plan.js";
-import { networkIdIn, storedSteps } from "../src/topology/model/state.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { isMonitoringOnly } from "../src/topology/monitoring/roles.js";
 import { sha256 } from "../src/topology/sha256.js";
-import { failRun, runStep } from "./quorum/run-step.js";
-import { earlierStepError } from "./run-error.js";
-import { appliedSpec, setStateCheck, step, withoutDependency } from "./step.js";
+import { ActionResource, lastRun, runCheck, setStateCheck } from "./action.js";
+import { withoutDependency } from "./outputs.js";
+import { earlierStepError, failRun } from "./run-error.js";
 
 /** Only three servers store the revision, so that a small change does not connect to all of them. */
 function storesOf(plan: Plan): RecordLocation {
@@ -42,14 +41,16 @@ export function planDigest(plan: Plan, images: readonly ResolvedImage[]): string
  * nothing then opens no connection.
  */
 function defersCheck(plan: Plan, digest: string, state: readonly StoredResource[]): boolean {
-  return !plan.cluster && storedSteps<DeploymentRecord>(state, "revision")[0]?.spec.digest === digest;
+  return (
+    !plan.cluster && appliedResources<DeploymentRecord>(state, "index:Revision")[0]?.spec.digest === digest
+  );
 }
 
 async function checkRevision(plan: Plan, state: readonly StoredResource[]): Promise<void> {
   const network = networkIdIn(state);
   if (network === undefined) return;
-  const revision = storedSteps(state, "revision")[0]?.stdout;
-  await runStep({ step: "check-revision", spec: { ...storesOf(plan), network, revision } });
+  const revision = lastRun(state, "index:Revision", "revision")?.result;
+  await runCheck({ action: "check-revision", spec: { ...storesOf(plan), network, revision } });
 }
 
 /**
@@ -71,7 +72,7 @@ export interface RevisionArgs {
   readonly previous: readonly StoredResource[];
   readonly network: pulumi.Output<string>;
   /** Output of the preflight. */
-  readonly checked: pulumi.Output<string>;
+  readonly checked: pulumi.OutputInstance<unknown>;
   /** The certificates' expiry dates. They reveal renewals and new keys, which change the state but not the plan. */
   readonly certificates: pulumi.Output<unknown>;
 }
@@ -88,15 +89,15 @@ export function revision(
   const stores = { ...storesOf(plan), network };
   const digest = certificates.apply((dates) => sha256(JSON.stringify(dates)).slice(0, 16));
   const issued = pulumi.output(withoutDependency(digest)).apply((known) => pulumi.output(known ?? digest));
-  const next = step(
+  const next = new ActionResource(
     "revision",
-    { step: "revision", spec: { ...stores, ...record, issued }, previousResult: "in PULUMI_COMMAND_STDOUT" },
+    { action: "index:Revision", spec: { ...stores, ...record, issued } },
     { ...opts, dependsOn: onlyAfter(checked) },
   );
-  const spec = { ...stores, revision: next.stdout };
+  const spec = { ...stores, revision: next.result };
   return {
-    published: step("revision-publish", { step: "publish-revision", spec }, opts),
-    isRecorded: appliedSpec(next).apply((applied = "") => applied.includes(record.digest)),
+    published: new ActionResource("revision-publish", { action: "index:PublishedRevision", spec }, opts),
+    isRecorded: next.applied.apply((applied = "") => applied.includes(record.digest)),
   };
 }
 
@@ -104,13 +105,13 @@ export function revision(
  * Returns a `dependsOn` value that waits for an output but records no dependency, so `destroy --target-dependents` does
  * not follow it. The promise rejects if the output's resource failed under `--continue-on-error`.
  */
-export async function onlyAfter(output: pulumi.Output<string>): Promise<pulumi.Resource[]> {
+export async function onlyAfter(output: pulumi.OutputInstance<unknown>): Promise<pulumi.Resource[]> {
   if ((await withoutDependency(output)) === undefined && !pulumi.runtime.isDryRun()) throw earlierStepError();
   return [];
 }
 
 /** {@link onlyAfter} for several steps. */
-export async function onlyAfterAll(steps: readonly command.local.Command[]): Promise<pulumi.Resource[]> {
-  await Promise.all(steps.map(({ stdout }) => onlyAfter(stdout)));
+export async function onlyAfterAll(steps: readonly ActionResource[]): Promise<pulumi.Resource[]> {
+  await Promise.all(steps.map(({ result }) => onlyAfter(result)));
   return [];
 }

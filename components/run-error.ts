@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import { messageOf } from "../src/runtime/ssh/errors.js";
 
 /**
  * Returns an error that the engine prints without a stack trace. The SDK omits the trace of a `RunError` only while the
@@ -11,4 +12,9 @@ export function runError(message: string): pulumi.RunError {
 /** Returns the error for a result that an update needs, but that is unknown. */
 export function earlierStepError(): pulumi.RunError {
   return runError("the update stopped because an earlier step failed or was not targeted");
+}
+
+/** Rethrows an error as a `RunError`, which the engine prints without a stack trace. */
+export function failRun(error: unknown): never {
+  throw runError(messageOf(error));
 }

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { createRequire } from "node:module";
+import { dirname, join, relative, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { checkWithPackages } from "../src/artifacts/check.js";
 import { readImageById } from "../src/artifacts/images/archive.js";
@@ -53,7 +54,6 @@ import { refuseOldOpenSsh } from "./server/connection.js";
 import type { RegistryLogin } from "./server/server.js";
 import type { SecretEnv } from "./service/material.js";
 import { hideSecretEnv, maskUnwritten } from "./settings.js";
-import { prepareStepCommands } from "./step.js";
 
 /** A validated stack, with its plan and resolved images. */
 export interface CheckedStack {
@@ -124,6 +124,27 @@ export async function loadCheckedStack(): Promise<CheckedStack> {
   return { ...(await checkedStack(loadStack(Object.fromEntries(raw), where), shown)), secretEnv };
 }
 
+/** Checks that the engine will find the provider, and the Commands this package. @throws pulumi.RunError */
+function requirePackage(): void {
+  const folder = pulumi.runtime.getRootDirectory() || ".";
+  let manifest: string;
+  try {
+    manifest = createRequire(resolve("package.json")).resolve("consortium/package.json");
+  } catch {
+    throw runError(
+      `the package "consortium" cannot be resolved from ${process.cwd()}. Install it under that name. In a checkout of consortium, set "name" in package.json back to "consortium"`,
+    );
+  }
+  const project = readYaml(resolve(folder, "Pulumi.yaml"), "Pulumi.yaml");
+  if (!project.ok) return;
+  const providers = [valueAt(project.value, ["plugins", "providers"])].flat();
+  // The engine would try to download a plugin of that name.
+  if (!providers.some((one) => Object(one).name === "consortium"))
+    throw runError(
+      `Pulumi.yaml: plugins.providers lacks the provider of this package. Add:\nplugins:\n  providers:\n    - { name: consortium, path: ${JSON.stringify(relative(folder, join(dirname(manifest), "bin")))} }`,
+    );
+}
+
 /** Returns the default path of a stack's file. Pulumi does not tell a program which file it has read. */
 function stackFilePath(stack: string): string {
   const project = readYaml(resolve("Pulumi.yaml"), "Pulumi.yaml");
@@ -142,7 +163,7 @@ export async function checkedStack(loaded: LoadedStack, shown: unknown): Promise
     const sources = await readImageIds(loaded, process.cwd());
     const previous = await readPreviousState();
     requireFormat(previous, `the state of stack ${stack}`);
-    prepareStepCommands(previous);
+    if (pulumi.runtime.hasEngine()) requirePackage();
     const checked = await checkWithPackages(loaded, process.cwd(), "package and images", {
       imageIds: sources.ids,
       ...networkHistory(previous),

@@ -1,7 +1,8 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { type RecordKind, readRecords, recordName, type State } from "../src/state/records.js";
-import { appliedSpec, withoutDependency } from "./step.js";
+import type { ResourceType, SpecOf } from "../src/steps/registry.js";
+import type { ActionResource } from "./action.js";
+import { withoutDependency } from "./outputs.js";
 
 /** Writes the status records of one kind. A record waits for its steps, but has no dependency on them in the state. */
 export class StatusRecords<Value extends object> {
@@ -19,26 +20,28 @@ export class StatusRecords<Value extends object> {
   /** Stores a record after these steps. If one of them fails or is skipped, the record keeps its value. */
   write(
     subject: string,
-    after: readonly command.local.Command[],
+    after: readonly ActionResource[],
     next: (before: Value | undefined) => Promise<Value>,
   ): pulumi.Resource {
     const before = this.#unregistered.get(subject);
     this.#unregistered.delete(subject);
-    const input = Promise.all(after.map(({ stdout }) => withoutDependency(stdout))).then((results) =>
+    const input = Promise.all(after.map(({ result }) => withoutDependency(result))).then((results) =>
       pulumi.runtime.isDryRun() || !results.includes(undefined) ? next(before) : (before ?? {}),
     );
     return new pulumi.Stash(recordName(this.#kind, subject), { input }, this.#opts);
   }
 
   /** Keeps all other records in the state, and marks them as removed after these steps. Call it last. */
-  keepOthers(after: readonly command.local.Command[]): void {
+  keepOthers(after: readonly ActionResource[]): void {
     for (const [subject, value] of [...this.#unregistered])
       this.write(subject, after, async () => ({ ...value, removed: true }));
   }
 }
 
 /** Returns the spec with which a step has run, which is its earlier one under `--exclude`. A preview may not know it. */
-export async function specOf<Spec>(step: command.local.Command): Promise<Spec | undefined> {
-  const json = await withoutDependency(appliedSpec(step));
-  return json === undefined ? undefined : (JSON.parse(json) as Spec);
+export async function specOf<Type extends ResourceType>(
+  resource: ActionResource<Type>,
+): Promise<SpecOf<Type> | undefined> {
+  const json = await withoutDependency(resource.applied);
+  return json === undefined ? undefined : JSON.parse(json);
 }

@@ -12,9 +12,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { dockerSshOptions } from "../components/server/connection.js";
-import { stepCommand } from "../components/step.js";
 import { toolEnvironment } from "../dev/tools/environment.js";
 import { root } from "../src/cli/checkout.js";
+import { actionCommand } from "../src/state/applied.js";
 import { referenceStack } from "../src/topology/testing/stack.js";
 
 /** A project that has installed the package's tarball. */
@@ -36,7 +36,7 @@ afterAll(() => rmSync(project, { recursive: true }));
 const runShell = (command: string, cwd: string) =>
   spawnSync("sh", ["-c", command], { cwd, encoding: "utf8", input: "" });
 /** A step prints its failure on stdout, because Pulumi would print stderr twice. */
-const unknownStep = { status: 1, stdout: expect.stringMatching(/unknown step "missing"/) };
+const unknownStep = { status: 1, stdout: expect.stringMatching(/has no action "missing"/) };
 
 describe.each([
   { where: "the checkout", cwd: root },
@@ -46,7 +46,7 @@ describe.each([
   },
 ])("in $where", ({ cwd }) => {
   test("a step's command line starts the step runner", () => {
-    expect(runShell(stepCommand("missing"), cwd)).toMatchObject(unknownStep);
+    expect(runShell(actionCommand("missing"), cwd)).toMatchObject(unknownStep);
   });
 
   const closedPort = { host: "127.0.0.1", port: 1, user: "root", hostKey: "ssh-ed25519 AAAA" };
@@ -60,7 +60,7 @@ describe.each([
   });
 });
 
-const cli = join(project, "node_modules/consortium/src/cli/run.mjs");
+const cli = join(project, "node_modules/consortium/bin/consortium.mjs");
 
 function run(folder: string, program: string, ...args: string[]) {
   const cwd = join(project, folder);
@@ -118,7 +118,10 @@ describe("for a network that is a component of the user's program", () => {
   beforeAll(() => {
     mkdirSync(join(project, "platform"));
     const runtime = "{ name: nodejs, options: { typescript: false } }";
-    writeFileSync(join(project, "platform/Pulumi.yaml"), `name: platform\nruntime: ${runtime}\n`);
+    writeFileSync(
+      join(project, "platform/Pulumi.yaml"),
+      `name: platform\nruntime: ${runtime}\nplugins: { providers: [{ name: consortium, path: ../node_modules/consortium/bin }] }\n`,
+    );
     run("platform", "pulumi", "stack", "init", "prod");
   });
 

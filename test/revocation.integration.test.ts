@@ -8,6 +8,7 @@ import { planRevocation } from "../src/cli/fabric/certs-revoke.js";
 import { listCertificates } from "../src/cli/fabric/certs-rotate.js";
 import { withSetting } from "../src/cli/operations/edit-stack-file.js";
 import type { Revocation } from "../src/config/fabric/certificates.js";
+import { storedAction } from "../src/state/testing.js";
 import { summarize } from "../src/topology/certificate-summary.js";
 import { unrecordedRevocations } from "../src/topology/fabric/drift/revocations.js";
 import { issueCrl } from "../src/topology/fabric/pki/crl.js";
@@ -26,12 +27,6 @@ const admin = await ca.issue("Admin@org1.example.com");
 const entry = { identity, key: summarize(eve.certificate).key, date, serials: [eve.serial] };
 const database = (certificates: string[], revoked: Revocation[]) =>
   stored("fabric-ca-database", { input: { certificates, revoked } });
-
-const succeeded = (step: string, spec: object) =>
-  stored(step, {
-    create: `node steps/run.mjs ${step}`,
-    environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
-  });
 
 function planWith(users: string[], revoked: Revocation[]) {
   const stack = referenceStack();
@@ -130,7 +125,7 @@ describe("validating the stack file against the state", () => {
     "revoking orderer $node with consensus type $type reports the rules $rules",
     async ({ type, node, rules }) => {
       const orderer = await ca.issue(`${node}.example.com`);
-      const applied = succeeded("configure-channel", { orderers: [{ name: "leaving.example.com" }] });
+      const applied = storedAction("fabric:ChannelConfig", { orderers: [{ name: "leaving.example.com" }] });
       const { name, key, serial } = summarize(orderer.certificate);
       const stack = referenceStack();
       const { organization, orderers } = stack.fabric.ordering;
@@ -186,7 +181,7 @@ describe("certs revoke", () => {
 
   test.each([
     { steps: [], status: "pending" },
-    { steps: [succeeded("publish-crls", { serials: [eve.serial] })], status: "revoked" },
+    { steps: [storedAction("fabric:Revocations", { serials: [eve.serial] })], status: "revoked" },
   ])(
     "certs list shows the status $status, because a revocation is pending until its last step succeeds",
     ({ steps, status }) => {

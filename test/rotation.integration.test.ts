@@ -2,6 +2,7 @@ import { describe, expect, test, vi } from "vitest";
 import { pinnedConsenterKeys } from "../components/fabric/consenter-keys.js";
 import { planRotation } from "../src/cli/fabric/certs-rotate.js";
 import type { CaRotation } from "../src/config/ca-rotation.js";
+import { storedAction } from "../src/state/testing.js";
 import { heldVariable } from "../src/steps/gates/member.js";
 import { caGenerations, nextPhase } from "../src/topology/ca-rotation.js";
 import { summarize } from "../src/topology/certificate-summary.js";
@@ -32,12 +33,6 @@ async function tlsState(issuer: NonNullable<typeof tlsCa>, hours = 24): Promise<
 }
 const [oldTls, newTls] = [await tlsState(tlsCa), await tlsState(nextTlsCa)];
 
-const succeeded = (step: string, spec: object) =>
-  stored(step, {
-    create: `node steps/run.mjs ${step}`,
-    environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
-  });
-
 const entries = (rotation: CaRotation | undefined) => (rotation ? { OrdererOrg: rotation } : {});
 
 function stateWith(started?: CaRotation, applied?: CaRotation, tls = oldTls, deployed = orderers) {
@@ -45,8 +40,8 @@ function stateWith(started?: CaRotation, applied?: CaRotation, tls = oldTls, dep
     ...signers.flatMap(({ state }) => state),
     ...tls,
     stored("fabric-ca-database", { input: { certificates: [], revoked: [], caRotations: entries(started) } }),
-    succeeded("publish-crls", { serials: [], caRotations: entries(applied) }),
-    succeeded("configure-channel", {
+    storedAction("fabric:Revocations", { serials: [], caRotations: entries(applied) }),
+    storedAction("fabric:ChannelConfig", {
       orderers: deployed.map((name) => ({ name })),
       wanted: { ordering: { consensus: { type: "etcdraft", consenters: [] } } },
     }),

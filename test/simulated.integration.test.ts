@@ -1,9 +1,13 @@
-/** The real engine and program on simulated hosts: what previews show, and inputs that exceed an environment variable. */
+/** The real engine and program on simulated hosts: what previews show, and how the provider ends. */
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { exportState } from "../src/cli/operations/stack-ref.js";
-import { stepsOf } from "../src/cli/operations/state.js";
+import { resourcesOf } from "../src/cli/operations/state.js";
+import { appliedSpecs } from "../src/state/applied.js";
 import { summaryIn } from "../src/topology/summary/text.js";
 import { openSslCa } from "./support/client-ca.js";
 import { generatedNetwork } from "./support/simulated/network.js";
@@ -27,7 +31,8 @@ const debugOrg1 = ({ fabric }: Settings) =>
 beforeAll(async () => {
   stack = await SimulatedStack.create("test", { PULUMI_SKIP_CHECKPOINTS: "true" });
   await configure();
-  const { text } = await stack.up();
+  const { text, steps } = await stack.up();
+  expect(new Set(steps.filter(({ name }) => name.includes(":")).map(({ pid }) => pid)).size).toBe(1);
   expect(summaryIn(text)).toBe("create   3 orderer, 3 peer, 6 chaincode");
   expect(text).not.toContain("BEGIN CERTIFICATE");
 });
@@ -45,9 +50,10 @@ test("the state has no stack traces, and the program loads neither TypeScript no
   expect(text).not.toMatch(/typescript|arborist|Summary of changes/);
 });
 
-test.each<{ change: string; edit: (settings: Settings) => unknown; summary: string[] }>([
+test.each<{ change: string; edit: (settings: Settings) => unknown; summary: string[]; diff?: string }>([
   {
     change: "a batch size",
+    diff: "~ maxMessageCount: 10 => 500",
     edit: ({ fabric }) => Object.assign(fabric.ordering, { batch: { maxMessageCount: 500 } }),
     summary: [
       "setting  fabric.ordering.batch.maxMessageCount: 10 → 500",
@@ -84,9 +90,11 @@ test.each<{ change: string; edit: (settings: Settings) => unknown; summary: stri
       "data     DELETES the private keys peer1.org0.example.com-identity-key, peer1.org0.example.com-tls-key; the volumes of peer1.org0.example.com are kept",
     ],
   },
-])("the preview of $change is summarised", async ({ edit, summary }) => {
+])("the preview of $change is summarised", async ({ edit, summary, diff }) => {
   await configure(edit);
-  expect(summaryIn(await stack.pulumi("preview"))?.split("\n")).toEqual(summary);
+  const text = await stack.pulumi("preview", "--diff");
+  expect(summaryIn(text)?.split("\n")).toEqual(summary);
+  if (diff) expect(text).toContain(diff);
 });
 
 test("a replaced key is named as deleted", async () => {
@@ -114,18 +122,17 @@ test("a log level has the same summary in the preview and the update, and the ne
   ].join("\n");
   const diff = await stack.pulumi("preview", "--diff");
   expect(summaryIn(diff)).toBe(summary);
-  expect(diff).not.toContain("CONSORTIUM_STEP");
+  expect(diff).not.toContain("BEGIN CERTIFICATE");
   expect(summaryIn((await stack.up()).text)).toBe(summary);
   expect((await stack.up("--expect-no-changes")).steps).toEqual([]);
 });
 
-describe("a spec that exceeds an environment variable", () => {
+describe("a large spec", () => {
   const updates = async (...args: string[]) => {
     const { steps } = await stack.up(...args);
-    expect(Math.max(...steps.map(({ variableBytes }) => variableBytes))).toBeLessThan(100_000);
     // The genesis blocks must stay as they are.
-    expect(steps.map(({ name }) => name)).not.toContain("genesis");
-    return steps.filter(({ name }) => name === "configure-channel");
+    expect(steps.map(({ name }) => name)).not.toContain("fabric:GenesisBlock");
+    return steps.filter(({ name }) => name === "fabric:ChannelConfig");
   };
   const withLastResult = [{ hasLastResult: true }, { hasLastResult: true }];
 
@@ -140,11 +147,11 @@ describe("a spec that exceeds an environment variable", () => {
     expect((await stack.up("--expect-no-changes")).steps).toEqual([]);
   });
 
-  test("is read by the CLI, which does not return the secrets that it is encrypted with", async () => {
+  test("is read by the CLI without the secrets", async () => {
     for (const [name, value] of Object.entries(stack.env)) vi.stubEnv(name, value);
     const place = { stack: "sim", label: "sim", file: "", folder: stack.folder };
     const state = await exportState(place).finally(vi.unstubAllEnvs);
-    expect(stepsOf(state).filter(({ step }) => step === "configure-channel")).toHaveLength(2);
+    expect(appliedSpecs(resourcesOf(state), "fabric:ChannelConfig")).toHaveLength(2);
     expect(JSON.stringify(state)).not.toContain("PRIVATE KEY");
   });
 
@@ -154,4 +161,38 @@ describe("a spec that exceeds an environment variable", () => {
     expect(await updates("--replace", "**::ch0-config")).toMatchObject([{ hasLastResult: false }]);
     expect((await stack.up("--expect-no-changes")).steps).toEqual([]);
   });
+});
+
+test.each([
+  { to: "provider", signal: "SIGKILL", says: /error/ },
+  { to: "engine", signal: "SIGINT", says: /cancelled. Run pulumi up again/ },
+  { to: "engine", signal: "SIGKILL", says: /ch0-smoke/ },
+] as const)("$signal to the $to during an action ends both processes", async ({ to, signal, says }) => {
+  const log = join(stack.folder, "steps.jsonl");
+  await writeFile(log, "");
+  const args = [
+    "up",
+    "--stack=sim",
+    "--yes",
+    "--skip-preview",
+    "--non-interactive",
+    "--replace=**::ch0-smoke",
+  ];
+  const env = { ...process.env, ...stack.env, HANGING_STEP: "gate:SmokeTest" };
+  const engine = spawn("pulumi", args, { cwd: stack.folder, env });
+  let text = "";
+  for (const stream of [engine.stdout, engine.stderr])
+    stream.on("data", (chunk) => {
+      text += chunk;
+    });
+  const ended = once(engine, "exit");
+  const hanging = async () => Number(/"gate:SmokeTest","pid":(\d+)/.exec(await readFile(log, "utf8"))?.[1]);
+  const provider = await vi.waitUntil(hanging, { timeout: 120_000, interval: 200 });
+  process.kill(to === "provider" ? provider : Number(engine.pid), signal);
+  expect((await ended)[0]).not.toBe(0);
+  await expect.poll(() => text).toMatch(says);
+  // An exited process has no command line, even before it is reaped.
+  await expect
+    .poll(() => readFile(`/proc/${provider}/cmdline`, "utf8").catch(() => ""), { timeout: 20_000 })
+    .toBe("");
 });

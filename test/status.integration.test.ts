@@ -75,7 +75,7 @@ test.each([
     await expectRefusal(reason);
     if (record !== "status-format") return;
     const forget = ["forget", "s0", "--dry-run", "--stack", "sim"];
-    const { code, stderr } = await stack.run(["node", checkoutPath("src/cli/run.mjs"), ...forget]);
+    const { code, stderr } = await stack.run(["node", checkoutPath("bin/consortium.mjs"), ...forget]);
     expect([code, stderr]).toEqual([2, expect.stringContaining(reason)]);
   } finally {
     await store(state);
@@ -84,18 +84,18 @@ test.each([
 
 test("a failed commit is not recorded, even if the update continues", async () => {
   await configure(({ fabric }) => Object.assign(fabric.channels.ch0?.chaincodes.cc0 ?? {}, { sequence: 2 }));
-  await failAt("commit-chaincode", "--continue-on-error");
+  await failAt("fabric:ChaincodeDefinition", "--continue-on-error");
   expect(await inputOf("ch0/cc0-chaincode-status")).toMatchObject({ applied: { sequence: 1 } });
 });
 
 test("an upgrade is not recorded if it stops before the first node", async () => {
   await configure(upgrade);
-  await failAt("ready");
+  await failAt("gate:Ready");
   expect(await inputOf("orderers-version-status")).toMatchObject({ started: { version: "2.5" } });
 });
 
 test("an upgrade that fails after the first node cannot be reverted, also after forget", async () => {
-  await failAt("in-sync");
+  await failAt("gate:InSync");
   await store(forgetServer(await exported(), "s0").state);
   await configure();
   await expectRefusal("an update may have started Fabric 3.1 on the volumes of orderers");

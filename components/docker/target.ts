@@ -1,4 +1,3 @@
-import type * as command from "@pulumi/command";
 import type * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import * as random from "@pulumi/random";
@@ -12,6 +11,7 @@ import type { PlannedBridge } from "../../src/topology/model/server.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { byName } from "../../src/topology/names.js";
 import { leafLifetime, traitsOf } from "../../src/topology/networks.js";
+import { ActionResource } from "../action.js";
 import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
@@ -23,6 +23,7 @@ import type {
 import { Images } from "../images/images.js";
 import { RegistryAccess } from "../images/registry.js";
 import type { NetworkIdentity } from "../network-identity.js";
+import { withoutDependency } from "../outputs.js";
 import { refuseReplacement } from "../previous-state.js";
 import type { DescribeMember, Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
@@ -39,19 +40,16 @@ import {
   dataVolumes,
   describeContainer,
 } from "../service/service.js";
-import { step, withoutDependency } from "../step.js";
 
 /** Prefix of resource names in a stack without a Fabric network. */
 const defaultNamePrefix = "network";
 
 /**
- * The deployment target for Docker servers that are accessed over SSH. It is not a component resource, because its
- * resources were originally children of the Fabric network's component, and a new parent would change their URNs.
- */
+ * The deployment target for Docker servers that are accessed over SSH.  */
 export class DockerTarget implements DeploymentTarget {
   readonly network: NetworkIdentity;
   /** The teardown resource, on which every volume and container depends. */
-  readonly end: command.local.Command;
+  readonly end: pulumi.Resource;
   readonly #images: Images;
   readonly #keep: boolean;
   readonly #secretEnv: Material;
@@ -63,7 +61,7 @@ export class DockerTarget implements DeploymentTarget {
   readonly #beforeRestore: pulumi.Resource[] = [];
   /** During a restore, a step that fails until the volumes are filled. Every service depends on it. */
   readonly #restored: readonly pulumi.Resource[];
-  readonly #gates = new Map<PlannedService, command.local.Command>();
+  readonly #gates = new Map<PlannedService, ActionResource>();
 
   constructor({ stack, secretEnv, founded, revision }: DeploymentTargetArgs, stateParent: StateParent) {
     this.#secretEnv = secretEnv;
@@ -89,13 +87,12 @@ export class DockerTarget implements DeploymentTarget {
         preflightSpec(plan, server, known, stack.images, mirrorCa?.address),
       ),
     }));
-    const checked = step(
+    const checked = new ActionResource(
       "preflight",
       {
-        step: "preflight",
+        action: "gate:Preflight",
         spec,
         ...(login ? { secrets: { login } } : {}),
-        previousResult: "in PULUMI_COMMAND_STDOUT",
       },
       stackResourceOptions(stateParent, "preflight"),
     );
@@ -116,7 +113,7 @@ export class DockerTarget implements DeploymentTarget {
         : []),
       ...(login ? [{ ...login, password: pulumi.secret(login.password) }] : []),
     ];
-    const recorded = revision(network.id, checked.stdout);
+    const recorded = revision(network.id, checked.result);
     this.end = teardown(
       stateParent.name,
       { plan, network, registry: ownRegistry?.address, mirror: mirrorCa?.address, previous: stack.previous },
@@ -160,7 +157,9 @@ export class DockerTarget implements DeploymentTarget {
       const server = this.server(name);
       const image = this.#images.idFor({ server: name, image: resticImage.name });
       const spec = { server: server.forSteps, image };
-      this.#beforeRestore.push(step(`${name}-restic`, { step: "restic-image", spec }, { parent: server }));
+      this.#beforeRestore.push(
+        new ActionResource(`${name}-restic`, { action: "gate:ResticImage", spec }, { parent: server }),
+      );
     }
   }
 
@@ -190,7 +189,7 @@ export class DockerTarget implements DeploymentTarget {
     );
   }
 
-  recordGate(service: PlannedService, gate: command.local.Command): void {
+  recordGate(service: PlannedService, gate: ActionResource): void {
     this.#gates.set(service, gate);
   }
 

@@ -1,4 +1,3 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import type { CommitSpec, SharedDefinition } from "../../src/steps/fabric/specs.js";
 import {
@@ -9,9 +8,9 @@ import {
 } from "../../src/topology/fabric/definition.js";
 import type { PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
-import { reportWaiting } from "../step.js";
+import type { Inputs } from "../action.js";
+import { type ActionResource, lastRun, reportWaiting } from "../action.js";
 import { reportTransactions } from "../summary.js";
-import { lastRun } from "./channel-configuration.js";
 import type { ChannelMember, ChannelOperation, ChannelOrganization } from "./channel-operation.js";
 import { fabricNode } from "./locations.js";
 
@@ -25,7 +24,7 @@ export interface ChaincodeServerGate {
   /** The organisation of the peer that calls this chaincode. */
   readonly owner: string | undefined;
   /** The chaincode server's readiness gate. */
-  readonly ready: command.local.Command;
+  readonly ready: ActionResource;
 }
 
 /** What a chaincode's approvals and commit depend on. */
@@ -56,9 +55,9 @@ export function commitChaincode(
   { channel, ...chaincode }: PlannedChaincode,
   organizations: readonly JoinedOrganization[],
   { served, after, shared }: ChaincodeDeployment,
-  adminStep: ChannelOperation,
+  asAdmin: ChannelOperation,
   previous: readonly StoredResource[],
-): { readonly committed: command.local.Command; readonly sequence: pulumi.Input<number> } {
+): { readonly committed: ActionResource<"fabric:ChaincodeDefinition">; readonly sequence: Inputs<number> } {
   const { name, version, sequence: written, policy, init, collections } = chaincode;
   const definition = {
     name,
@@ -74,9 +73,11 @@ export function commitChaincode(
   const subject = `chaincode ${name} on ${channel}`;
   const approvals = organizations.map((member) => {
     const peers = member.peers.map(fabricNode);
-    const installed = adminStep(
+    const [peer] = peers;
+    if (!peer) throw new Error(`${member.organization.name} has no peer in channel ${channel}`);
+    const installed = asAdmin(
       `${id}-install-${member.organization.name}`,
-      "install-chaincode",
+      "fabric:ChaincodePackage",
       member,
       {
         peers,
@@ -87,24 +88,24 @@ export function commitChaincode(
       [member.running.formed],
     );
     const approval = `${id}-approve-${member.organization.name}`;
-    const approved = lastRun<{ readonly packageId: string }, unknown>(previous, approval)?.spec.packageId;
+    const approved = lastRun(previous, "fabric:ChaincodeApproval", approval)?.spec.packageId;
     if (approved !== chaincode.packageId)
       reportTransactions(subject, [`${approved ? "a new" : "the"} package is approved`], [member.pki.mspId]);
-    return adminStep(
+    return asAdmin(
       approval,
-      "approve-chaincode",
+      "fabric:ChaincodeApproval",
       member,
       {
         chaincode: definition,
         packageId: chaincode.packageId,
-        peer: peers[0],
+        peer,
         port: chaincode.port,
         build: chaincode.build,
         imageIds: chaincode.imageIds,
         shared: shared?.role,
         // An interrupted approval may be in the ledger but not in the state. After a rollback, this is the only input
         // that changes, so it makes the approval run again.
-        installedAt: installed.stdout.apply((result) => (JSON.parse(result || "{}") as { at?: string }).at),
+        installedAt: installed.result.apply((result) => result?.at),
       },
       [
         installed,
@@ -112,7 +113,6 @@ export function commitChaincode(
         ...after,
         ...served.filter(({ owner }) => owner === member.organization.name).map(({ ready }) => ready),
       ],
-      written === undefined ? { previousResult: "in PULUMI_COMMAND_STDOUT" } : {},
     );
   });
   // An interrupted commit may be in the ledger but not in the state. After a rollback, the approvals then derive a new
@@ -120,18 +120,18 @@ export function commitChaincode(
   const sequence =
     written ??
     pulumi
-      .all(approvals.map(({ stdout }) => stdout))
-      .apply((results) => Math.max(...results.map((one) => Number(JSON.parse(one || "{}").sequence ?? 1))));
-  const before = lastRun<CommitSpec, unknown>(previous, `${id}-commit`)?.spec.chaincode;
+      .all(approvals.map(({ result }) => result.apply((one) => one?.sequence ?? 1)))
+      .apply((sequences) => Math.max(...sequences));
+  const before = lastRun(previous, "fabric:ChaincodeDefinition", `${id}-commit`)?.spec.chaincode;
   const report = (lines: readonly string[]) =>
     reportTransactions(
       subject,
       lines,
       organizations.map(({ pki }) => pki.mspId),
     );
-  const committed = adminStep(
+  const committed = asAdmin(
     `${id}-commit`,
-    "commit-chaincode",
+    "fabric:ChaincodeDefinition",
     firstOrganization,
     {
       chaincode: { name, version, sequence, policy, collections, ...(init ? { init } : {}) },
@@ -139,14 +139,11 @@ export function commitChaincode(
       ...(shared && { shared: shared.role, genesisHash: shared.genesisHash }),
     },
     approvals,
-    {
-      hooks:
-        before && !shared ? { beforeUpdate: [definitionPreview(channel, before, definition, report)] } : {},
-    },
+    before && !shared ? { beforeUpdate: [definitionPreview(channel, before, definition, report)] } : {},
   );
   // The state does not say which definition is committed, because other owners commit too.
   if (shared && before && written) report(definitionChanges(before, { ...definition, sequence: written }));
-  if (shared) reportWaiting(`channel ${channel}`, committed);
+  if (shared) reportWaiting(`channel ${channel}`, committed.result);
   return { committed, sequence };
 }
 

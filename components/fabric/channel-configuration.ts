@@ -1,19 +1,19 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { ChannelOrderer, ConfigureChannelSpec, ManagedSpec } from "../../src/steps/fabric/specs.js";
+import type { ChannelOrderer } from "../../src/steps/fabric/specs.js";
 import { gateMember } from "../../src/steps/gates/member.js";
-import { hashPrintedBy, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
-import type { AnchorRevisions, Applied, Managed } from "../../src/topology/fabric/managed.js";
+import type { Genesis } from "../../src/topology/fabric/blocks/channel-groups.js";
+import { genesisHashIn, recordedGenesisHash } from "../../src/topology/fabric/known-channels.js";
+import type { AnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import { specIn } from "../../src/topology/model/step-input.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import type { Inputs } from "../action.js";
+import { ActionResource, lastRun, reportWaiting, requiredResult, runCheck, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { runStep } from "../quorum/run-step.js";
-import { reportWaiting, runsOnce, step } from "../step.js";
+import { defined } from "../outputs.js";
 import { channelPreview } from "./channel-preview.js";
-import { genesisBlockIn, genesisOf, withoutPartners } from "./genesis.js";
+import { genesisOf, withoutPartners } from "./genesis.js";
 import { adminDeadlineSeconds, endpointOf, relaysOf } from "./locations.js";
 import type { Organization } from "./organization.js";
 import { adminOf } from "./pki/organization-pki.js";
@@ -44,8 +44,8 @@ export interface ChannelConfigurationArgs {
   /** The organisations whose keys the stack holds. Their admins sign configuration updates. */
   readonly signers: readonly Organization[];
   readonly target: DeploymentTarget;
-  /** On Kafka: the result of the step that created the channel, with the hash of its block 0. */
-  readonly created?: pulumi.Output<string> | undefined;
+  /** On Kafka: the hash of the block 0 that the stack created. */
+  readonly created?: pulumi.Output<string | undefined> | undefined;
   /** The revision of each organisation's anchor peer list, which is recorded before the anchor peers are updated. */
   readonly anchors?: AnchorRevisions;
   /** Resources that must complete first. */
@@ -61,7 +61,10 @@ export interface ChannelConfigurationArgs {
 export function channelConfiguration(
   args: ChannelConfigurationArgs,
   parent: pulumi.Resource,
-): { readonly configured: command.local.Command; readonly genesisHash: pulumi.Output<string> } {
+): {
+  readonly configured: ActionResource<"fabric:ChannelConfig">;
+  readonly genesisHash: pulumi.Output<string>;
+} {
   const { plan, channel, kind, members, ordering, signers, target, after } = args;
   const planned = plan.networks.fabric.channels.find(({ name }) => name === channel);
   const invitation = planned?.invitation;
@@ -87,44 +90,42 @@ export function channelConfiguration(
     history,
     signers: signers.map(({ pki }) => pki.mspId),
     isNew: ordering.isNew,
-    checkVersions: () => runStep({ step: "versions", spec: { version, nodes: nodesOf(args) } }),
+    checkVersions: () => runCheck({ action: "versions", spec: { version, nodes: nodesOf(args) } }),
   });
-  const managed = step(
+  const managed = new ActionResource(
     `${channel}-managed`,
     {
-      step: "managed",
+      action: "fabric:ManagedSettings",
       spec: { kind, wanted: desired, anchors: args.anchors },
-      previousResult: "in PULUMI_COMMAND_STDOUT",
     },
     { parent },
   );
   const dependsOn: Promise<pulumi.Resource[]> = after.then((done) => [ordering.formed, ...done]);
-  const configured = step(
+  const configured = new ActionResource(
     `${channel}-config`,
     {
-      step: "configure-channel",
+      action: "fabric:ChannelConfig",
       spec: {
         channel,
         genesisHash,
         kind,
         wanted: desired,
-        managed: managed.stdout.apply((printed) => JSON.parse(printed || "{}") as unknown),
+        managed: requiredResult(managed),
         orderers,
         ...(siblings.length > 0 && { siblings }),
         relays: invitation && relaysOf(plan, signers, planned),
         deadlineSeconds: adminDeadlineSeconds,
       },
       secrets: {
-        ...(first ? { firstBlock: genesisBlockIn(first.stdout) } : {}),
+        ...(first ? { firstBlock: first.block } : {}),
         ...administrators(plan, owner, signers),
         nodes: signers.flatMap(nodeIdentities),
         clients: ordererAdmins(ordering.organizations),
       },
-      previousResult: "in PULUMI_COMMAND_STDOUT",
     },
     { parent, dependsOn, hooks },
   );
-  reportWaiting(`channel ${channel}`, configured);
+  reportWaiting(`channel ${channel}`, configured.result);
   return { configured, genesisHash };
 }
 
@@ -135,7 +136,7 @@ function firstBlockOf(
     desired,
     orderers,
     owner,
-  }: { readonly desired: object; readonly orderers: OrdererInput[]; readonly owner: Organization },
+  }: { readonly desired: Inputs<Genesis>; readonly orderers: OrdererInput[]; readonly owner: Organization },
   parent: pulumi.Resource,
 ) {
   const { plan, channel, ordering, signers, target } = args;
@@ -143,32 +144,34 @@ function firstBlockOf(
   const first = hasSystemChannel(plan.networks.fabric.ordering.consensus)
     ? undefined
     : ordering.migrated.apply((migrated) =>
-        migrated
-          ? step(
-              `${channel}-genesis`,
-              {
-                step: "first-block",
-                spec: { genesis: desired, orderers, deadlineSeconds: adminDeadlineSeconds },
-                secrets: { sender: administrators(plan, owner, signers).sender },
-              },
-              // Not protected, or `destroy --exclude-protected` would retain the orderers. The block can be fetched again.
-              { parent, dependsOn: [ordering.formed], ...runsOnce },
-            )
-          : step(
-              `${channel}-genesis`,
-              { step: "genesis", spec: { genesis: desired } },
-              // The block contains the orderers' addresses, so it is generated only after the preflight has checked them.
-              { ...frozen, dependsOn: [target.end] },
-            ),
+        requiredResult(
+          migrated
+            ? new ActionResource(
+                `${channel}-genesis`,
+                {
+                  action: "fabric:FetchedGenesisBlock",
+                  spec: { genesis: desired, orderers, deadlineSeconds: adminDeadlineSeconds },
+                  secrets: { sender: administrators(plan, owner, signers).sender },
+                },
+                // Not protected, or `destroy --exclude-protected` would retain the orderers. The block can be fetched again.
+                { parent, dependsOn: [ordering.formed], ...runsOnce },
+              )
+            : new ActionResource(
+                `${channel}-genesis`,
+                { action: "fabric:GenesisBlock", spec: { genesis: desired } },
+                // The block contains the orderers' addresses, so it is generated only after the preflight has checked them.
+                { ...frozen, dependsOn: [target.end] },
+              ),
+        ).apply((known) => known),
       );
-  const created = first?.stdout ?? args.created;
-  const pinned = step(
+  const created = first?.hash ?? args.created;
+  const pinned = new ActionResource(
     `${channel}-genesis-hash`,
     {
-      step: "genesis-hash",
+      action: "fabric:GenesisHash",
       spec: {
         channel,
-        created: created && hashIn(created),
+        created,
         recorded: hashToPin(args),
         orderers,
         deadlineSeconds: adminDeadlineSeconds,
@@ -177,7 +180,7 @@ function firstBlockOf(
     },
     { parent, dependsOn: [ordering.formed], ...runsOnce },
   );
-  return { first, genesisHash: hashIn(pinned.stdout) };
+  return { first, genesisHash: requiredResult(pinned).apply(({ hash }) => hash) };
 }
 
 /**
@@ -185,36 +188,23 @@ function firstBlockOf(
  * because that step then reruns only when an operator uses `--replace` to accept a different block 0.
  */
 function hashToPin({ channel, kind, ordering: { previous } }: ChannelConfigurationArgs): string | undefined {
-  if (hashPrintedBy(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
+  if (genesisHashIn(previous, `${channel}-genesis-hash`) !== undefined) return undefined;
   return kind === "system"
-    ? hashPrintedBy(previous, "fabric-genesis")
+    ? genesisHashIn(previous, "fabric-genesis")
     : recordedGenesisHash(previous, channel);
-}
-
-function hashIn(result: pulumi.Output<string>): pulumi.Output<string> {
-  return pulumi.unsecret(result.apply((printed) => (JSON.parse(printed) as { readonly hash: string }).hash));
 }
 
 function nodeIdentities({ planned, pki }: Organization) {
   return [...planned.orderers, ...planned.peers].map((node) => ({
     mspId: pki.mspId,
-    certificate: pki.material.get(material.certificate(node)),
+    certificate: defined(pki.material.get(material.certificate(node)), `the certificate of ${node}`),
   }));
-}
-
-/** Returns the spec and result of a step's last successful run. */
-export function lastRun<Spec, Result>(previous: readonly StoredResource[], step: string) {
-  const stored = previous.find(({ type, name }) => type === "command:local:Command" && name === step);
-  const [spec, stdout] = [specIn(stored?.outputs), stored?.outputs.stdout];
-  return spec && stdout
-    ? { spec: JSON.parse(spec) as Spec, result: JSON.parse(String(stdout)) as Result }
-    : undefined;
 }
 
 /** Reads the channel's update history from the state. */
 function earlierUpdates({ channel, ordering: { previous } }: ChannelConfigurationArgs) {
-  const config = lastRun<ConfigureChannelSpec, Applied>(previous, `${channel}-config`);
-  const managed = lastRun<ManagedSpec, Partial<Managed>>(previous, `${channel}-managed`);
+  const config = lastRun(previous, "fabric:ChannelConfig", `${channel}-config`);
+  const managed = lastRun(previous, "fabric:ManagedSettings", `${channel}-managed`);
   const revisions = managed?.result.revisions ?? {};
   return config && { wanted: config.spec.wanted, applied: config.result, revisions };
 }

@@ -1,9 +1,10 @@
-import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
+import type { ResourceType, SpecOf } from "../../src/steps/registry.js";
 import type { PlannedOrganization } from "../../src/topology/fabric/types.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import type { ActionArgs, Inputs } from "../action.js";
+import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { type StepArgs, step } from "../step.js";
 import type { AdminLocationInput } from "./locations.js";
 import type { OrganizationPki } from "./pki/organization-pki.js";
 import type { PublicBundle } from "./pki/public-bundle.js";
@@ -27,24 +28,26 @@ export interface ChannelOrganization extends ChannelMember {
 }
 
 /** An operation on a channel by one organisation's admin. */
-export type ChannelOperation = (
+export type ChannelOperation = <Type extends ResourceType>(
   name: string,
-  step: string,
+  action: Type,
   by: ChannelOrganization,
-  spec: object,
+  spec: Inputs<Omit<SpecOf<Type>, "place" | "channel">>,
   dependsOn: readonly pulumi.Resource[],
-  more?: Pick<StepArgs, "previousResult"> & { readonly hooks?: pulumi.ResourceHookBinding },
-) => command.local.Command;
+  hooks?: pulumi.ResourceHookBinding,
+) => ActionResource<Type>;
 
 /**
  * Returns a function that registers channel operations. Each operation is idempotent and uses the keys of one
  * organisation.
  */
 export function channelOperations(channel: string, parent: pulumi.Resource): ChannelOperation {
-  return (name, kind, { pki, place, isAbsent }, spec, dependsOn, { hooks, ...args } = {}) =>
-    step(
+  return (name, action, { pki, place, isAbsent }, spec, dependsOn, hooks) =>
+    new ActionResource(
       name,
-      { step: kind, spec: { place, channel, ...spec, isAbsent }, secrets: adminOf(pki), ...args },
+      { action, spec: { place, channel, ...spec, isAbsent }, secrets: adminOf(pki) } as unknown as ActionArgs<
+        typeof action
+      >,
       { parent, dependsOn: [...dependsOn], ...(hooks ? { hooks } : {}) },
     );
 }

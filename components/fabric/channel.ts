@@ -1,23 +1,17 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
-import type { AnchorsSpec, ManagedSpec, SmokeSpec } from "../../src/steps/fabric/specs.js";
-import {
-  type AnchorRevisions,
-  type Applied,
-  nextAnchorRevisions,
-} from "../../src/topology/fabric/managed.js";
+import type { AnchorsSpec } from "../../src/steps/fabric/specs.js";
+import { type AnchorRevisions, nextAnchorRevisions } from "../../src/topology/fabric/managed.js";
 import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import { isShared } from "../../src/topology/fabric/partners.js";
 import type { PlannedChaincode, PlannedChannel, PlanWithFabric } from "../../src/topology/fabric/types.js";
-import { waitingIn } from "../../src/topology/model/state.js";
 import { byName } from "../../src/topology/names.js";
+import { ActionResource, lastRun } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { ChannelRollout } from "../quorum/channel-rollout.js";
 import { serviceReady } from "../service/ready.js";
-import { step } from "../step.js";
 import { reportTransactions } from "../summary.js";
 import { type ChaincodeServerGate, commitChaincode, peersOf } from "./chaincode.js";
-import { channelConfiguration, lastRun, type OrderingService } from "./channel-configuration.js";
+import { channelConfiguration, type OrderingService } from "./channel-configuration.js";
 import { adminOf, type ChannelOrganization, channelOperations } from "./channel-operation.js";
 import { endpointOf, fabricNode } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -42,7 +36,7 @@ export interface ChannelArgs {
 /** A channel that is ready for use: created, joined by every peer, with anchor peers and chaincodes. */
 export class Channel extends pulumi.ComponentResource {
   /** The smoke test, which verifies that the peers of all organisations return the same results. */
-  readonly smoke: command.local.Command;
+  readonly smoke: ActionResource;
   /** The hash of the channel's block 0, in hex. Channel configurations are verified against it. */
   readonly genesisHash: pulumi.Output<string>;
 
@@ -57,20 +51,19 @@ export class Channel extends pulumi.ComponentResource {
     const { invitation } = channel;
     // With other owners, an organisation that is added later may have to wait for its admission.
     const admitted =
-      isShared(channel) &&
-      lastRun<SmokeSpec, unknown>(previous, `${name}-smoke`)?.spec.place.organization.name;
+      isShared(channel) && lastRun(previous, "gate:SmokeTest", `${name}-smoke`)?.spec.place.organization.name;
     const firstOrganization =
       organizations.find(({ organization }) => organization.name === admitted) ?? organizations[0];
     if (!firstOrganization) throw new Error(`channel ${channel.name} has no organisation`);
-    const adminStep = channelOperations(channel.name, this);
+    const asAdmin = channelOperations(channel.name, this);
 
     const { version, ordering } = plan.networks.fabric;
     const created =
       hasSystemChannel(ordering.consensus) && !invitation
         ? [
-            adminStep(
+            asAdmin(
               `${name}-channel`,
-              "channel",
+              "fabric:ChannelCreation",
               firstOrganization,
               { version, mspIds: organizations.map(({ pki }) => pki.mspId) },
               [args.ordering.formed],
@@ -79,9 +72,9 @@ export class Channel extends pulumi.ComponentResource {
         : [];
     const join = (member: ChannelOrganization, spec: object, after: readonly pulumi.Resource[]) => ({
       ...member,
-      joined: adminStep(
+      joined: asAdmin(
         `${name}-join-${member.organization.name}`,
-        "join",
+        "fabric:ChannelMembership",
         member,
         { ...spec, peers: member.peers.map(fabricNode), refilled: member.running.refilled },
         [...after, member.running.formed],
@@ -101,7 +94,7 @@ export class Channel extends pulumi.ComponentResource {
         channel: name,
         kind: "application",
         anchors: revisions,
-        created: created[0]?.stdout,
+        created: created[0]?.result.apply((result) => result?.hash),
         members: organizations.map(({ pki }) => pki),
         // Upgrade the peers before raising capabilities. If all orderers are new, there are no capabilities to raise.
         after: args.ordering.isNew.then((isNew) => [
@@ -126,7 +119,7 @@ export class Channel extends pulumi.ComponentResource {
       const anchors = anchorsOf(plan, member);
       if (anchors.length === 0) continue;
       const named = `${name}-anchors-${member.organization.name}`;
-      const before = lastRun<AnchorsSpec, unknown>(args.ordering.previous, named)?.spec;
+      const before = lastRun(previous, "fabric:AnchorPeers", named)?.spec;
       const revision = revisions[member.organization.name]?.revision;
       if (before && (before.revision ?? 0) !== revision)
         reportTransactions(
@@ -136,10 +129,10 @@ export class Channel extends pulumi.ComponentResource {
           ],
           [member.pki.mspId],
         );
-      last = step(
+      last = new ActionResource(
         named,
         {
-          step: "anchors",
+          action: "fabric:AnchorPeers",
           spec: {
             place: member.place,
             channel: channel.name,
@@ -149,7 +142,6 @@ export class Channel extends pulumi.ComponentResource {
             isAbsent: member.isAbsent,
           },
           secrets: adminOf(member.pki),
-          previousResult: "in PULUMI_COMMAND_STDOUT",
         },
         { parent: this, dependsOn: [...members.map(({ joined }) => joined), last] },
       );
@@ -165,7 +157,7 @@ export class Channel extends pulumi.ComponentResource {
         : undefined;
       // Another owner's endorsers are found through the anchor peers, and `next` follows the current definition.
       const after = shared ? [last, commits.get(chaincode.name) ?? last] : [];
-      const deployed = commitChaincode(chaincode, members, { served, shared, after }, adminStep, previous);
+      const deployed = commitChaincode(chaincode, members, { served, shared, after }, asAdmin, previous);
       commits.set(chaincode.name, deployed.committed);
       if (!chaincode.isNext) records.push(args.records.chaincode(chaincode, deployed.committed));
       return { ...chaincode, ...deployed };
@@ -176,9 +168,9 @@ export class Channel extends pulumi.ComponentResource {
           .all(members.map(({ isAbsent }) => isAbsent))
           .apply((absent) => pulumi.output(organizations.filter((_, index) => !absent[index]).map(peersOf)));
 
-    this.smoke = adminStep(
+    this.smoke = asAdmin(
       `${name}-smoke`,
-      "smoke",
+      "gate:SmokeTest",
       firstOrganization,
       {
         organizations: present,
@@ -188,7 +180,7 @@ export class Channel extends pulumi.ComponentResource {
           sequence,
           packageId,
           ...(isShared(channel) && {
-            isWaiting: pulumi.unsecret(committed.stdout.apply((result) => waitingIn(result) && true)),
+            isWaiting: committed.result.apply((result) => result?.waiting && (true as const)),
           }),
           ...(check ? { check } : {}),
         })),
@@ -207,19 +199,16 @@ export class Channel extends pulumi.ComponentResource {
 function admissionOf(
   { organization: { name, mspId } }: ChannelOrganization,
   { channel, ordering: { previous } }: ChannelArgs,
-  configured: command.local.Command,
+  configured: ActionResource<"fabric:ChannelConfig">,
 ): Pick<ChannelOrganization, "isAbsent"> {
-  const joined = lastRun<unknown, { readonly isAbsent?: true }>(previous, `${channel.name}-join-${name}`);
+  const joined = lastRun(previous, "fabric:ChannelMembership", `${channel.name}-join-${name}`);
   if (
     !isShared(channel) ||
-    !lastRun(previous, `${channel.name}-config`) ||
+    !lastRun(previous, "fabric:ChannelConfig", `${channel.name}-config`) ||
     (joined && !joined.result.isAbsent)
   )
     return {};
-  const isAbsent = configured.stdout.apply(
-    (result) => (JSON.parse(result) as Applied).absent?.includes(mspId) || undefined,
-  );
-  return { isAbsent: pulumi.unsecret(isAbsent) };
+  return { isAbsent: configured.result.apply((result) => result?.absent?.includes(mspId) || undefined) };
 }
 
 /**
@@ -231,7 +220,7 @@ function chaincodeContainers(
   { plan, target, rollout, ordering: { previous } }: ChannelArgs,
   parent: pulumi.Resource,
 ): ChaincodeServerGate[] {
-  const deployed: command.local.Command[] = [];
+  const deployed: ActionResource[] = [];
   return plan.services
     .filter(({ name }) => chaincode.services.includes(name))
     .sort((a, b) => byName(a.server, b.server))
@@ -270,7 +259,7 @@ function anchorRevisions(
   { plan, organizations, ordering: { previous } }: ChannelArgs,
 ): AnchorRevisions {
   return nextAnchorRevisions(
-    lastRun<ManagedSpec, unknown>(previous, `${channel}-managed`)?.spec.anchors ?? {},
+    lastRun(previous, "fabric:ManagedSettings", `${channel}-managed`)?.spec.anchors ?? {},
     Object.fromEntries(
       organizations.map((one) => [one.organization.name, addressList(anchorsOf(plan, one))]),
     ),

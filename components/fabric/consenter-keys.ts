@@ -3,7 +3,9 @@
  * its new key, and the channels accept it before the next orderer stops. For each orderer whose key has changed, the
  * state records the generation of the key that it has started with, and of the key that all its channels know.
  */
+
 import * as pulumi from "@pulumi/pulumi";
+import { appliedResources } from "../../src/state/applied.js";
 import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
 import { heldMembers } from "../../src/steps/gates/member.js";
 import { summarize } from "../../src/topology/certificate-summary.js";
@@ -12,10 +14,10 @@ import { material } from "../../src/topology/fabric/material.js";
 import { hasRaftLog, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
 import { issuedIn, type RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
-import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { runCheck } from "../action.js";
 import type { DeploymentTarget, NewKey, QuorumOptions } from "../deployment-target.js";
-import { runStep } from "../quorum/run-step.js";
+import { defined } from "../outputs.js";
 import { onlyAfter } from "../revision.js";
 import { administrators, ordererAdmins, ordererInputs } from "./channel-configuration.js";
 import { adminDeadlineSeconds, allRelays } from "./locations.js";
@@ -60,10 +62,12 @@ export function pinnedConsenterKeys(
       orderers.includes(name) && !workloads.includes(container) && !workloads.includes(server),
   );
   // After an interrupted renewal, the orderers may still run with the certificates of the last channel update.
-  const applied = storedSteps<ConfigureChannelSpec>(previous, "configure-channel").flatMap(({ spec }) => {
-    const { consensus } = spec.wanted.ordering;
-    return usesBrokers(consensus) ? [] : consensus.consenters.map(({ certificate }) => certificate);
-  });
+  const applied = appliedResources<ConfigureChannelSpec>(previous, "fabric:ChannelConfig").flatMap(
+    ({ spec }) => {
+      const { consensus } = spec.wanted.ordering;
+      return usesBrokers(consensus) ? [] : consensus.consenters.map(({ certificate }) => certificate);
+    },
+  );
   const hasExpired = [...otherCertificates, ...applied]
     .map(summarize)
     .some(({ name, notAfter }) => orderers.includes(name) && Date.parse(notAfter) < Date.now());
@@ -109,11 +113,14 @@ export function consenterKeys(
       ...Object.keys(formerChannels(plan, previous)),
     ];
     const rotate = new pulumi.ResourceHook(`${name}-rotate`, () =>
-      runStep({
-        step: "rotate-consenter",
+      runCheck({
+        action: "rotate-consenter",
         spec: {
           name,
-          certificate: owner.pki.material.get(material.tlsCertificate(name)),
+          certificate: defined(
+            owner.pki.material.get(material.tlsCertificate(name)),
+            `the certificate of ${name}`,
+          ),
           orderers: ordererInputs(plan, owners, target),
           relays: allRelays(plan, organizations, formerChannels(plan, previous)),
           genesisHashes: Object.fromEntries(channels.map((one) => [one, recordedGenesisHash(previous, one)])),

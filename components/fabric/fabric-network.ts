@@ -1,6 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { GenesisBlock } from "../../src/steps/fabric/first-block.js";
 import { ledgerVolumes } from "../../src/steps/fabric/ledger-volumes.js";
 import { watchedQuorum } from "../../src/steps/gates/member.js";
+import type { ResourceType } from "../../src/steps/registry.js";
 import { endpointRecordName, nextEndpointRecord } from "../../src/topology/fabric/endpoint-history.js";
 import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-record.js";
 import { fabricGenesisSettings } from "../../src/topology/fabric/genesis-settings.js";
@@ -20,18 +22,18 @@ import {
 import { retiredCertificates, trustedChains } from "../../src/topology/fabric/pki/rotation.js";
 import type { FabricPlan, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { ActionResource, runsOnce } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import { GenesisState } from "../genesis-state.js";
 import type { DeployedNetwork, NetworkComponent } from "../network-type.js";
 import { onlyAfter } from "../revision.js";
 import type { SecretEnv } from "../service/material.js";
-import { runsOnce, step } from "../step.js";
 import { Channel } from "./channel.js";
 import { channelConfiguration } from "./channel-configuration.js";
 import type { ChannelOrganization } from "./channel-operation.js";
 import { consenterKeys, pinnedConsenterKeys } from "./consenter-keys.js";
-import { genesisBlockIn, genesisOf } from "./genesis.js";
+import { genesisOf } from "./genesis.js";
 import { kafkaAclStep, kafkaPartitions } from "./kafka.js";
 import { adminLocation, fabricNode, peerServices } from "./locations.js";
 import { couchdbMaterial, messagingPki } from "./material.js";
@@ -121,7 +123,11 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
     const { ordering, organizations, channels } = plan.networks.fabric;
     const systemChannel = systemChannelOf(ordering.consensus);
     const files = new Map<string, pulumi.Output<string>>([
-      ...(systemChannel ? ([[material.genesisBlock, genesisBlockIn(this.#genesis.result)]] as const) : []),
+      ...(systemChannel
+        ? ([
+            [material.genesisBlock, this.#genesis.result.apply((one) => (one as GenesisBlock).block)],
+          ] as const)
+        : []),
       ...[...this.#organizations.values()].flatMap(({ pki }) => [...pki.material]),
       ...(messaging?.material ?? []),
       ...couchdbMaterial(plan, this),
@@ -137,7 +143,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
         type: "consortium:fabric:Orderers",
         name: ordererQuorum,
         startCheck: {
-          step: "start-check",
+          action: "start-check" as const,
           spec: {
             ...ledgerVolumes(plan, (one) => target.templateOf?.(one)),
             hasPartners: plan.partners !== undefined,
@@ -180,11 +186,10 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
       .filter(({ planned }) => planned.peers.length > 0)
       .map((organization): ChannelOrganization => {
         const { planned, pki } = organization;
-        const imageFor = target.imageOf.bind(target);
         return {
           organization: planned,
           pki,
-          place: adminLocation(plan, planned, pki, ordererTlsCa, imageFor),
+          place: adminLocation(plan, planned, pki, ordererTlsCa),
           peers: peerServices(plan, planned),
           running: organization.run(target, gates, files, rollout, records),
         };
@@ -205,7 +210,7 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
             plan,
             channel: systemChannel,
             kind: "system",
-            created: this.#genesis.result,
+            created: this.#genesis.result.apply((one) => (one as GenesisBlock).hash),
             members: this.#of(organizations).map(({ pki }) => pki),
             ordering: ordered,
             signers,
@@ -283,16 +288,16 @@ export class FabricNetwork extends pulumi.ComponentResource implements NetworkCo
   }
 
   /** Returns the bootstrap step. With a system channel, it generates the orderers' genesis block. */
-  #firstStep(): { readonly step: string; readonly spec: Readonly<Record<string, unknown>> } {
+  #firstStep(): { readonly action: ResourceType; readonly spec: Readonly<Record<string, unknown>> } {
     const { ordering, organizations } = this.#plan.networks.fabric;
-    if (!hasSystemChannel(ordering.consensus)) return { step: "founding", spec: {} };
+    if (!hasSystemChannel(ordering.consensus)) return { action: "fabric:GenesisRecord", spec: {} };
     const genesis = genesisOf(
       this.#plan,
       ordering.consensus.systemChannel,
       this.#of(ordering.organizations),
       this.#of(organizations).map(({ pki }) => pki),
     );
-    return { step: "genesis", spec: { genesis } };
+    return { action: "fabric:GenesisBlock", spec: { genesis } };
   }
 
   /** Returns these organisations with their keys. @throws Error if the stack does not hold an organisation's keys */
@@ -318,7 +323,9 @@ function reconnectOrderers(
   if (!orderers) return [];
   const quorum = { ...watchedQuorum(plan, orderers), stack: network.stack, network: network.id };
   const once = { ...opts, ...runsOnce };
-  return [step(`${ordererQuorum}-reconnect`, { step: "restart-members", spec: { quorum } }, once)];
+  return [
+    new ActionResource(`${ordererQuorum}-reconnect`, { action: "quorum:Restart", spec: { quorum } }, once),
+  ];
 }
 
 /** Concatenates certificates into a CA bundle. A single certificate is returned unchanged. */

@@ -1,10 +1,9 @@
-import type * as pulumi from "@pulumi/pulumi";
 import { listedEndpoints } from "../../src/topology/fabric/endpoints.js";
 import { material } from "../../src/topology/fabric/material.js";
 import { isByzantine, usesBrokers } from "../../src/topology/fabric/ordering/traits.js";
 import type { OrderingPlan, PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { defined } from "../outputs.js";
 import type { Organization } from "./organization.js";
-import type { OrganizationPki } from "./pki/organization-pki.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
 
 /** Returns the input of the `genesis` step: the content of a channel's genesis block. */
@@ -33,7 +32,7 @@ export function genesisOf(
         .filter(({ name }) => admitted.includes(name))
         .map(({ mspId, msp, anchors, expires }) => ({ mspId, msp, anchors, expires })),
     }),
-    ...(invitation && { invited: true }),
+    ...(invitation && { invited: true as const }),
     ...(agreement ? { agreement } : {}),
   };
 }
@@ -48,31 +47,25 @@ export function withoutPartners({ partners, ...own }: ReturnType<typeof genesisO
   return { ...own, agreement: { ...own.agreement, policies } };
 }
 
-/** Returns the block that the step created, in base64. */
-export function genesisBlockIn(result: pulumi.Output<string>): pulumi.Output<string> {
-  return result.apply((printed) => (JSON.parse(printed) as { readonly block: string }).block);
-}
-
-/** Returns a certificate that the organisation's CAs issued. `name` is the name by which the plan refers to it. */
-function issued({ material: known }: OrganizationPki, name: string): pulumi.Output<string> {
-  const found = known.get(name);
-  if (!found) throw new Error(`no certificate ${name}`);
-  return found;
-}
-
 function consensusOf({ consensus, endpoints }: OrderingPlan, ordering: readonly Organization[]) {
   if (usesBrokers(consensus)) return { type: consensus.type, brokers: consensus.brokers };
-  const consenters = ordering.flatMap(({ planned, pki }) =>
+  const members = ordering.flatMap(({ planned, pki }) =>
     planned.orderers.map((name) => ({
-      dialled: { ...endpoints[name], certificate: issued(pki, material.tlsCertificate(name)) },
-      signs: { mspId: planned.mspId, identity: issued(pki, material.certificate(name)) },
+      dialled: {
+        ...defined(endpoints[name], `the endpoint of ${name}`),
+        certificate: defined(pki.material.get(material.tlsCertificate(name)), `a certificate of ${name}`),
+      },
+      signs: {
+        mspId: planned.mspId,
+        identity: defined(pki.material.get(material.certificate(name)), `a certificate of ${name}`),
+      },
     })),
   );
-  return {
-    type: consensus.type,
-    consenters: consenters.map(({ dialled, signs }, index) =>
-      isByzantine(consensus) ? { id: index + 1, ...dialled, ...signs } : dialled,
-    ),
-    options: consensus.options,
-  };
+  return isByzantine(consensus)
+    ? {
+        type: consensus.type,
+        options: consensus.options,
+        consenters: members.map(({ dialled, signs }, index) => ({ id: index + 1, ...dialled, ...signs })),
+      }
+    : { type: consensus.type, options: consensus.options, consenters: members.map(({ dialled }) => dialled) };
 }

@@ -5,8 +5,9 @@ import type { FabricGenesisSettings } from "../../src/topology/fabric/genesis-re
 import { kafkaQuorum } from "../../src/topology/fabric/ordering/kafka/brokers.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
+import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { step } from "../step.js";
+import { defined } from "../outputs.js";
 
 /**
  * Reassigns partitions to brokers that were added after bootstrap. Registers nothing if no broker was added.
@@ -24,11 +25,15 @@ export function kafkaPartitions(
   genesisSettings.apply(({ kafka: initialBrokers }) => {
     if (quorum.members.every(({ name }) => Object.hasOwn(initialBrokers, name))) return;
     const brokers = quorum.members.map(({ memberId, server }) => ({
-      id: memberId,
+      id: defined(memberId, "a broker ID"),
       zone: plan.servers.find(({ name }) => name === server)?.zone ?? server,
     }));
     const spec = { quorum: watchedQuorum(plan, quorum), brokers };
-    step("kafka-partitions", { step: "kafka-partitions", spec, secrets: client && { client } }, opts);
+    new ActionResource(
+      "kafka-partitions",
+      { action: "fabric:KafkaPartitions", spec, secrets: client && { client } },
+      opts,
+    );
   });
 }
 
@@ -45,6 +50,6 @@ export function kafkaAclStep(
   const members = quorum.members.map((service) =>
     gateMember(service, target.server(service.server).forSteps),
   );
-  const spec = { step: "kafka-rights", members };
-  return step("kafka-rights", { step: "kafka-rights", spec, secrets: { client } }, opts);
+  const spec = { members };
+  return new ActionResource("kafka-rights", { action: "fabric:KafkaAcls", spec, secrets: { client } }, opts);
 }

@@ -5,23 +5,14 @@ import type { KnownChannel } from "../../src/topology/fabric/known-channels.js";
 import type { Invitation, PlannedOrganization, PlanWithFabric } from "../../src/topology/fabric/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import type { Inputs } from "../action.js";
 import { bundleSpec, type PublicBundle } from "./pki/public-bundle.js";
 
 /** The timeout of an admin operation, including retries. On a slow machine, the first deployment needs most of it. */
 export const adminDeadlineSeconds = 600;
 
-/** A step spec whose strings may be unresolved Pulumi inputs. */
-type WithInputs<T> = {
-  readonly [K in keyof T]: T[K] extends string
-    ? pulumi.Input<T[K]>
-    : T[K] extends number | readonly unknown[]
-      ? T[K]
-      : WithInputs<T[K]>;
-};
-
-/** The server, image and orderers that an admin operation uses. The certificates are Pulumi inputs. */
-export type AdminLocationInput = WithInputs<Omit<AdminContext, "relays" | "trustedBlocks">> &
-  Pick<AdminContext, "relays" | "trustedBlocks">;
+/** The server and orderers that an admin operation uses. The certificates are outputs. */
+export type AdminLocationInput = { readonly [Key in keyof AdminContext]: Inputs<AdminContext[Key]> };
 
 /** Returns the address and number of a service's named port. @throws Error if the service has no such port */
 export function endpointOf(service: PlannedService, port: string): { host: string; port: number } {
@@ -52,7 +43,6 @@ export function adminLocation(
   organization: PlannedOrganization,
   bundle: PublicBundle,
   ordererTlsCa: pulumi.Input<string>,
-  imageFor: (service: PlannedService) => pulumi.Input<string>,
 ): AdminLocationInput {
   const [peer] = peerServices(plan, organization);
   if (!peer) throw new Error(`organisation ${organization.name} has no peer for admin operations`);
@@ -61,7 +51,6 @@ export function adminLocation(
     trustedBlocks: plan.networks.fabric?.trustedBlocks,
     organization: { name: organization.name, ...bundleSpec(bundle), tlsCaCertificate: bundle.tlsCaBundle },
     server: serverOf(plan, peer),
-    image: imageFor(peer),
     orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
     deadlineSeconds: adminDeadlineSeconds,
   };
@@ -91,7 +80,11 @@ export function relaysOf(
         .filter(({ name }) => channel.peers?.includes(name) ?? true)
         .map((peer) => ({
           ...{ name: peer.name, container: peer.container, server: serverOf(plan, peer) },
-          ...{ ...endpointOf(peer, "grpc"), tlsCaCertificate: member.pki.tlsCaBundle, isRelay: true },
+          ...{
+            ...endpointOf(peer, "grpc"),
+            tlsCaCertificate: member.pki.tlsCaBundle,
+            isRelay: true as const,
+          },
         })),
     }
   );
@@ -113,6 +106,11 @@ export function allRelays(
     }));
   const all = [...removed, ...plan.networks.fabric.channels.filter(({ invitation }) => invitation)];
   return all.length > 0
-    ? Object.fromEntries(all.map((one) => [one.name, relaysOf(plan, organizations, one)]))
+    ? Object.fromEntries(
+        all.flatMap((one) => {
+          const relays = relaysOf(plan, organizations, one);
+          return relays ? [[one.name, relays] as const] : [];
+        }),
+      )
     : undefined;
 }

@@ -5,9 +5,9 @@ import type { ForwardDirection } from "../../src/topology/fabric/migration/phase
 import { kafkaToRaft, raftToBft } from "../../src/topology/fabric/migration/transition.js";
 import { ordererQuorum } from "../../src/topology/fabric/ordering/orderer.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { PossibleTransition } from "../genesis-state.js";
-import { step } from "../step.js";
 import {
   administrators,
   type OrderingService,
@@ -25,8 +25,8 @@ export function migrations(plan: PlanWithFabric): PossibleTransition<FabricGenes
     // The migration time is left empty, because the step fills it in.
     foreseen: (now, desired) => changed(now, desired, ""),
     proof: (transition) => ({
-      step: "migrated",
-      spec: { stack, servers: servers.map(stepServer), way, transition },
+      action: "gate:Migration",
+      spec: { stack, servers: servers.map(stepServer), way: way as ForwardDirection, transition },
     }),
   }));
 }
@@ -47,10 +47,10 @@ export function removeSystemChannel(
   if (!owner || !quorum) throw new Error("no organisation runs an orderer");
   migrated.apply((was) => {
     if (!was) return;
-    step(
+    new ActionResource(
       "fabric-no-system-channel",
       {
-        step: "no-system-channel",
+        action: "fabric:SystemChannelRemoval",
         spec: {
           orderers: ordererInputs(plan, organizations, target),
           quorum: watchedQuorum(plan, quorum),

@@ -1,5 +1,5 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import type { DiscoverySpec } from "../../src/steps/fabric/discovery.js";
 import { discoverySpec } from "../../src/steps/fabric/discovery.js";
 import { fabricAvailability, hasPendingRevocation } from "../../src/topology/fabric/availability.js";
 import { couchdbUser } from "../../src/topology/fabric/couchdb.js";
@@ -13,12 +13,12 @@ import type { StoredResource } from "../../src/topology/model/stored-resource.js
 import { secretEnvName } from "../../src/topology/overrides.js";
 import { addressesOf } from "../../src/topology/placement/addresses.js";
 import { sidecarsOf } from "../../src/topology/sidecars.js";
+import { ActionResource, runAction } from "../action.js";
 import type { DeploymentTarget, PreparedServer } from "../deployment-target.js";
 import type { Gates } from "../gates.js";
 import { ChannelRollout } from "../quorum/channel-rollout.js";
 import type { Workload } from "../quorum/member.js";
 import type { Material, SecretEnv } from "../service/material.js";
-import { step } from "../step.js";
 import { peerServices } from "./locations.js";
 import {
   adminOf,
@@ -138,12 +138,14 @@ export function peerRollout(
     ...{ plan, network, previous, channels: fabricAvailability.channels(plan, previous) },
     // A CRL reaches the channels after the peers, and must not wait for the repair of another organisation's peer.
     isUrgent: hasPendingRevocation(plan.networks.fabric, previous),
-    readDiscovery: (peer) => ({ step: "read-discovery", spec: discoverySpec(plan, peer), secrets }),
-    awaitDiscovery: (peer, before) => ({
-      step: "await-discovery",
-      spec: { ...discoverySpec(plan, peer), before },
-      secrets,
-    }),
+    readDiscovery: (peer) =>
+      runAction({ action: "read-discovery", spec: discoverySpec(plan, peer), secrets }),
+    awaitDiscovery: (peer, before) =>
+      runAction({
+        action: "await-discovery",
+        spec: { ...discoverySpec(plan, peer), before: before as DiscoverySpec["before"] },
+        secrets,
+      }),
   });
 }
 
@@ -172,16 +174,15 @@ function couchdbReady(
   container: Workload,
   password: pulumi.Input<string>,
   opts: pulumi.CustomResourceOptions,
-): command.local.Command {
+): ActionResource {
   const [http] = service.ports;
   const [volume] = service.volumes;
   if (!http || !volume) throw new Error(`${service.name} has no port or no volume`);
-  return step(
+  return new ActionResource(
     `${service.name}-ready`,
     {
-      step: "couchdb-ready",
+      action: "gate:CouchDB",
       spec: {
-        step: "couchdb-ready",
         name: service.name,
         server: server.forSteps,
         container: service.container,

@@ -94,7 +94,6 @@ export function fabricOutputs(
     operations: pulumi.secret({
       stack: plan.stack,
       ...(messaging ? { messaging: messaging.clients } : {}),
-      image: members[0]?.place.image ?? "",
       orderers: { tlsCaCertificate: ordererTlsCa, nodes: ordererNodes(plan) },
       ...(owner ? { administrators: administrators(plan, owner, organizations) } : {}),
       ordering: organizations

@@ -1,7 +1,6 @@
-import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import type { State } from "../../src/state/records.js";
-import type { CommitSpec, ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
+import type { ConfigureChannelSpec } from "../../src/steps/fabric/specs.js";
 import { channelFacts } from "../../src/topology/fabric/channel-changes.js";
 import { desiredDefinition, withSequence } from "../../src/topology/fabric/definition.js";
 import {
@@ -13,10 +12,10 @@ import {
 import { plannedFacts } from "../../src/topology/fabric/refusals.js";
 import type { FabricPlan, PlannedChaincode } from "../../src/topology/fabric/types.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
-import { waitingIn } from "../../src/topology/model/state.js";
+import type { ActionResource } from "../action.js";
 import type { DeploymentTarget, QuorumOptions } from "../deployment-target.js";
+import { withoutDependency } from "../outputs.js";
 import { StatusRecords, specOf } from "../status.js";
-import { withoutDependency } from "../step.js";
 
 /** Writes the status of a Fabric network. */
 export class FabricRecords {
@@ -48,11 +47,11 @@ export class FabricRecords {
   channel(
     name: string,
     kind: ConfigureChannelSpec["kind"],
-    configured: command.local.Command,
+    configured: ActionResource<"fabric:ChannelConfig">,
   ): pulumi.Resource {
     const { organizations, ordering } = this.#fabric;
     return this.#channels.write(name, [configured], async ({ applied } = {}) => {
-      const spec = await specOf<ConfigureChannelSpec>(configured);
+      const spec = await specOf(configured);
       const facts = spec ? channelFacts(spec.wanted) : plannedFacts(this.#fabric, name);
       const domains = [
         ...Object.entries(applied?.members ?? {}),
@@ -66,17 +65,20 @@ export class FabricRecords {
   }
 
   /** Records a chaincode after the step that commits it. */
-  chaincode(planned: PlannedChaincode, committed: command.local.Command): pulumi.Resource {
+  chaincode(
+    planned: PlannedChaincode,
+    committed: ActionResource<"fabric:ChaincodeDefinition">,
+  ): pulumi.Resource {
     const subject = chaincodeSubject(planned.channel, planned.name);
     return this.#chaincodes.write(subject, [committed], async ({ applied } = {}) => {
-      if (waitingIn(await withoutDependency(committed.stdout))) return { applied };
-      const spec = await specOf<CommitSpec>(committed);
+      if ((await withoutDependency(committed.result))?.waiting) return { applied };
+      const spec = await specOf(committed);
       return { applied: desiredDefinition(spec?.chaincode ?? withSequence(planned, applied)) };
     });
   }
 
   /** Keeps the records of everything that the stack file no longer has. Call it last. */
-  keepOthers(after: readonly command.local.Command[]): void {
+  keepOthers(after: readonly ActionResource[]): void {
     for (const records of [this.#channels, this.#chaincodes, this.#versions]) records.keepOthers(after);
   }
 }

@@ -6,8 +6,8 @@ import { hasSystemChannel } from "../../src/topology/fabric/ordering/traits.js";
 import type { RetiredCertificate } from "../../src/topology/fabric/pki/issued.js";
 import { rotationOf } from "../../src/topology/fabric/pki/rotation.js";
 import type { PlanWithFabric } from "../../src/topology/fabric/types.js";
+import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { step } from "../step.js";
 import { administrators, ordererInputs } from "./channel-configuration.js";
 import { adminDeadlineSeconds, allRelays } from "./locations.js";
 import type { Organization } from "./organization.js";
@@ -55,9 +55,13 @@ export function publishCrls(
         }
       : {}),
   };
-  step(
+  new ActionResource(
     "fabric-revocations",
-    { step: "publish-crls", spec, secrets: { ...administrators(plan, owner, organizations), clients: {} } },
+    {
+      action: "fabric:Revocations",
+      spec,
+      secrets: { ...administrators(plan, owner, organizations), clients: {} },
+    },
     opts,
   );
 }

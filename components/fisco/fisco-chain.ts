@@ -97,16 +97,14 @@ export class FiscoChain extends pulumi.ComponentResource implements NetworkCompo
             ),
         first: {
           name: `${name}-founding`,
-          step: "fisco-founding",
-          spec: { step: "fisco-founding" },
+          action: "fisco:GenesisRecord",
+          spec: {},
         },
         transitions: [],
       },
       { parent: this },
     );
-    this.#timestampMs = this.#genesis.result.apply(
-      (printed) => (JSON.parse(printed) as FiscoGenesisResult).timestampMs,
-    );
+    this.#timestampMs = this.#genesis.result.apply((result) => (result as FiscoGenesisResult).timestampMs);
     const genesis = pulumi
       .all([this.#genesis.firstDay, this.#timestampMs])
       .apply(([record, at]) => invitationOf(plan.networks.fisco)?.genesis ?? genesisFile(record, at));

@@ -1,4 +1,5 @@
 import * as pulumi from "@pulumi/pulumi";
+import type { SimulationSpec } from "../../src/steps/fisco/membership.js";
 import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
 import type { GateMember } from "../../src/steps/specs.js";
 import {
@@ -15,12 +16,13 @@ import { isShared, partnerNodes } from "../../src/topology/fisco/partners/plan.j
 import type { FiscoPlan } from "../../src/topology/fisco/types.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import type { Inputs } from "../action.js";
+import { ActionResource, runAction, runCheck } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
-import { runStep, stepOutput } from "../quorum/run-step.js";
+import { defined } from "../outputs.js";
 import { onlyAfter } from "../revision.js";
 import type { Material } from "../service/material.js";
 import { contentOf } from "../service/service.js";
-import { step } from "../step.js";
 import { reportTransactions } from "../summary.js";
 import type { ChainKeys } from "./chain-keys.js";
 
@@ -117,9 +119,9 @@ export function chainNodes(
     ? [new pulumi.ResourceHook("fisco-simulation", simulateOnce, { onDryRun: true })]
     : [];
   const protect = plan.data === "keep";
-  const recorded = step(
+  const recorded = new ActionResource(
     "fisco-record",
-    { step: "fisco-record", spec: record },
+    { action: "fisco:ChainRecord", spec: record },
     { parent, dependsOn: [target.end], protect, hooks: { beforeCreate: check, beforeUpdate: check } },
   );
   // The start check receives each node's image and files, because a node may have data but no container.
@@ -133,7 +135,7 @@ export function chainNodes(
     after: [recorded],
     movedFrom: moving ? { [moving.name]: applied.get(moving.name)?.server.name } : {},
     startCheck: {
-      step: "fisco-prepare",
+      action: "fisco-prepare",
       spec: {
         chain: { version, chainId, groupId, sdkCertificate, nodes },
         membership: forHook(spec),
@@ -143,31 +145,39 @@ export function chainNodes(
           : {}),
         previousVersion: completed?.version,
         directories: Object.fromEntries(
-          quorum.members.map(({ name, volumes }) => [name, volumes[0]?.directory]),
+          quorum.members.flatMap(({ name, volumes: [data] }) =>
+            data?.directory ? [[name, data.directory]] : [],
+          ),
         ),
         move: moving && {
-          from: applied.get(moving.name),
-          to: members.find(({ name }) => name === moving.name),
-          method: nodes.find(({ name }) => name === moving.name)?.onMove,
+          from: defined(applied.get(moving.name), moving.name),
+          to: defined(
+            members.find(({ name }) => name === moving.name),
+            moving.name,
+          ),
+          method: defined(
+            nodes.find(({ name }) => name === moving.name),
+            moving.name,
+          ).onMove,
         },
       },
       secrets: { ...secrets, sources: Object.fromEntries(sources) },
     },
     beforeStop: pending
-      ? (before) => ({ step: "fisco-membership", spec: { ...forHook(spec), before }, secrets })
+      ? (before) => ({ action: "fisco:ConsensusMembership", spec: { ...forHook(spec), before }, secrets })
       : undefined,
   });
   // `pulumi up --replace` on the step below also reconciles the nodes that were changed only on the chain.
   const reset = async () => {
     await simulate(simulated);
-    if (!pulumi.runtime.isDryRun()) await runStep({ step: "fisco-membership", spec, secrets });
+    if (!pulumi.runtime.isDryRun()) await runCheck({ action: "fisco:ConsensusMembership", spec, secrets });
   };
   // Held nodes keep their files, so the phase has not reached them.
   const caRotation = heldMembers().length > 0 ? appliedRotation(previous) : fisco.caRotation;
-  const membership = step(
+  const membership = new ActionResource(
     "fisco-membership",
     {
-      step: "fisco-membership",
+      action: "fisco:ConsensusMembership",
       spec: {
         ...spec,
         revision: record.revision,
@@ -176,13 +186,12 @@ export function chainNodes(
         rotatedKeys: fisco.rotatedKeys,
       },
       ...(keys.admin ? { secrets } : {}),
-      previousResult: "in PULUMI_COMMAND_STDOUT",
     },
     {
       parent,
       protect,
       // Without a recorded dependency, the step and its result stay in the state when a server or all workloads are removed.
-      dependsOn: onlyAfter(formed.stdout),
+      dependsOn: onlyAfter(formed.result),
       hooks: {
         beforeCreate: completed ? [new pulumi.ResourceHook("fisco-reset", reset, { onDryRun: true })] : check,
         beforeUpdate: check,
@@ -193,9 +202,8 @@ export function chainNodes(
 }
 
 /** Lists the membership changes. @throws Error if one would break the quorum */
-async function simulate(spec: object): Promise<void> {
-  const printed = await stepOutput({ step: "fisco-simulate", spec });
-  const { changes } = JSON.parse(printed) as { readonly changes?: readonly string[] };
+async function simulate(spec: Inputs<SimulationSpec>): Promise<void> {
+  const { changes } = await runAction({ action: "fisco-simulate", spec });
   if (!changes) await pulumi.log.warn("fisco: no node responds, so changes of membership cannot be listed");
   reportTransactions("fisco", changes ?? [], ["the chain's admin account"]);
 }

@@ -2,9 +2,9 @@ import type * as pulumi from "@pulumi/pulumi";
 import type { Host } from "../../src/runtime/host.js";
 import type { BuildImageSpec } from "../../src/steps/images/specs.js";
 import type { BuiltImage } from "../../src/topology/images/catalogue.js";
+import { ActionResource } from "../action.js";
 import { onlyAfter } from "../revision.js";
 import type { CheckedStack } from "../stack.js";
-import { step } from "../step.js";
 
 /** Returns the input of `build-image`. @param servers the servers that must have the image afterwards */
 export function buildSpec(
@@ -21,16 +21,20 @@ export function buildSpec(
  */
 export function buildImages(
   { images, plan }: CheckedStack,
-  checked: pulumi.Output<string>,
+  checked: pulumi.OutputInstance<unknown>,
   opts: pulumi.CustomResourceOptions,
-): pulumi.Output<string> {
+): pulumi.OutputInstance<unknown> {
   // One at a time: compilers use all CPUs, and a second build of the same source is then cached.
   return images
     .filter((image) => image.kind === "built")
     .reduce((previous, image) => {
       const isPlanned = plan.servers.some(({ name }) => name === image.build.builder?.name);
-      const spec = { ...buildSpec(image, []), ...(isPlanned ? { optional: true } : {}) };
+      const spec = { ...buildSpec(image, []), ...(isPlanned ? { optional: true as const } : {}) };
       const name = `${image.name}-${image.architecture}-build`;
-      return step(name, { step: "build-image", spec }, { ...opts, dependsOn: onlyAfter(previous) }).stdout;
+      return new ActionResource(
+        name,
+        { action: "images:Build", spec },
+        { ...opts, dependsOn: onlyAfter(previous) },
+      ).result;
     }, checked);
 }

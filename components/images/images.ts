@@ -1,15 +1,14 @@
-import type * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/steps/images/specs.js";
 import type { BuiltImage, ResolvedImage } from "../../src/topology/images/catalogue.js";
 import { deliveryName, imageResourceName } from "../../src/topology/images/delivery-name.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { ActionResource } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { Server } from "../server/server.js";
 import type { Material } from "../service/material.js";
 import { createContainer, dataVolumes, describeContainer } from "../service/service.js";
-import { step } from "../step.js";
 import { buildSpec } from "./builds.js";
 import type { RegistryAccess } from "./registry.js";
 
@@ -49,12 +48,16 @@ export class Images extends pulumi.ComponentResource {
     this.#args = args;
     const { images } = args;
 
-    const loads = new Map<string, command.local.Command>();
+    const loads = new Map<string, ActionResource>();
     for (const server of new Set(images.flatMap((image) => image.servers))) {
       const { forSteps, prepared } = args.server(server);
       const spec = loadImageSpec(images, forSteps);
       const options = { parent: this, dependsOn: [prepared] };
-      if (spec) loads.set(server, step(`${server}-load-images`, { step: "load-image", spec }, options));
+      if (spec)
+        loads.set(
+          server,
+          new ActionResource(`${server}-load-images`, { action: "images:Load", spec }, options),
+        );
     }
     for (const image of images) {
       if (image.kind === "reference") this.#deliver(image, () => undefined);
@@ -81,9 +84,9 @@ export class Images extends pulumi.ComponentResource {
       .flatMap(({ servers }) => servers)
       .filter((name) => name === builder?.name || image.servers.includes(name));
     const receivers = repository === undefined ? image.servers.map((name) => server(name).forSteps) : [];
-    const delivered = step(
+    const delivered = new ActionResource(
       `${image.name}-${image.architecture}-deliver`,
-      { step: "build-image", spec: buildSpec(image, receivers) },
+      { action: "images:Build", spec: buildSpec(image, receivers) },
       {
         parent: this,
         dependsOn: [...[...new Set(involved)].map((name) => server(name).prepared), ...restored],
@@ -119,7 +122,7 @@ export class Images extends pulumi.ComponentResource {
   #fillRegistry(
     name: string,
     { service, access, secretEnv, after }: OwnRegistry,
-  ): command.local.Command | undefined {
+  ): ActionResource | undefined {
     const { network } = this.#args;
     const server = this.#args.server(service.server);
     const registry: RegistryEndpoint = {
@@ -145,12 +148,11 @@ export class Images extends pulumi.ComponentResource {
       dependsOn: [...after, ...volumes],
     });
     const secrets = { password: access.password, caCertificate: access.caPem };
-    const ready = step(
+    const ready = new ActionResource(
       `${name}-registry-ready`,
       {
-        step: "registry-ready",
+        action: "gate:Registry",
         spec: {
-          step: "registry-ready",
           registry,
           container: service.container,
           deadlineSeconds: registryDeadlineSeconds,
@@ -164,6 +166,10 @@ export class Images extends pulumi.ComponentResource {
     if (!push) return undefined;
     // The volume ids are inputs, so that the images are pushed again when a volume is replaced.
     const spec = { ...push, volumes: volumes.map((volume) => volume.id) };
-    return step(`${name}-push`, { step: "push-images", spec, secrets }, { parent: this, dependsOn: [ready] });
+    return new ActionResource(
+      `${name}-push`,
+      { action: "images:Push", spec, secrets },
+      { parent: this, dependsOn: [ready] },
+    );
   }
 }

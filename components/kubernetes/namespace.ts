@@ -1,15 +1,16 @@
-import * as command from "@pulumi/command";
+import type * as command from "@pulumi/command";
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
+import { actionCommand } from "../../src/state/applied.js";
 import type { NamespaceSpec } from "../../src/steps/kubernetes/namespace.js";
 import { fieldManager } from "../../src/topology/kubernetes/as-applied.js";
 import { metadataOf, namespaceLabels } from "../../src/topology/kubernetes/objects.js";
 import { merged } from "../../src/topology/kubernetes/pods.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
+import { commandOnDelete } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import { onlyAfter } from "../revision.js";
-import { stepCommand } from "../step.js";
 
 /** Server-side apply annotations that let the stack file override manual changes. */
 const serverSideApply = { "pulumi.com/patchForce": "true", "pulumi.com/patchFieldManager": fieldManager };
@@ -84,16 +85,14 @@ export class Namespace extends pulumi.ComponentResource {
         ...(isLabelled ? { metadata: ofUser } : {}),
       }),
     );
-    this.claim = new command.local.Command(
+    this.claim = commandOnDelete(
       "namespace-claim",
       {
-        create: stepCommand("claim-namespace"),
+        create: actionCommand("claim-namespace"),
         // An update must never recreate lost ownership records as a side effect.
-        update: isLabelled ? stepCommand("label-records") : "true",
-        delete: stepCommand("leave-namespace"),
-        environment: { CONSORTIUM_STEP: pulumi.jsonStringify(spec) },
-        addPreviousOutputInEnv: false,
-        logging: command.local.Logging.Stderr,
+        update: isLabelled ? actionCommand("label-records") : "true",
+        action: "leave-namespace",
+        spec,
       },
       // Deleting the ownership record deletes all data, so it must not be a dependant of the provider or of the
       // preflight (which depends on a key). Otherwise `destroy --target-dependents` on those would delete it.

@@ -1,6 +1,7 @@
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { objectName, specAnnotation } from "../../src/runtime/kubernetes/names.js";
+import { appliedResources } from "../../src/state/applied.js";
 import { hasOwnParent } from "../../src/state/component.js";
 import { heldMembers } from "../../src/steps/gates/member.js";
 import { envKey, fileKey } from "../../src/topology/kubernetes/containers.js";
@@ -9,12 +10,11 @@ import type { PlannedPod } from "../../src/topology/kubernetes/pods.js";
 import { policySpec, serviceSpec } from "../../src/topology/kubernetes/traffic.js";
 import { claimSpec, type PodImages, podSpec } from "../../src/topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../src/topology/model/plan.js";
-import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { sha256 } from "../../src/topology/sha256.js";
+import { withoutDependency } from "../outputs.js";
 import { type Material, requireMaterial, secretEnvDigest } from "../service/material.js";
 import { contentOf } from "../service/service.js";
-import { withoutDependency } from "../step.js";
 import { changes } from "../summary.js";
 import type { Namespace } from "./namespace.js";
 
@@ -54,9 +54,9 @@ export function storedWorkloads(
     if (plan.cluster.pods.every((pod) => pod.name !== name))
       changes.removed.push({ name, hasData: type.endsWith(":StatefulSet") });
   // The pod of a StatefulSet is replaced by a later step, which may have failed.
-  const replaced = storedSteps<{ readonly pod: { readonly name: string }; readonly spec: string }>(
+  const replaced = appliedResources<{ readonly pod: { readonly name: string }; readonly spec: string }>(
     previous,
-    "replace-pod",
+    "kubernetes:PodRevision",
   );
   return new Map([
     ...workloads.map(

@@ -5,6 +5,7 @@ import { endpoint } from "../../src/runtime/endpoint.js";
 import { objectName } from "../../src/runtime/kubernetes/names.js";
 import { resources } from "../../src/runtime/kubernetes/paths.js";
 import type { PodTemplate } from "../../src/runtime/kubernetes/volume.js";
+import type { Pod } from "../../src/runtime/pod.js";
 import { serverOf } from "../../src/steps/gates/member.js";
 import { clusterCheckSpec } from "../../src/steps/kubernetes/preflight/spec.js";
 import { type PartnerCheckSpec, partnerCheckSpec } from "../../src/steps/partners.js";
@@ -23,6 +24,7 @@ import type { ClusterPlan } from "../../src/topology/model/plan.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import type { TlsFiles } from "../../src/topology/monitoring/types.js";
+import { ActionResource } from "../action.js";
 import { awaitRestore } from "../await-restore.js";
 import type {
   DeploymentTarget,
@@ -39,7 +41,6 @@ import type { DescribeMember, Workload } from "../quorum/member.js";
 import { Quorum } from "../quorum/quorum.js";
 import type { RegistryLogin } from "../server/server.js";
 import { silenceHooks } from "../service/silence.js";
-import { step } from "../step.js";
 import { changes } from "../summary.js";
 import { Namespace, notAwaited } from "./namespace.js";
 import { describePod, type PodContext, storedWorkloads } from "./pod.js";
@@ -73,14 +74,13 @@ export class KubernetesTarget implements DeploymentTarget {
     ).hex;
     const images = resolvedImages(stack.images, stack.login);
     const input = founded(id).apply((network) => clusterCheckSpec(plan, images, network));
-    const checked = step(
+    const checked = new ActionResource(
       "preflight",
       {
-        step: "cluster-preflight",
+        action: "gate:ClusterPreflight",
         spec: input.apply(({ objects: _, ...spec }) => spec),
-        // Not secret, but too large for an environment variable.
+        // Not secret, but too large to store twice.
         secrets: { objects: input.objects },
-        previousResult: "in PULUMI_COMMAND_STDOUT",
       },
       options,
     );
@@ -90,7 +90,7 @@ export class KubernetesTarget implements DeploymentTarget {
       this.network,
       {
         checked,
-        recorded: revision(id, checked.stdout),
+        recorded: revision(id, checked.result),
         claimHooks: refuseReplacement(name, stack.previous),
       },
       options,
@@ -238,7 +238,7 @@ function podMembers(
       server,
       spec: hash,
       volumes: claims,
-      create({ after, held, guard, quorumStep }) {
+      create({ after, held, guard, probe }) {
         // Reverting a failed change restores the old hash, so gates that depend only on the hash would not rerun.
         // The gates therefore depend on a random revision, which is regenerated whenever the hash changes.
         const revision = new random.RandomId(
@@ -254,7 +254,7 @@ function podMembers(
           },
           namespace.options({ parent, hooks: guard.memberHooks, dependsOn: createDependencies([revision]) }),
         );
-        const id = pulumi.interpolate`${workload.metadata.uid}/${revision.hex}`;
+        const id = pulumi.interpolate`${pulumi.unsecret(workload.metadata.uid)}/${revision.hex}`;
         const check =
           channels &&
           new pulumi.ResourceHook(`${service.name}-may-stop`, async () => {
@@ -265,11 +265,18 @@ function podMembers(
           ...(check ? [check] : []),
           ...context.silence,
         ];
-        let resource: pulumi.Resource = step(
+        let resource: pulumi.Resource = new ActionResource(
           `${service.name}-pod`,
           {
-            ...quorumStep("replace-pod", { member: service.name, pod: server, spec: hash, container: id }),
-            previousResult: "in PULUMI_COMMAND_STDOUT",
+            action: "kubernetes:PodRevision",
+            spec: {
+              quorum: probe.quorum,
+              member: service.name,
+              pod: server as Pod,
+              spec: hash,
+              container: id,
+            },
+            secrets: probe.secrets,
           },
           { parent, dependsOn: [workload], hooks: { ...guard.replacementHooks, beforeUpdate } },
         );

@@ -2,6 +2,7 @@ import { isIP } from "node:net";
 import * as pulumi from "@pulumi/pulumi";
 import { readBundled } from "../../src/cli/checkout.js";
 import { localAddress } from "../../src/runtime/host.js";
+import { asHost } from "../../src/runtime/pod.js";
 import { warningDays } from "../../src/topology/drift/certificates.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { withAlertmanagerDefaults } from "../../src/topology/monitoring/alertmanager.js";
@@ -10,11 +11,11 @@ import { monitoringPhase, monitoringType } from "../../src/topology/monitoring/r
 import type { MonitoredCertificate, TlsFiles } from "../../src/topology/monitoring/types.js";
 import { leafLifetime } from "../../src/topology/networks.js";
 import { sha256 } from "../../src/topology/sha256.js";
+import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import { CertificateAuthority, type LeafArgs, profiles } from "../pki/certificate-authority.js";
 import type { Material } from "../service/material.js";
 import { serviceReady } from "../service/ready.js";
-import { step } from "../step.js";
 
 export interface MonitoringArgs {
   readonly plan: Plan;
@@ -105,11 +106,11 @@ export class Monitoring extends pulumi.ComponentResource {
       const server = target.server(service.server);
       const after: pulumi.Resource[] = [networksReady];
       if (service.role === "alertmanager") {
-        const spec = { server: server.forSteps, image: target.imageOf(service) };
+        const spec = { server: asHost(server.forSteps), image: target.imageOf(service) };
         after.push(
-          step(
+          new ActionResource(
             `${name}-alertmanager-config`,
-            { step: "alertmanager-config", spec, secrets: { config } },
+            { action: "gate:AlertmanagerConfig", spec, secrets: { config } },
             own,
           ),
         );

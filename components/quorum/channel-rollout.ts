@@ -1,5 +1,5 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { appliedResources } from "../../src/state/applied.js";
 import type { ChannelOrder } from "../../src/steps/gates/availability.js";
 import { watchedQuorum } from "../../src/steps/gates/member.js";
 import type { BootstrapGateSpec, ReadySpec } from "../../src/steps/specs.js";
@@ -7,11 +7,11 @@ import { affectedChannels } from "../../src/topology/availability/channels.js";
 import type { Channel } from "../../src/topology/model/channel.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
-import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { type ActionResource, runAction, runCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { type StepArgs, withoutDependency } from "../step.js";
-import { failRun, runStep, stepOutput } from "./run-step.js";
+import { withoutDependency } from "../outputs.js";
+import { failRun } from "../run-error.js";
 
 export interface ChannelRolloutArgs {
   readonly plan: Plan;
@@ -21,10 +21,10 @@ export interface ChannelRolloutArgs {
   readonly previous: readonly StoredResource[];
   /** Set if the update must proceed at the cost of an outage. */
   readonly isUrgent: boolean;
-  /** Returns the step that reads how the other nodes see a member. */
-  readonly readDiscovery: (member: string) => StepArgs;
-  /** Returns the step that waits until they see it again. @param before the result of `readDiscovery`, if it ran */
-  readonly awaitDiscovery: (member: string, before: unknown) => StepArgs;
+  /** Reads how the other nodes see a member. */
+  readonly readDiscovery: (member: string) => Promise<unknown>;
+  /** Waits until they see it again. @param before the result of `readDiscovery`, if it ran */
+  readonly awaitDiscovery: (member: string, before: unknown) => Promise<unknown>;
 }
 
 /** A quorum that takes part in a {@link ChannelRollout}. */
@@ -33,7 +33,7 @@ interface Participant {
   readonly specs: ReadonlyMap<string, pulumi.Output<string>>;
   /** The gates that precede its update. */
   readonly after: readonly pulumi.Resource[];
-  readonly formed: () => command.local.Command;
+  readonly formed: () => ActionResource;
 }
 
 /**
@@ -74,7 +74,7 @@ export class ChannelRollout {
    */
   async serviceTurn(
     service: PlannedService,
-    earlier: readonly command.local.Command[],
+    earlier: readonly ActionResource[],
     isReplaced: Promise<boolean> | undefined,
   ): Promise<pulumi.Resource[]> {
     const advanced = new Promise<pulumi.Resource[]>((resolve) =>
@@ -92,21 +92,22 @@ export class ChannelRollout {
 
   /** Runs before a member stops. @throws Error if that would cause an avoidable outage */
   async beforeStop(member: PlannedService): Promise<void> {
-    this.#discovered.set(member.name, JSON.parse(await stepOutput(this.#args.readDiscovery(member.name))));
+    this.#discovered.set(member.name, await this.#args.readDiscovery(member.name));
     await this.#check(member);
   }
 
   /** Waits for a member's in-sync gate and, if the member was replaced, until the other nodes have discovered it. */
-  async afterStart({ name }: PlannedService, inSync: command.local.Command): Promise<void> {
+  async afterStart({ name }: PlannedService, inSync: ActionResource<"gate:InSync">): Promise<void> {
     if (!isLive()) return;
-    const { container } = JSON.parse((await withoutDependency(inSync.stdout)) || "{}");
+    const container = (await withoutDependency(inSync.result))?.container;
+    if (container === undefined) return;
     // Only the formed gate follows this wait, so a resumed update waits again.
-    const isReplaced = storedSteps<BootstrapGateSpec>(this.#args.previous, "formed").some(
+    const isReplaced = appliedResources<BootstrapGateSpec>(this.#args.previous, "gate:Healthy").some(
       ({ spec }) =>
         spec.quorum.members.some((one) => one.name === name) && !spec.containers.includes(container),
     );
-    if (container !== undefined && (this.#discovered.has(name) || isReplaced))
-      await runStep(this.#args.awaitDiscovery(name, this.#discovered.get(name))).catch(failRun);
+    if (this.#discovered.has(name) || isReplaced)
+      await this.#args.awaitDiscovery(name, this.#discovered.get(name)).catch(failRun);
   }
 
   async #check({ name, belongsTo = name }: PlannedService): Promise<void> {
@@ -116,8 +117,8 @@ export class ChannelRollout {
     const own = quorums.find(({ members }) => members.some((member) => member.name === belongsTo));
     if (!own) return;
     const leased = { ...own, stack: network.stack, network: network.id };
-    await runStep({
-      step: "availability-check",
+    await runCheck({
+      action: "availability-check",
       spec: { service: name, channels, quorums, leased, isUrgent },
     });
   }
@@ -133,8 +134,8 @@ export class ChannelRollout {
     if (isNew || pulumi.runtime.isDryRun()) return [names];
     const planned = names.map((name) => [name]);
     // The two gates differ after a failed update, which a revert must not take for complete.
-    const applied = ["ready", "formed"].map((step) =>
-      storedSteps<ReadySpec>(previous, step).flatMap(({ spec }) => spec.quorum.members),
+    const applied = ["gate:Ready", "gate:Healthy"].map((type) =>
+      appliedResources<ReadySpec>(previous, type).flatMap(({ spec }) => spec.quorum.members),
     );
     const participants = [...this.#quorums.values()];
     const current = participants
@@ -155,8 +156,7 @@ export class ChannelRollout {
     const quorums = plan.quorums
       .filter(({ name }) => this.#quorums.has(name))
       .map((one) => watchedQuorum(plan, one));
-    this.#order ??= stepOutput({ step: "channel-order", spec: { channels, quorums } }).then((printed) => {
-      const order = JSON.parse(printed) as Partial<ChannelOrder>;
+    this.#order ??= runAction({ action: "channel-order", spec: { channels, quorums } }).then((order) => {
       for (const name of order.faulty ?? []) this.#advance.get(name)?.();
       return order;
     }, failRun);
@@ -167,7 +167,7 @@ export class ChannelRollout {
 const isLive = () => pulumi.runtime.hasEngine() && !pulumi.runtime.isDryRun();
 
 /** Waits for these gates, and returns those that did not pass. With `--continue-on-error`, their dependants are skipped. */
-export async function failedAmong(gates: readonly command.local.Command[]): Promise<pulumi.Resource[]> {
-  const results = await Promise.all(gates.map(({ stdout }) => withoutDependency(stdout)));
+export async function failedAmong(gates: readonly ActionResource[]): Promise<pulumi.Resource[]> {
+  const results = await Promise.all(gates.map(({ result }) => withoutDependency(result)));
   return isLive() ? gates.filter((_, index) => results[index] === undefined) : [];
 }

@@ -1,16 +1,16 @@
 import { once } from "node:events";
 import { chmodSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
-import * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { currentProcessId } from "../../src/runtime/process-id.js";
 import { messageOf } from "../../src/runtime/ssh/errors.js";
 import { allowed, type DeletionSpec, deletionSocket, programFile } from "../../src/steps/gates/deletion.js";
 import type { GateMember } from "../../src/steps/specs.js";
+import { commandOnDelete } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { hiddenInput, stepCommand, stepInput } from "../step.js";
+import { resolvedValue } from "../outputs.js";
+import { failRun } from "../run-error.js";
 import type { MemberUpdate, Workload } from "./member.js";
-import { failRun, resolvedValue } from "./run-step.js";
 
 /** Throws unless the quorum member can be deleted now. Receives the member's last applied settings. */
 type Check = (member: GateMember) => Promise<void>;
@@ -74,18 +74,14 @@ export class DeletionGuard {
     );
     running.resource.urn.apply(() => this.#phases.set(member.name, "done"));
     const name = `${member.name}-quorum-check`;
-    new command.local.Command(
+    commandOnDelete(
       name,
       {
-        delete: stepCommand("request-deletion"),
-        ...stepInput(name, undefined, {
-          spec: { network: this.#network, quorum: this.#quorum, member, partnerCheck: args.partnerCheck },
-        }),
+        action: "request-deletion",
+        spec: { network: this.#network, quorum: this.#quorum, member, partnerCheck: args.partnerCheck },
         triggers: [running.id],
-        logging: command.local.Logging.None,
       },
       {
-        ...hiddenInput,
         parent: args.parent,
         dependsOn: [running.resource],
         deleteBeforeReplace: true,

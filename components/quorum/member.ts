@@ -1,7 +1,9 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { HostOrPod } from "../../src/runtime/pod.js";
+import type { GateSecrets } from "../../src/steps/gates/client-port.js";
+import type { GateQuorum } from "../../src/steps/specs.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
-import type { StepArgs } from "../step.js";
+import type { Inputs } from "../action.js";
 import type { CreationGuard } from "./creation-guard.js";
 import type { InPlaceUpdates } from "./updates.js";
 
@@ -21,8 +23,8 @@ export interface MemberUpdate {
   readonly held: boolean;
   readonly guard: CreationGuard;
   readonly updates: InPlaceUpdates;
-  /** Builds the input of a step that queries the quorum: `spec`, plus the quorum's description and client certificate. */
-  quorumStep(step: string, spec: object): StepArgs;
+  /** The input of an action that queries the quorum. */
+  readonly probe: { readonly quorum: Inputs<GateQuorum>; readonly secrets?: Inputs<GateSecrets> };
 }
 
 /** A quorum member whose volumes are registered, but whose container or pod is not yet. */

@@ -1,18 +1,17 @@
-import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds, gateMember, heldMembers } from "../../src/steps/gates/member.js";
 import type { PartnerCheckSpec } from "../../src/steps/partners.js";
 import type { PlannedQuorum } from "../../src/topology/model/quorum.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { inRolloutOrder } from "../../src/topology/quorum/rollout.js";
+import { ActionResource, requireCurrentState, runAction, runCheck } from "../action.js";
 import type { QuorumOptions, RebuildDates } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { requireCurrentState, step } from "../step.js";
+import { resolvedValue } from "../outputs.js";
 import { CreationGuard } from "./creation-guard.js";
 import { DeletionGuard } from "./deletion-guard.js";
-import type { DescribeMember, MemberUpdate, Workload } from "./member.js";
-import { resolvedValue, runStep, stepOutput } from "./run-step.js";
+import type { DescribeMember, Workload } from "./member.js";
 import { InPlaceUpdates } from "./updates.js";
 
 export interface QuorumArgs
@@ -48,7 +47,7 @@ export interface QuorumArgs
  */
 export class Quorum extends pulumi.ComponentResource {
   /** The gate that verifies that the whole quorum is healthy. Later resources depend on it. */
-  readonly formed: command.local.Command;
+  readonly formed: ActionResource<"gate:Healthy">;
   /** The date on which each member was rebuilt after data loss, or undefined if no member was rebuilt. */
   readonly refilled: RebuildDates;
   /** Whether the quorum is created in this run. */
@@ -67,29 +66,34 @@ export class Quorum extends pulumi.ComponentResource {
     const isNew = creations.allCreated(members.flatMap((member) => member.volumes));
     this.isNew = isNew;
 
-    const quorumWith = (withSpecs: "specs" | "no specs") => ({
+    const specified = {
       stack: network.stack,
       network: network.id,
       name: quorum.name,
       kind: quorum.kind,
       members: members.map(({ service, server, spec }) => ({
         ...gateMember(service, server),
-        ...(withSpecs === "specs" || service.rekeyed ? { spec } : {}),
+        spec,
       })),
       deadlineSeconds,
       ...(quorum.minInSync === undefined ? {} : { minInSync: quorum.minInSync }),
-      ...(quorum.shared && { shared: true }),
-    });
+      ...(quorum.shared && { shared: true as const }),
+    };
+    const unspecified = {
+      ...specified,
+      members: specified.members.map(({ spec, ...member }) =>
+        member.rekeyed ? { ...member, spec } : member,
+      ),
+    };
     const secrets = args.client === undefined ? {} : { secrets: { client: args.client } };
-    const gate = { step: "ready", spec: { step: "ready", quorum: quorumWith("specs") }, ...secrets };
+    const gate = { action: "gate:Ready", spec: { quorum: specified }, ...secrets } as const;
     const guard = new CreationGuard(
       name,
       async () => {
-        const result = await stepOutput({ ...gate, spec: { ...gate.spec, scope: "creations" } });
-        const { stopped = [] } = JSON.parse(result) as { readonly stopped?: readonly string[] };
+        const { stopped = [] } = await runAction({ ...gate, spec: { ...gate.spec, scope: "creations" } });
         for (const member of stopped) rollout.advance(member);
       },
-      startCheck && (() => runStep(startCheck)),
+      startCheck && (() => runCheck(startCheck)),
     );
     const turn = channels?.turnOf(quorum.name, {
       specs: new Map(members.map(({ service, spec }) => [service.name, spec])),
@@ -98,7 +102,7 @@ export class Quorum extends pulumi.ComponentResource {
     });
     const prerequisites = [...args.after, ...members.flatMap((member) => member.volumes)];
     const inTurn = turn?.then((failed) => [...prerequisites, ...failed]);
-    const ready = step(`${name}-ready`, gate, {
+    const ready = new ActionResource(`${name}-ready`, gate, {
       parent: this,
       hooks: guard.gateHooks,
       dependsOn: inTurn ?? prerequisites,
@@ -109,18 +113,14 @@ export class Quorum extends pulumi.ComponentResource {
     const updates = new InPlaceUpdates(name);
     const running: Workload[] = [];
     const rollout = new RolloutOrder(quorum, ready);
-    const quorumStep: MemberUpdate["quorumStep"] = (step, spec) => ({
-      step,
-      spec: { ...spec, quorum: quorumWith("no specs") },
-      ...secrets,
-    });
+    const probe = { quorum: unspecified, ...secrets };
     const deletions = new DeletionGuard(name, network, async (member) => {
       // Run all checks that could reject the new container before the old one is deleted.
       await requireCurrentState();
       const replaced = quorum.members.find((one) => one.name === member.name);
       if (replaced) await guard.checkCreation();
-      if (args.beforeStop) await runStep(args.beforeStop(member.name));
-      await runStep(quorumStep("quorum-check", { member }));
+      if (args.beforeStop) await runCheck(args.beforeStop(member.name));
+      await runCheck({ action: "quorum-check", spec: { member, quorum: unspecified }, ...secrets });
       if (replaced) await channels?.beforeStop(replaced);
     });
     for (const { service, server, create } of members) {
@@ -129,12 +129,9 @@ export class Quorum extends pulumi.ComponentResource {
       const held = heldMembers().includes(service.name);
       const stored = (suffix: string) =>
         args.previous.some((one) => one.name === `${service.name}-${suffix}`);
+      // An interrupted update has deleted the guard, but not the member.
       const unguarded = !held && stored("in-sync") && !stored("quorum-check");
       const newKey = args.newKeys?.get(service.name);
-      const firstChecks = [
-        ...(newKey?.isDeployed === false ? [quorumStep("rekey-check", { member: service.name })] : []),
-        ...(unguarded ? [quorumStep("quorum-check", { member, precaution: true })] : []),
-      ];
       const container = deletions.protect(
         member,
         {
@@ -142,28 +139,37 @@ export class Quorum extends pulumi.ComponentResource {
           partnerCheck: args.partnerCheck,
           after: Promise.all([isNew, recorded]).then(([created]) => (created ? [ready] : [ready, before])),
           async firstCheck() {
-            for (const check of firstChecks) await runStep(check);
+            if (newKey?.isDeployed === false)
+              await runCheck({
+                action: "rekey-check",
+                spec: { member: service.name, quorum: unspecified },
+                ...secrets,
+              });
+            if (unguarded)
+              await runCheck({
+                action: "quorum-check",
+                spec: { member, quorum: unspecified, precaution: true },
+                ...secrets,
+              });
           },
         },
-        (after) => create({ isNew, after, held, guard, updates, quorumStep }),
+        (after) => create({ isNew, after, held, guard, updates, probe }),
       );
       running.push(container);
-      const inSync = step(
+      const inSync = new ActionResource(
         `${service.name}-in-sync`,
         {
-          step: "in-sync",
+          action: "gate:InSync",
           // The container id is an input, so the gate reruns for every new container. If the update uses the planned
           // order, the members' specs are omitted, so that a change to another member does not rerun this gate. If the
           // ready gate chose another order, this gate reruns anyway, and uses the specs to find the pending members.
           spec: {
-            step: "in-sync",
-            quorum: rollout.order.apply((order) => quorumWith(order ? "specs" : "no specs")),
+            quorum: rollout.order.apply((order) => (order ? specified : unspecified)),
             member: service.name,
             container: container.id,
             order: rollout.order,
           },
           ...secrets,
-          previousResult: "in PULUMI_COMMAND_STDOUT",
         },
         { parent: this, dependsOn: [container.resource] },
       );
@@ -174,27 +180,21 @@ export class Quorum extends pulumi.ComponentResource {
     const ids = running.map(({ id }) => id);
     const containers = running.map(({ resource }) => resource);
     const verified = updates.verify(containers, () =>
-      runStep({ step: "whole", spec: { step: "whole", quorum: quorumWith("no specs") }, ...secrets }),
+      runCheck({ action: "health-check", spec: { quorum: unspecified }, ...secrets }),
     );
     const all: Promise<pulumi.Input<pulumi.Resource>[]> = verified.then(() => [
       rollout.last(),
       ...containers,
       ...(record ? [record] : []),
     ]);
-    this.formed = step(
+    this.formed = new ActionResource(
       `${name}-formed`,
-      { step: "formed", spec: { step: "formed", quorum: quorumWith("specs"), containers: ids }, ...secrets },
+      { action: "gate:Healthy", spec: { quorum: specified, containers: ids }, ...secrets },
       { parent: this, dependsOn: all },
     );
-    this.refilled = this.formed.stdout.apply((result) => parseRebuildDates(result));
+    this.refilled = this.formed.result.apply((result) => result?.refilled);
     this.registerOutputs({});
   }
-}
-
-/** Parses the rebuild dates from the output of the `formed` gate. The output is undefined under Pulumi's test mocks. */
-function parseRebuildDates(result: string | undefined): Readonly<Record<string, string>> | undefined {
-  const { refilled } = JSON.parse(result || "{}") as { readonly refilled?: Readonly<Record<string, string>> };
-  return refilled;
 }
 
 /**
@@ -239,9 +239,9 @@ class RolloutOrder {
   readonly #ready: pulumi.Resource;
   readonly #advance = new Map<string, () => void>();
 
-  constructor({ members }: PlannedQuorum, ready: command.local.Command) {
+  constructor({ members }: PlannedQuorum, ready: ActionResource<"gate:Ready">) {
     this.#ready = ready;
-    this.order = ready.stdout.apply(orderIn);
+    this.order = ready.result.apply((result) => result?.order);
     this.#names = this.order.apply((order) => inRolloutOrder(members, order));
   }
 
@@ -274,8 +274,4 @@ class RolloutOrder {
     ]);
     return gates.at(-1) ?? this.#ready;
   }
-}
-
-function orderIn(result: string | undefined): readonly string[] | undefined {
-  return (JSON.parse(result || "{}") as { readonly order?: readonly string[] }).order;
 }

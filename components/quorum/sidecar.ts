@@ -1,9 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
 import { labelKey } from "../../src/runtime/stored-names.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { runCheck } from "../action.js";
 import type { Server } from "../server/server.js";
 import type { DescribedContainer } from "../service/service.js";
-import { runStep } from "./run-step.js";
 
 /** A sidecar's container and readiness gate. */
 export interface CreatedSidecar {
@@ -42,8 +42,8 @@ export function stopMemberHooks(
   const stop = new pulumi.ResourceHook(`${sidecar.name}-may-be-made`, async () => {
     if (await isNew) return;
     await checkCreation();
-    const spec = { step: "stop-member", name, container, stopSeconds, server: forSteps };
-    await runStep({ step: "stop-member", spec });
+    const spec = { name, container, stopSeconds, server: forSteps };
+    await runCheck({ action: "stop-member", spec });
   });
   return { beforeCreate: [stop] };
 }

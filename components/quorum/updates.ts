@@ -1,5 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { failRun, resolvedValue } from "./run-step.js";
+import { resolvedValue } from "../outputs.js";
+import { failRun } from "../run-error.js";
 
 /**
  * Records whether a run updates containers in place, e.g. restarts a stopped one. Such an update changes neither the id

@@ -1,7 +1,6 @@
 import { dirname } from "node:path/posix";
 import { quote } from "../../src/runtime/ssh/quote.js";
 import { detectEngine, findEnginePackage, installationPaths } from "../../src/steps/server/engine.js";
-import { groupAdded } from "../../src/steps/server/prepare.js";
 import { oldestEngine } from "../../src/topology/engine-range.js";
 import type { DockerInstallation } from "../../src/topology/model/server.js";
 
@@ -64,7 +63,7 @@ export function installCommands(args: InstallArgs, root: string): string {
       : [
           `if [ "$(stat -L -c %G ${at("/var/run/docker.sock")})" = docker ]; then`,
           // Unlike usermod, gpasswd also accepts the users of a directory service.
-          `  case " $(id -nG ${user}) " in *" docker "*) ;; *) gpasswd -a ${user} docker >/dev/null; echo ${quote(groupAdded)} ;; esac`,
+          `  case " $(id -nG ${user}) " in *" docker "*) ;; *) gpasswd -a ${user} docker >/dev/null; echo 'added the SSH user to the docker group' ;; esac`,
           "fi",
         ]),
   ].join("\n");

@@ -2,12 +2,13 @@ import type * as command from "@pulumi/command";
 import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import type { Host } from "../../src/runtime/host.js";
+import { actionCommand } from "../../src/state/applied.js";
 import { stepServer } from "../../src/steps/gates/member.js";
 import type { PrepareServerSpec } from "../../src/steps/server/prepare.js";
 import type { MirrorCa } from "../../src/topology/context.js";
 import type { PlannedServer } from "../../src/topology/model/server.js";
+import { ActionResource, commandOnDelete, withStateCheck } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { step } from "../step.js";
 import { dockerHost, dockerSshOptions } from "./connection.js";
 import { prepareScript } from "./prepare-script.js";
 
@@ -60,17 +61,20 @@ export class Server extends pulumi.ComponentResource {
         }),
       }),
     );
-    // A local step, because command.remote has no proxy command and would store a private key in the state.
-    this.prepared = step(
+    // A local Command, because command.remote has no proxy command and would store a private key in the state.
+    this.prepared = commandOnDelete(
       `${name}-prepare`,
-      { step: "prepare-server", onDelete: "release-server", spec },
-      { parent: this },
+      { action: "release-server", create: actionCommand("prepare-server"), spec },
+      { parent: this, hooks: withStateCheck() },
     );
     const hostsFile =
       server.hosts &&
-      step(
+      new ActionResource(
         `${name}-hosts`,
-        { step: "write-hosts", spec: { server: this.forSteps, stack: network.stack, hosts: server.hosts } },
+        {
+          action: "server:HostsFile",
+          spec: { server: this.forSteps, stack: network.stack, hosts: server.hosts },
+        },
         { parent: this, dependsOn: [this.prepared] },
       );
     this.provider = new docker.Provider(

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { storedCommand } from "../../src/state/testing.js";
 import { formerServers } from "./teardown.js";
 
 const hosts = (names: string) =>
@@ -12,6 +13,5 @@ test.each([
   { title: "a server is added back", before: "a", former: "bc", now: "ab", gives: "c" },
 ])("the teardown remembers the servers '$gives' when $title", ({ before, former, now, gives }) => {
   const spec = { servers: hosts(before), formerServers: former ? hosts(former) : undefined };
-  const outputs = { delete: "node step teardown", environment: { CONSORTIUM_STEP: JSON.stringify(spec) } };
-  expect(formerServers(hosts(now), [{ urn: "", type: "", name: "", outputs }])).toEqual(hosts(gives));
+  expect(formerServers(hosts(now), [storedCommand("teardown", spec)])).toEqual(hosts(gives));
 });

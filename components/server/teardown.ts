@@ -1,13 +1,13 @@
-import * as command from "@pulumi/command";
+import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import type { Host, SshHost } from "../../src/runtime/host.js";
+import { commandSpecs } from "../../src/state/applied.js";
 import { stepServer } from "../../src/steps/gates/member.js";
 import type { TeardownSpec } from "../../src/steps/teardown/teardown.js";
 import type { Plan } from "../../src/topology/model/plan.js";
-import { specIn } from "../../src/topology/model/step-input.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
+import { commandOnDelete } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { hiddenInput, stepCommand, stepInput } from "../step.js";
 
 export interface TeardownArgs {
   readonly plan: Plan;
@@ -32,33 +32,27 @@ export function teardown(
   opts: pulumi.CustomResourceOptions,
 ): command.local.Command {
   const former = formerServers(plan.servers, previous);
-  return new command.local.Command(
+  return commandOnDelete(
     `${name}-teardown`,
     {
-      delete: stepCommand("teardown"),
-      ...stepInput(`${name}-teardown`, undefined, {
-        spec: {
-          step: "teardown",
-          stack: network.stack,
-          network: network.id,
-          data: plan.data,
-          servers: plan.servers.map(stepServer),
-          registry,
-          mirror,
-          formerServers: former.length > 0 ? former : undefined,
-        },
-      }),
-      logging: command.local.Logging.Stderr,
+      action: "teardown",
+      spec: {
+        stack: network.stack,
+        network: network.id,
+        data: plan.data,
+        servers: plan.servers.map(stepServer),
+        registry,
+        mirror,
+        formerServers: former.length > 0 ? former : undefined,
+      },
     },
-    { ...opts, ...hiddenInput },
+    opts,
   );
 }
 
 /** Returns the servers in the previous teardown that the stack no longer uses. Only the teardown remembers them. */
 export function formerServers(current: readonly SshHost[], previous: readonly StoredResource[]): Host[] {
-  const [text = "{}"] = previous
-    .filter(({ outputs }) => String(outputs.delete).endsWith(" teardown"))
-    .flatMap(({ outputs }) => specIn(outputs) ?? []);
-  const { servers = [], formerServers: earlier = [] }: Partial<TeardownSpec> = JSON.parse(text);
+  const { servers = [], formerServers: earlier = [] } =
+    commandSpecs<TeardownSpec>(previous, "teardown")[0] ?? {};
   return [...earlier, ...servers].filter(({ name }) => current.every((one) => one.name !== name));
 }

@@ -4,7 +4,7 @@ import { labelKey } from "../../src/runtime/stored-names.js";
 import { hasOwnParent } from "../../src/state/component.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
-import { withoutDependency } from "../step.js";
+import { withoutDependency } from "../outputs.js";
 import { changes } from "../summary.js";
 import { silenceHooks } from "./silence.js";
 

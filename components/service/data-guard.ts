@@ -1,8 +1,9 @@
 import * as pulumi from "@pulumi/pulumi";
+import { asHost } from "../../src/runtime/pod.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { runCheck } from "../action.js";
 import type { PreparedServer } from "../deployment-target.js";
 import type { NetworkIdentity } from "../network-identity.js";
-import { runStep } from "../quorum/run-step.js";
 
 /** One server's data volumes, for services that are not quorum members. Their data has no replica to rebuild from. */
 export interface GuardedData {
@@ -33,7 +34,7 @@ export function dataGuard(
 ): pulumi.ResourceHookBinding {
   let requested: Promise<void> | undefined;
   const query = new pulumi.ResourceHook(name, () => {
-    requested ??= runStep({ step: "data-kept", spec: { step: "data-kept", server: server.forSteps, data } });
+    requested ??= runCheck({ action: "data-loss-check", spec: { server: asHost(server.forSteps), data } });
     return requested;
   });
   return { beforeCreate: [query] };

@@ -1,10 +1,9 @@
-import type * as command from "@pulumi/command";
 import type * as pulumi from "@pulumi/pulumi";
 import { deadlineSeconds } from "../../src/steps/gates/member.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
+import { ActionResource } from "../action.js";
 import type { PreparedServer } from "../deployment-target.js";
 import type { Workload } from "../quorum/member.js";
-import { step } from "../step.js";
 import type { GuardedData } from "./data-guard.js";
 
 /**
@@ -17,13 +16,12 @@ export function serviceReady(
   container: Workload,
   opts: pulumi.CustomResourceOptions,
   data?: GuardedData,
-): command.local.Command {
-  return step(
+): ActionResource {
+  return new ActionResource(
     `${name}-ready`,
     {
-      step: "service-ready",
+      action: "gate:Service",
       spec: {
-        step: "service-ready",
         name,
         server: server.forSteps,
         container: physical,

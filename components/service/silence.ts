@@ -3,7 +3,7 @@ import { Silences } from "../../src/steps/silences.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { monitoringPhase } from "../../src/topology/monitoring/roles.js";
-import { runStep } from "../quorum/run-step.js";
+import { runCheck } from "../action.js";
 
 /**
  * Returns the hooks that silence a replaced service while the program runs. Empty without monitoring.
@@ -14,7 +14,7 @@ export function silenceHooks(
   replaces: (resource: string, service: PlannedService) => boolean,
 ): pulumi.ResourceHook[] {
   if (!plan.monitoring) return [];
-  const silences = new Silences(plan, (spec) => runStep({ step: "announce-work", spec }), pulumi.log.warn);
+  const silences = new Silences(plan, (spec) => runCheck({ action: "announce-work", spec }), pulumi.log.warn);
   const announce = async ({ name }: pulumi.ResourceHookArgs) => {
     const service = plan.services.find((one) => one.phase !== monitoringPhase && replaces(name, one));
     if (service) await silences.add("maintenance", service);

@@ -1,5 +1,7 @@
-import * as command from "@pulumi/command";
+import type * as command from "@pulumi/command";
 import * as pulumi from "@pulumi/pulumi";
+import { asHost } from "../../src/runtime/pod.js";
+import { actionCommand } from "../../src/state/applied.js";
 import type { UploadText } from "../../src/steps/wefe/place/specs.js";
 import type { Networks, Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
@@ -11,16 +13,17 @@ import type {
   WefePlan,
   WefeRootOrganization,
 } from "../../src/topology/wefe/types.js";
+import { ActionResource, commandOnDelete } from "../action.js";
 import type { DeploymentTarget, PreparedServer } from "../deployment-target.js";
 import { Gates } from "../gates.js";
 import type { NetworkIdentity } from "../network-identity.js";
 import type { DeployedNetwork, NetworkComponent, NetworkInputs } from "../network-type.js";
+import { defined } from "../outputs.js";
 import { failedAmong } from "../quorum/channel-rollout.js";
 import type { Workload } from "../quorum/member.js";
 import { dataGuard, guardedData } from "../service/data-guard.js";
 import type { Material } from "../service/material.js";
 import { serviceReady } from "../service/ready.js";
-import { hiddenInput, step, stepCommand, stepInput } from "../step.js";
 
 /** The plan of a stack that has a federation. */
 export type PlanWithWefe = Plan & { readonly networks: Networks & { readonly wefe: WefePlan } };
@@ -87,7 +90,7 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     if (chain && services.some(({ after }) => after?.includes(contractsStep)))
       gates.set(contractsStep, this.#contracts(target, chain));
     const containers = new Map<string, Workload>();
-    const memberGates: { readonly owner: string | undefined; readonly gate: command.local.Command }[] = [];
+    const memberGates: { readonly owner: string | undefined; readonly gate: ActionResource }[] = [];
     const start = (service: PlannedService): void => {
       if (gates.has(service.name)) return;
       for (const other of services.filter(({ name }) => service.after?.includes(name))) start(other);
@@ -142,17 +145,16 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
   }
 
   /** Uses the chain's console to deploy any missing contracts that the union and manager services need. */
-  #contracts(target: DeploymentTarget, { ready }: Offers): command.local.Command {
+  #contracts(target: DeploymentTarget, { ready }: Offers): ActionResource {
     const plan = this.#plan;
     const console = plan.services.find(({ role }) => role === "fisco-console");
     if (!console) throw new Error("the union's contracts need the chain's console");
-    return step(
+    return new ActionResource(
       contractsStep,
       {
-        step: "fisco-contracts",
+        action: "fisco:Contracts",
         spec: {
-          step: "fisco-contracts",
-          server: target.server(console.server).forSteps,
+          server: asHost(target.server(console.server).forSteps),
           container: console.container,
           contracts: unionContracts,
           version: contractVersion,
@@ -170,16 +172,15 @@ export class WefeFederation extends pulumi.ComponentResource implements NetworkC
     containers: ReadonlyMap<string, Workload>,
   ): void {
     const service = this.#service(mysql);
-    step(
+    new ActionResource(
       `${member}-root-organization`,
       {
-        step: "wefe-root-organization",
+        action: "wefe:RootOrganization",
         spec: {
-          step: "wefe-root-organization",
-          server: target.server(service.server).forSteps,
+          server: asHost(target.server(service.server).forSteps),
           container: service.container,
           name,
-          id: containers.get(mysql)?.id,
+          id: defined(containers.get(mysql), mysql).id,
         },
       },
       { parent: this, dependsOn: after.map((one) => gates.of(one)) },
@@ -230,32 +231,30 @@ function uploadedFiles(
         ),
   );
   const secret = texts.filter(isSecret);
-  const create = stepCommand("place-files");
-  return new command.local.Command(
+  const spec = {
+    stack: network.stack,
+    name: "wefe",
+    root,
+    server: asHost(server.forSteps),
+    package: from,
+    sources,
+    texts: placed,
+    // The spec does not list the files inside the source directories, but the step must rerun when they change.
+    digest: placement.digest,
+  };
+  return commandOnDelete(
     name,
     {
-      delete: create.replace(/place-files$/, "remove-files"),
-      ...stepInput(name, create, {
-        spec: {
-          step: "place-files",
-          stack: network.stack,
-          name: "wefe",
-          root,
-          server: server.forSteps,
-          package: from,
-          sources,
-          texts: placed,
-          // The spec does not list the files inside the source directories, but the step must rerun when they change.
-          digest: placement.digest,
-        },
-        ...(secret.length > 0 && {
-          secrets: { texts: Object.fromEntries(secret.map((text) => [text.path, content(text)])) },
-        }),
-      }),
+      action: "remove-files",
+      create: actionCommand("upload-files"),
+      spec,
+      secrets:
+        secret.length > 0
+          ? { texts: Object.fromEntries(secret.map((text) => [text.path, content(text)])) }
+          : undefined,
       // Deleting a replaced resource must not remove the files that its replacement uploaded.
       addPreviousOutputInEnv: true,
-      logging: command.local.Logging.Stderr,
     },
-    { ...opts, ...hiddenInput, dependsOn: [server.prepared, ...opts.dependsOn] },
+    { ...opts, dependsOn: [server.prepared, ...opts.dependsOn] },
   );
 }

@@ -1,12 +1,13 @@
 /** Measures `backup create` and `restore` of a 2 GiB volume against plain restic. */
+
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { resourcesOf } from "../../src/cli/operations/state.js";
 import { commandLine } from "../../src/runtime/ssh/index.js";
 import { volumeDirectory } from "../../src/runtime/volume-directory.js";
+import { appliedResources } from "../../src/state/applied.js";
 import type { ResticImageSpec } from "../../src/steps/backup.js";
-import { storedSteps } from "../../src/topology/model/state.js";
 import { onHost } from "../../test/e2e/support/hosts.js";
 import { Findings } from "../../test/faults/result.js";
 import { withBackups } from "../../test/faults/scenarios/backup-steps.js";
@@ -48,7 +49,7 @@ async function measureRound(
   const { server, volumes } = await testEnv.service(peer);
   const volume = volumes[0]?.name ?? "";
   const ballast = `"$(${volumeDirectory(volume)})/ballast"`;
-  const stored = storedSteps<ResticImageSpec>(resourcesOf(await testEnv.state()), "restic-image");
+  const stored = appliedResources<ResticImageSpec>(resourcesOf(await testEnv.state()), "gate:ResticImage");
   const image = stored.find(({ spec }) => spec.server.name === server)?.spec.image ?? "";
   const env = {
     ...backend.env,

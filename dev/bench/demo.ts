@@ -70,6 +70,7 @@ async function measureDemo(checkout: string): Promise<Figures> {
   const [project, { config }] = [await read("Pulumi.yaml"), await read("Pulumi.dev.yaml")];
   config["consortium:inventory"] = inventoryFile;
   config["consortium:images"].archives = cachePath("images");
+  for (const provider of project.plugins?.providers ?? []) provider.path = join(checkout, provider.path);
   const files = {
     "Pulumi.yaml": stringify({ ...project, main: relative(folder, join(checkout, "run.mjs")) }),
     "Pulumi.bench.yaml": stringify({ config }),

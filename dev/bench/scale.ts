@@ -26,7 +26,7 @@ export async function benchScale(servers: number): Promise<string> {
     rows.push([
       ...[operation, counts?.join(", ") ?? "", `${seconds.toFixed(0)} s`, `${cpuSeconds.toFixed(0)} s`],
       ...[`${peakMiB.toFixed(0)} MiB`, String(done.steps.length)],
-      ...[largest(({ specBytes }) => specBytes), largest(({ variableBytes }) => variableBytes)],
+      ...[largest(({ specBytes }) => specBytes)],
     ]);
     console.log(rows.at(-1)?.join("  "));
   };
@@ -35,16 +35,7 @@ export async function benchScale(servers: number): Promise<string> {
   Object.assign(settings.fabric.ordering, { batch: { maxMessageCount: 500 } });
   await up("change of every channel");
   const state = await stat(join(stack.folder, ".pulumi", "stacks", "consortium", "sim.json"));
-  const headings = [
-    "operation",
-    "resources",
-    "wall time",
-    "CPU",
-    "peak memory",
-    "steps",
-    "largest spec",
-    "largest variable",
-  ];
+  const headings = ["operation", "resources", "wall time", "CPU", "peak memory", "steps", "largest spec"];
   return [
     `${servers} simulated servers, ${size.organizations} organisations and ${size.channels} channels, without checkpoints. The state has ${bytes(state.size)}.`,
     tableOf(headings, rows),

@@ -99,7 +99,7 @@ async function stop(): Promise<void> {
   // Cancel running operations, and give them time to stop their remote commands.
   for (const provider of served.values()) provider.close();
   setTimeout(() => process.exit(0), 3000).unref();
-  await Promise.all([command.close(), pool.close()]).catch(() => {});
+  await pool.close().catch(() => {});
   for (const pid of served.keys()) terminateLauncher(pid);
   rmSync(directory, { recursive: true, force: true });
   process.exit(0);

@@ -36,7 +36,6 @@ afterAll(async () => {
 beforeEach(() => {
   vi.stubEnv("PATH", `${join(folder, "bin")}:${process.env.PATH}`);
   vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
-  vi.stubEnv("CONSORTIUM_SSH_BROKER", "");
 });
 
 /** Runs a command in this process, so that the timeouts set in this file apply. */

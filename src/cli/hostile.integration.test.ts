@@ -107,7 +107,6 @@ beforeAll(async () => {
   agent = await startAgent();
   vi.stubEnv("PATH", `${join(folder, "bin")}:${process.env.PATH}`);
   vi.stubEnv("SSH_AUTH_SOCK", agent.socket);
-  vi.stubEnv("CONSORTIUM_SSH_BROKER", "");
   server = await startServer({ authorized: agent.publicKey });
   other = await startServer({ authorized: agent.publicKey });
   file = writeStackFile(folder, {

@@ -2,32 +2,42 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { BrokerServer } from "../runtime/ssh/broker.js";
+import type { TestAgent, TestServer } from "../runtime/ssh/test-server.js";
+import { startAgent, startServer } from "../runtime/ssh/test-server.js";
 import { referenceStack } from "../topology/testing/stack.js";
 import { FakeServers } from "./testing/ensemble.js";
 import { spawnCli } from "./testing.js";
 
-/* Runs the CLI against fake servers behind an SSH broker. Their orderers and peers report no block height. */
+/* Runs the CLI against fake servers over SSH. Their orderers and peers report no block height. */
 
 let folder = "";
 let file = "";
 let servers: FakeServers;
-let broker: BrokerServer;
+let agent: TestAgent;
+let listening: TestServer[];
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "mutating-commands-"));
   file = join(folder, "Pulumi.dev.yaml");
-  const config = Object.entries(referenceStack()).map(([key, value]) => [`consortium:${key}`, value]);
-  writeFileSync(file, JSON.stringify({ config: Object.fromEntries(config) }));
   servers = new FakeServers();
-  broker = await servers.serve();
+  agent = await startAgent();
+  listening = [];
+  const stack = referenceStack();
+  for (const [name, server] of Object.entries(stack.servers ?? {})) {
+    const started = await startServer({ authorized: agent.publicKey, fake: servers.connectionTo(name) });
+    const { host, port, hostKey } = started.target;
+    listening.push(started);
+    Object.assign(server, { hostKey: hostKey.split(" ", 2).join(" "), ssh: { host, port, user: "root" } });
+  }
+  const config = Object.entries(stack).map(([key, value]) => [`consortium:${key}`, value]);
+  writeFileSync(file, JSON.stringify({ config: Object.fromEntries(config) }));
 });
 afterEach(async () => {
-  await broker.close();
+  await Promise.all([agent, ...listening].map((one) => one.close()));
   rmSync(folder, { recursive: true });
 });
 
 function call([command = "", ...args]: readonly string[], stdout?: number) {
-  return spawnCli([command, "--file", file, ...args], { CONSORTIUM_SSH_BROKER: broker.path }, "", stdout);
+  return spawnCli([command, "--file", file, ...args], { SSH_AUTH_SOCK: agent.socket }, "", stdout);
 }
 
 /** Runs a command with `--json`. Returns its exit status and the printed document. */

@@ -94,7 +94,7 @@ test.each([
 });
 
 test("a missing Pulumi CLI is named", () => {
-  const args = [join(project, "src/cli/run.mjs"), "check", "--file", production];
+  const args = [join(project, "bin/consortium.mjs"), "check", "--file", production];
   const { status, stderr } = spawnSync(process.execPath, args, {
     env: { PATH: "/nowhere" },
     encoding: "utf8",

@@ -48,7 +48,7 @@ afterAll(async () => {
 
 async function consortium(args: readonly string[], stdin = "") {
   const [command = "", ...rest] = args;
-  const env = { SSH_AUTH_SOCK: agent.socket, CONSORTIUM_SSH_BROKER: "" };
+  const env = { SSH_AUTH_SOCK: agent.socket };
   const { ended, printed } = spawnCli([command, "--file", file, ...rest], env, stdin);
   return { code: await ended, ...printed };
 }
@@ -104,7 +104,7 @@ test("exec forwards stdin, stdout, stderr and the exit status, and the audit log
 }, 120_000);
 
 test("exec exits with 141 when its output pipe is closed", async () => {
-  const env = { SSH_AUTH_SOCK: agent.socket, CONSORTIUM_SSH_BROKER: "" };
+  const env = { SSH_AUTH_SOCK: agent.socket };
   const { child, ended } = spawnCli(["exec", "--file", file, "kafka1", "--", "yes"], env);
   child.stdout?.once("data", () => child.stdout?.destroy());
   expect(await ended).toBe(141);

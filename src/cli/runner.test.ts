@@ -6,8 +6,8 @@ import type { Command } from "commander";
 import { afterEach, assert, beforeEach, describe, expect, test, vi } from "vitest";
 import { issue } from "../../dev/lab/stubs/testing/certificates.js";
 import type { StackInput } from "../config/schema.js";
-import type { BrokerServer } from "../runtime/ssh/broker.js";
 import type { OpenVolume } from "../runtime/volume.js";
+import { storedCommand } from "../state/testing.js";
 import { newChain, storedNetwork } from "../steps/fabric/testing/stored-network.js";
 import { readRecordScript } from "../steps/gates/server-record.js";
 import {
@@ -62,17 +62,21 @@ vi.mock("../runtime/volume.js", async (original) => ({
     return work(stubs.open);
   },
 }));
-vi.mock("./operations/current-state.js", () => {
+vi.mock("./operations/current-state.js", async () => {
+  const testing = await import("../state/testing.js");
   const servers = [{ name: "lost", ssh: { host: "127.0.0.1", port: 1, user: "root", hostKey: "" } }];
-  const inputs = { delete: "run teardown", environment: { CONSORTIUM_STEP: JSON.stringify({ servers }) } };
   const resources = [
     { urn: "::network-id", type: "random:index/randomId:RandomId", outputs: { hex: "3f9a" } },
-    { urn: "::teardown", type: "command:local:Command", inputs },
+    testing.storedCommand("teardown", { servers }),
   ];
   return {
     readCurrentState: async () => ({ deployment: { resources: [...resources, ...stubs.resources] } }),
   };
 });
+vi.mock("../runtime/ssh/dial.js", () => ({
+  dial: async ({ host }: { readonly host: string }) =>
+    servers.connectionTo(servers.context.plan.servers.find(({ ssh }) => ssh.host === host)?.name ?? ""),
+}));
 vi.mock("../runtime/ssh/index.js", async (original) => {
   const ssh = await original<typeof import("../runtime/ssh/index.js")>();
   const unreachable = Object.assign(Object.create(ssh.SshError.prototype), { failure: "unreachable" });
@@ -108,7 +112,6 @@ let folder = "";
 /** Directories that serve as volumes. */
 let volumes: string[] = [];
 let servers: FakeServers;
-let broker: BrokerServer;
 const stackFile = () => join(folder, "Pulumi.dev.yaml");
 const channels = [
   {
@@ -145,13 +148,10 @@ beforeEach(async () => {
     by: "anna@desk",
     heights: {},
   });
-  broker = await servers.serve();
-  vi.stubEnv("CONSORTIUM_SSH_BROKER", broker.path);
   writes.length = 0;
 });
 afterEach(async () => {
   vi.unstubAllEnvs();
-  await broker.close();
   rmSync(folder, { recursive: true });
 });
 
@@ -657,8 +657,7 @@ test.each([
 );
 
 test("purge deletes no volume of a stack that has partners", async () => {
-  const environment = { CONSORTIUM_STEP: JSON.stringify({ stack: "dev", partners: ["Bank"] }) };
-  stubs.resources = [{ urn: "::partner-check", type: "command:local:Command", outputs: { environment } }];
+  stubs.resources = [storedCommand("partner-check", { stack: "dev", partners: ["Bank"] })];
   await expect(run("purge --yes")).rejects.toThrow("shares a network with Bank");
   expect(writes).toEqual([]);
 });

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { referenceStack } from "../topology/testing/stack.js";
+import { checkoutPath } from "./checkout.js";
 
 /** The SSH endpoint of a server in the CLI tests. */
 export interface TestEndpoint {
@@ -52,7 +53,7 @@ export function spawnCli(
   stdin = "",
   stdout: "pipe" | number = "pipe",
 ): CliProcess {
-  const child = spawn(process.execPath, [join(import.meta.dirname, "run.mjs"), ...args], {
+  const child = spawn(process.execPath, [checkoutPath("bin", "consortium.mjs"), ...args], {
     env: { ...process.env, ...env },
     stdio: ["pipe", stdout, "pipe"],
   });

@@ -1,5 +1,7 @@
 import { shortReason } from "./exchange.js";
 import { scaled } from "./limits.js";
+import { currentScope, logProgress } from "./scope.js";
+import { unlessAborted } from "./ssh/on-abort.js";
 
 /** The time at which a wait times out. `CONSORTIUM_TIMEOUT_FACTOR` extends it. */
 export class Deadline {
@@ -20,9 +22,13 @@ export class Deadline {
 /** A wait timed out. The message names the awaited condition and the last observed state. */
 export class TimeoutError extends Error {}
 
-/** Resolves after a delay. Unlike `node:timers/promises`, it works with fake timers in tests. */
+/** Resolves after a delay, also with fake timers in tests. @throws if the scope is aborted */
 export function sleep(milliseconds: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, milliseconds));
+  let timer: NodeJS.Timeout;
+  const elapsed = new Promise<void>((resolve) => {
+    timer = setTimeout(resolve, milliseconds);
+  });
+  return unlessAborted(currentScope()?.signal, elapsed).finally(() => clearTimeout(timer));
 }
 
 /** The delays between attempts. Each is `factor` times the previous delay, up to `maxMs`. Default: a constant delay. */
@@ -60,7 +66,7 @@ export function failedAttempt(error: unknown): { readonly instead: string } {
 /** The interval between the progress lines of a wait. */
 export const reportIntervalMs = 15_000;
 
-/** Polls with backoff (250 ms to 2 s) until an attempt succeeds, and reports a long wait on stderr. @throws TimeoutError */
+/** Polls with backoff (250 ms to 2 s) until an attempt succeeds, and reports a long wait. @throws TimeoutError */
 export async function pollUntil<T>(
   deadline: Deadline,
   what: string,
@@ -72,7 +78,7 @@ export async function pollUntil<T>(
     if ("done" in one || deadline.left < pauseMs) return true;
     if (elapsedMs - reported >= reportIntervalMs) {
       reported = elapsedMs;
-      process.stderr.write(`waiting for ${what}, after ${Math.round(elapsedMs / 1000)} s: ${one.instead}\n`);
+      logProgress(`waiting for ${what}, after ${Math.round(elapsedMs / 1000)} s: ${one.instead}`);
     }
     return false;
   });

@@ -15,6 +15,8 @@ export interface RunOptions {
   readonly env?: Readonly<Record<string, string>>;
   readonly stdin?: string | Uint8Array | Readable;
   readonly timeoutSeconds?: number;
+  /** Terminates the program when aborted. */
+  readonly signal?: AbortSignal | undefined;
   /** Called with each line of stdout and stderr as it arrives, e.g. to show progress. */
   readonly onLine?: (line: string) => void;
 }
@@ -39,6 +41,7 @@ export function tryRun(
   return new Promise((resolve) => {
     const child = spawn(program, args, {
       cwd: options.cwd,
+      signal: options.signal,
       env: { ...process.env, ...options.env },
       stdio: [stdin === undefined ? "ignore" : "pipe", "pipe", "pipe"],
     });

@@ -11,7 +11,7 @@ export interface ServiceLocation {
 }
 
 /** A container lifecycle action. */
-export type Action = "start" | "stop" | "restart";
+export type ContainerAction = "start" | "stop" | "restart";
 
 /** The service that an action applies to. */
 export interface ActionTarget {
@@ -43,7 +43,7 @@ export interface ServiceHandle {
   /** Runs an operator's command in the container, with standard input open. A non-zero exit status is not an error. */
   exec(words: readonly string[], streams: Omit<ExecOptions, "env">): Promise<ExecResult>;
   /** Starts, stops or restarts the service. The containers of a pod start and stop together. */
-  perform(action: Action, service: Omit<ActionTarget, "container">): Promise<void>;
+  perform(action: ContainerAction, service: Omit<ActionTarget, "container">): Promise<void>;
   /** Removes the container or workload if it exists, and retains named volumes. @param name used in messages */
   remove(name: string): Promise<void>;
   /** Streams the log. `read` mode ends after the last existing line; `follow` mode ends when the container stops. */

@@ -1,6 +1,6 @@
 /**
  * The status: what is deployed and what has ever been, as one `pulumi.Stash` for each subject. A record holds no secret
- * and depends on no server, so it survives `forget` and `restore`, which delete steps.
+ * and depends on no server, so it survives `forget` and `restore`, which delete the resources of lost servers.
  */
 import type { z } from "zod";
 import { ownResources } from "./component.js";
@@ -9,6 +9,8 @@ import { ownResources } from "./component.js";
 export type State = readonly {
   readonly urn?: string;
   readonly type?: string;
+  /** Set if its replacement exists and its deletion is pending. */
+  readonly delete?: boolean;
   readonly outputs?: Readonly<Record<string, unknown>>;
 }[];
 
@@ -16,10 +18,10 @@ export type State = readonly {
 export class StatusError extends Error {}
 
 /** The record of the state's format. Raise the number with every change that makes older states unreadable. */
-export const formatRecord = { name: "status-format", input: { format: 1 } } as const;
+export const formatRecord = { name: "status-format", input: { format: 2 } } as const;
 
-/** The last commit that handles a state without {@link formatRecord}. */
-const lastUnversionedCommit = "3b87ab20";
+/** The last commit that handles each earlier format. Format 0 has no {@link formatRecord}. */
+const lastCommits = ["3b87ab20", "cbb5acf8"];
 
 /** The records of one kind of subject. */
 export interface RecordKind<Value> {
@@ -45,16 +47,19 @@ export function requireFormat(state: State, subject: string): void {
   const { format } = Object(stashesIn(state).get(formatRecord.name));
   const supported = formatRecord.input.format;
   if (format === supported) return;
-  if (format !== undefined)
-    throw new StatusError(
-      `${subject} has format ${Number(format)}, but this version of consortium reads only format ${supported}. Nothing was changed. Install the version that wrote it`,
-    );
-  // An update runs these steps only after it has stored the format.
+  // An update runs an action only after it has stored the format.
   const deployed = /(consortium\/step'\)"|steps\/run\.mjs) (revision|preflight|cluster-preflight)$/;
-  if (ownResources(state).some(({ outputs }) => deployed.test(String(outputs?.create))))
-    throw new StatusError(
-      `${subject} is older than format ${supported} and cannot be upgraded. Nothing was changed. Use commit ${lastUnversionedCommit} of consortium, the last one that handles it`,
-    );
+  if (
+    format === undefined &&
+    !ownResources(state).some(({ outputs }) => deployed.test(String(outputs?.create)))
+  )
+    return;
+  const commit = lastCommits[format ?? 0];
+  throw new StatusError(
+    commit
+      ? `${subject} is older than format ${supported} and cannot be upgraded. Nothing was changed. Use commit ${commit} of consortium, the last one that handles it`
+      : `${subject} has format ${Number(format)}, but this version of consortium reads only format ${supported}. Nothing was changed. Install the version that wrote it`,
+  );
 }
 
 /**

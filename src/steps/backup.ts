@@ -2,7 +2,7 @@ import { ConnectionPool } from "../runtime/connection-pool.js";
 import type { Host } from "../runtime/host.js";
 import { commandLine } from "../runtime/ssh/index.js";
 import type { RestoreMarker } from "../topology/model/restore-marker.js";
-import type { Step } from "./step.js";
+import type { Action } from "./action.js";
 
 /** A server's restic image. `backup` and `restore` read it from the state. */
 export interface ResticImageSpec {
@@ -12,7 +12,7 @@ export interface ResticImageSpec {
 }
 
 /** Checks that the image has a shell and a restic that can restore. */
-export const checkResticImage: Step<ResticImageSpec> = {
+export const checkResticImage: Action<ResticImageSpec> = {
   run: ({ server, image }) =>
     ConnectionPool.during(async (connections) => {
       const command = [
@@ -36,7 +36,7 @@ export const checkResticImage: Step<ResticImageSpec> = {
 };
 
 /** Always fails, so that no service starts on the empty volumes of an unfinished restore. */
-export const awaitRestore: Step<Pick<RestoreMarker, "backup" | "services"> & { readonly stack: string }> = {
+export const awaitRestore: Action<Pick<RestoreMarker, "backup" | "services"> & { readonly stack: string }> = {
   async run({ stack, backup, services = [] }) {
     throw new Error(
       `the volumes are not restored yet, so no service was started.\nNext: npx consortium restore ${[backup, ...services.slice(0, 1)].join(" ")} --stack ${stack}`,

@@ -6,12 +6,14 @@ import { checkoutPath } from "../cli/checkout.js";
 
 test("untrusted text in a step's output is escaped", () => {
   const name = "\u001b]52;c;cm0=\u0007\n::add-mask::x";
-  const { status, stdout } = spawnSync(process.execPath, [checkoutPath("src/steps/run.mjs"), name], {
+  const { status, stdout } = spawnSync(process.execPath, [checkoutPath("bin/action.mjs"), name], {
     encoding: "utf8",
     input: "",
   });
   expect(status).toBe(1);
-  expect(stdout).toMatch(/^unknown step "\\u001b\]52;c;cm0=\\u0007\n\\u003a:add-mask::x"; one of: /);
+  expect(stdout).toMatch(
+    /^this version of consortium has no action "\\u001b\]52;c;cm0=\\u0007\n\\u003a:add-mask::x"\. Install/,
+  );
 });
 
 test("every step starts without the planner and its libraries, which take longer to load than most steps run", async () => {

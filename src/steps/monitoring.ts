@@ -3,9 +3,9 @@ import { ConnectionPool, failFast } from "../runtime/connection-pool.js";
 import type { Host } from "../runtime/host.js";
 import { rootShell } from "../runtime/shell.js";
 import { commandLine, quote } from "../runtime/ssh/index.js";
+import type { Action } from "./action.js";
 import { recordStoreOf } from "./records/open.js";
 import type { SignalsSpec } from "./silences.js";
-import type { Step } from "./step.js";
 
 /** A stuck server must not delay the next renewal until the silences on the others have expired. */
 const writeSeconds = 15;
@@ -19,12 +19,12 @@ export async function writeSignals(spec: SignalsSpec, connections: ConnectionPoo
 }
 
 /** {@link writeSignals} as a step. */
-export const announceWork: Step<SignalsSpec> = {
+export const announceWork: Action<SignalsSpec> = {
   run: (spec) => ConnectionPool.during((connections) => writeSignals(spec, connections), failFast),
 };
 
 /** Runs `amtool check-config` in Alertmanager's image, so that an invalid configuration leaves the old container running. */
-export const checkAlertmanager: Step<
+export const checkAlertmanager: Action<
   { readonly server: Host; readonly image: string },
   { readonly config: string }
 > = {

@@ -1,15 +1,14 @@
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
+import type { Actions } from "./action.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";
-import type { Step } from "./step.js";
 
-/** The steps of a network type. Steps are loaded on demand, so that a step loads only what it uses. */
-export interface NetworkSteps {
-  /** Step programs, by the name that resources use. */
-  readonly steps: Readonly<Record<string, () => Promise<Step<never, never>>>>;
+/** The actions and checks of a network type. */
+export interface NetworkActions {
+  readonly actions: Actions;
   /** Runs this type's preflight checks, in addition to the common ones. */
   preflight?(spec: PreflightSpec, facts: Facts): readonly PreflightRow[];
   /**

@@ -1,21 +1,21 @@
 import type { HeightsByService } from "../topology/heights.js";
 import type { Plan } from "../topology/model/plan.js";
 import type { PlannedService, ReadyCheck } from "../topology/model/service.js";
-import { fabricSteps } from "./fabric/index.js";
-import { fiscoSteps } from "./fisco/index.js";
-import type { NetworkSteps } from "./network-type.js";
+import { fabricActions } from "./fabric/index.js";
+import { fiscoActions } from "./fisco/index.js";
+import type { NetworkActions } from "./network-type.js";
 import type { Facts } from "./preflight/facts.js";
 import type { PreflightRow } from "./preflight/report.js";
 import type { PreflightSpec } from "./specs.js";
-import { wefeSteps } from "./wefe/index.js";
+import { wefeActions } from "./wefe/index.js";
 
-/** The steps of each network type. */
-const kinds: readonly NetworkSteps[] = [fabricSteps, fiscoSteps, wefeSteps];
+/** The actions of each network type. */
+const kinds: readonly NetworkActions[] = [fabricActions, fiscoActions, wefeActions];
 
-/** The steps of all network types, by name. */
-export const networkSteps: NetworkSteps["steps"] = Object.assign({}, ...kinds.map(({ steps }) => steps));
+/** The actions of all network types, by name. */
+export const networkActions = { ...fabricActions.actions, ...fiscoActions.actions, ...wefeActions.actions };
 
-const checks: NonNullable<NetworkSteps["checks"]> = Object.assign({}, ...kinds.map((kind) => kind.checks));
+const checks: NonNullable<NetworkActions["checks"]> = Object.assign({}, ...kinds.map((kind) => kind.checks));
 
 /** Runs the preflight checks of all network types for a server. */
 export function runNetworkPreflights(spec: PreflightSpec, facts: Facts): PreflightRow[] {
@@ -27,7 +27,7 @@ export function readyChecksOf(service: PlannedService): readonly ReadyCheck[] | 
   return checks[service.role]?.(service) ?? service.ready;
 }
 
-/** Runs {@link NetworkSteps.checkStart} of every network type. */
+/** Runs {@link NetworkActions.checkStart} of every network type. */
 export async function checkStart(
   plan: Plan,
   services: readonly PlannedService[],
@@ -36,7 +36,7 @@ export async function checkStart(
   for (const kind of kinds) await kind.checkStart?.(plan, services, recorded);
 }
 
-/** Runs {@link NetworkSteps.prepareStart} of every network type. */
+/** Runs {@link NetworkActions.prepareStart} of every network type. */
 export async function prepareStart(
   plan: Plan,
   services: readonly PlannedService[],

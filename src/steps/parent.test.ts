@@ -44,16 +44,16 @@ test("a step exits when its shell is killed, has time to clean up, and closes it
 test("a step records its parent shell even if the shell is killed while the step is loading", async () => {
   const folder = await mkdtemp(join(tmpdir(), "consortium-steps-"));
   const bundle = join(folder, "dist");
-  await mkdir(join(folder, "src", "steps"), { recursive: true });
+  await mkdir(join(folder, "bin"), { recursive: true });
   await mkdir(bundle, { recursive: true });
-  for (const program of ["bundle.mjs", "src/steps/run.mjs"]) await copyFile(program, join(folder, program));
+  for (const program of ["bin/bundle.mjs", "bin/action.mjs"]) await copyFile(program, join(folder, program));
   await writeFile(
     join(bundle, "steps-main.mjs"),
     `process.stdout.write("loading\\n");
     await new Promise((resolve) => setTimeout(resolve, 500));
-    export const runStep = (name, parent) => process.stdout.write(name + " of " + parent + "\\n");`,
+    export const runCommand = (name, parent) => process.stdout.write(name + " of " + parent + "\\n");`,
   );
-  const { said, shell } = await outputAfterShellKill("loading", join(folder, "src/steps/run.mjs"), "ready");
+  const { said, shell } = await outputAfterShellKill("loading", join(folder, "bin/action.mjs"), "ready");
   await rm(folder, { recursive: true });
   expect(said).toBe(`loading\nready of ${shell}\n`);
 });

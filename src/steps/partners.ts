@@ -1,7 +1,7 @@
+import { commandSpecs } from "../state/applied.js";
 import type { Plan } from "../topology/model/plan.js";
-import { specIn } from "../topology/model/step-input.js";
 import type { StoredResource } from "../topology/model/stored-resource.js";
-import type { Step } from "./step.js";
+import type { Action } from "./action.js";
 
 /** The name of the check's resource and step. States store it. */
 export const partnerCheckName = "partner-check";
@@ -35,8 +35,7 @@ type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
 
 /** Returns the input of the check in a state, if it has one. */
 export function storedPartnerCheck(state: State): PartnerCheckSpec | undefined {
-  const spec = specIn(state.find(({ urn }) => urn?.endsWith(`::${partnerCheckName}`))?.outputs);
-  return spec === undefined ? undefined : JSON.parse(spec);
+  return commandSpecs<PartnerCheckSpec>(state, partnerCheckName)[0];
 }
 
 /** Keeps the deployed partners' names in a plan whose stack file has none, so that deleting them skips no start check. */
@@ -50,7 +49,7 @@ export function withDeployedPartners(plan: Plan, state: State): Plan {
  * Runs first in `pulumi destroy`. It does not probe the network: even a stack whose nodes are not needed holds admin keys,
  * without which the other owners may be unable to remove it.
  */
-export const partnerCheck: Step<PartnerCheckSpec> = {
+export const partnerCheck: Action<PartnerCheckSpec> = {
   async run({ stack, partners }) {
     if (partners.length === 0 || hasPartnerOverride(stack)) return;
     throw new Error(

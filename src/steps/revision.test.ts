@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type RevisionStore, requireCurrent, StaleStateError } from "./revision.js";
 
-const state = { stack: "prod", network: "ours", revision: '{"serial":5,"timeMs":1000}' };
+const state = { stack: "prod", network: "ours", revision: { serial: 5, timeMs: 1000 } };
 const store = (read: RevisionStore["read"]): RevisionStore => ({ name: "s1", read, write: async () => {} });
 const at = (serial: number, timeMs = 1000, network = "ours") =>
   store(async () => ({ network, record: { serial, timeMs } }));

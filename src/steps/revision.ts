@@ -6,10 +6,10 @@
 import { ConnectionPool, interactiveDialPolicy } from "../runtime/connection-pool.js";
 import { scaled } from "../runtime/limits.js";
 import { messageOf } from "../runtime/ssh/errors.js";
-import { lastResult } from "./input.js";
+import type { DeploymentRecord } from "../topology/deployed.js";
+import type { Action } from "./action.js";
 import { openRecordStore } from "./records/open.js";
 import type { RecordLocation, RecordReplica, RecordType } from "./records/record-store.js";
-import type { Step } from "./step.js";
 
 /** One update of a stack. */
 export interface Revision {
@@ -22,8 +22,8 @@ export interface Revision {
 /** The location of a network's stored revision. */
 export interface RevisionSpec extends RecordLocation {
   readonly network: string;
-  /** The revision in the Pulumi state, as JSON. Absent or empty if the state has none. */
-  readonly revision?: string | undefined;
+  /** The revision in the Pulumi state. Absent if the state has none. */
+  readonly revision?: Revision | undefined;
 }
 
 /** The network was updated from a newer state. */
@@ -59,8 +59,6 @@ async function atLeastOne<T>(what: string, attempts: readonly Promise<T>[]): Pro
   return results.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
 }
 
-const parse = (text: string | undefined) => (text ? (JSON.parse(text) as Revision) : undefined);
-
 /**
  * Compares the state's revision with the stored ones.
  * @returns the stores that responded and belong to this network
@@ -70,7 +68,7 @@ export async function requireCurrent(
   { stack, network, revision }: Pick<RevisionSpec, "stack" | "network" | "revision">,
   stores: readonly RevisionStore[],
 ): Promise<RevisionStore[]> {
-  const { serial = 0, timeMs } = parse(revision) ?? {};
+  const { serial = 0, timeMs } = revision ?? {};
   const responses = stores.map(async (store) => ({ store, ...(await store.read()) }));
   const own = (await atLeastOne("check whether the state is current", responses)).filter(
     (one) => one.network === network,
@@ -92,7 +90,7 @@ export async function requireCurrent(
 }
 
 /** Fails if the Pulumi state is stale. Connection errors are ignored here, because the preflight reports them. */
-export const checkRevision: Step<RevisionSpec> = {
+export const checkRevision: Action<RevisionSpec> = {
   async run(spec) {
     await withRevisionStores(spec, (stores) => requireCurrent(spec, stores)).catch((error: unknown) => {
       if (error instanceof StaleStateError) throw error;
@@ -100,23 +98,26 @@ export const checkRevision: Step<RevisionSpec> = {
   },
 };
 
-/** Rejects a stale state, then prints the next revision, which Pulumi stores. */
-export const nextRevision: Step<RevisionSpec> = {
-  async run(spec): Promise<Revision> {
-    const revision = lastResult();
+/** Rejects a stale state, then returns the next revision, which Pulumi stores. */
+export const nextRevision: Action<
+  RevisionSpec & DeploymentRecord & { readonly issued: string },
+  Record<string, never>,
+  Revision
+> = {
+  async run(spec, _secrets, revision) {
     await withRevisionStores(spec, (stores) => requireCurrent({ ...spec, revision }, stores));
-    return { serial: (parse(revision)?.serial ?? 0) + 1, timeMs: Date.now() };
+    return { serial: (revision?.serial ?? 0) + 1, timeMs: Date.now() };
   },
 };
 
 /** Copies the revision from the Pulumi state to the servers or the namespace that the network already owns. */
-export const publishRevision: Step<RevisionSpec> = {
+export const publishRevision: Action<RevisionSpec> = {
   run: (spec) =>
     withRevisionStores(spec, async (stores) => {
       const own = await requireCurrent(spec, stores);
       await atLeastOne(
         "store the revision",
-        own.map((store) => store.write(parse(spec.revision))),
+        own.map((store) => store.write(spec.revision)),
       );
     }),
 };

@@ -2,8 +2,7 @@ import type { Host } from "../runtime/host.js";
 import type { HostOrPod } from "../runtime/pod.js";
 import type { EngineRange } from "../topology/engine-range.js";
 /**
- * The input of each step: plain data, with the secrets separately (see topology/model/step-input.ts). A step
- * is a program that Pulumi runs as a local command. It connects to servers only over SSH with pinned host keys, and to
+ * The inputs of actions (see action.ts). An action connects to servers only over SSH with pinned host keys, and to
  * pods through the Kubernetes API.
  */
 
@@ -71,7 +70,6 @@ export interface GateQuorum<Member extends GateMember = GateMember> extends Watc
  * rollout order, it returns that order as `order`.
  */
 export interface ReadySpec {
-  readonly step: "ready";
   /**
    * With `creations` (set by `CreationGuard`), the step only stops the broken members and returns their names as
    * `stopped`. Healthy members are checked later, each by its own quorum check.
@@ -86,7 +84,6 @@ export interface ReadySpec {
  * yet bootstrapped, or if the container is the same as in the last successful run.
  */
 export interface InSyncSpec {
-  readonly step: "in-sync";
   /** Includes the members' spec hashes when `order` is set. */
   readonly quorum: GateQuorum<GateMember | SpecifiedMember>;
   readonly member: string;
@@ -101,7 +98,6 @@ export interface InSyncSpec {
  * recovered from data loss, the step's result includes `refilled`, which maps each such member to its recovery time.
  */
 export interface BootstrapGateSpec {
-  readonly step: "formed";
   readonly quorum: GateQuorum;
   /** The containers' IDs. The step does not read them; they cause it to run again when a container is replaced. */
   readonly containers: readonly string[];
@@ -109,7 +105,6 @@ export interface BootstrapGateSpec {
 
 /** Checks that the whole quorum is healthy. Runs after containers were updated in place, e.g. restarted. */
 export interface HealthyGateSpec {
-  readonly step: "whole";
   readonly quorum: GateQuorum;
 }
 
@@ -118,7 +113,6 @@ export interface HealthyGateSpec {
  * the CouchDB of a running peer must be recreated.
  */
 export interface StopMemberSpec {
-  readonly step: "stop-member";
   readonly name: string;
   readonly container: string;
   readonly server: Host;
@@ -140,7 +134,6 @@ export interface GuardedVolumes {
  * created, because the container would otherwise start on an emptied volume.
  */
 export interface DataLossCheckSpec {
-  readonly step: "data-kept";
   readonly server: Host;
   readonly data: GuardedVolumes;
 }
@@ -150,7 +143,8 @@ export interface DataLossCheckSpec {
  * checks pass. Then records which of its volumes hold data.
  */
 export interface ServiceReadySpec {
-  readonly step: "service-ready";
+  /** The container's ID, so that the gate runs again when it is replaced. */
+  readonly id?: string;
   readonly name: string;
   readonly container: string;
   readonly server: HostOrPod;
@@ -174,7 +168,6 @@ export interface PreflightService {
 
 /** Everything that preflight checks on one server before any server is changed. */
 export interface PreflightSpec {
-  readonly step: "preflight";
   readonly stack: string;
   /** Random ID of the network that owns the server; undefined until the first `up` has created it. */
   readonly network?: string;

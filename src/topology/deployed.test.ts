@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../config/load.js";
+import { storedAction } from "../state/testing.js";
 import { checkStack } from "./check.js";
 import { deployedIdentities, plannedIdentities, servingBuilds } from "./deployed.js";
 import { fabricNetworkType } from "./fabric/network-type.js";
@@ -26,15 +27,9 @@ function identitiesOf(stack: object, from = "", to = "") {
   return plannedIdentities(settings, plan);
 }
 
-const stored = (step: string, spec: object): StoredResource => ({
-  urn: step,
-  name: step,
-  type: "command:local:Command",
-  outputs: { create: `node steps/run.mjs ${step}`, environment: { CONSORTIUM_STEP: JSON.stringify(spec) } },
-});
 const server = (name: string) => ({ urn: name, name, type: "consortium:server:Server", outputs: {} });
 const stateOf = (stack: { readonly servers?: unknown }) => [
-  stored("revision", { identities: identitiesOf(stack) }),
+  storedAction("index:Revision", { identities: identitiesOf(stack) }),
   ...Object.keys(stack.servers ?? {}).map(server),
 ];
 const refused = (
@@ -225,7 +220,7 @@ test("without a deployment record, identities are read from the gates and CAs in
   const urn = `consortium:fabric:Organization$consortium:pki:Authority$${type}::Ord-tlsca-cert`;
   const state = [
     server("o1"),
-    stored("formed", { quorum: { kind: "raft", members } }),
+    storedAction("gate:Healthy", { quorum: { kind: "raft", members } }),
     { urn, type, name: "Ord-tlsca-cert", outputs: { subject: { organization: "ord.example.com" } } },
   ];
   expect(refused(raft, "", "", state)).toBe("");
@@ -281,8 +276,10 @@ test("without a deployment record, the P2P ports are read from the stored prefli
   const members = [{ name: "n0", port: 20200, server: { name: "o1", address: "198.51.100.91" } }];
   const state = [
     server("o1"),
-    stored("formed", { quorum: { kind: "sealer", members } }),
-    stored("preflight", { servers: [{ services: [{ name: "n0", ports: [{ name: "p2p", port: 30300 }] }] }] }),
+    storedAction("gate:Healthy", { quorum: { kind: "sealer", members } }),
+    storedAction("gate:Preflight", {
+      servers: [{ services: [{ name: "n0", ports: [{ name: "p2p", port: 30300 }] }] }],
+    }),
   ];
   expect(refused(fisco, "", "", state)).toBe("");
   expect(refused(fisco, ':"o1"', ':{"server":"o1","p2pPort":31300}', state)).toBe(
@@ -292,8 +289,8 @@ test("without a deployment record, the P2P ports are read from the stored prefli
 
 test("commands use the approved build, regardless of the archive", () => {
   const state = [
-    stored("revision", { imageIds: { cc: "bad" } }),
-    stored("approve-chaincode", { imageIds: { cc: "good" } }),
+    storedAction("index:Revision", { imageIds: { cc: "bad" } }),
+    storedAction("fabric:ChaincodeApproval", { imageIds: { cc: "good" } }),
   ];
   expect(servingBuilds({ cc: "next" }, state)).toEqual({ cc: "good" });
   expect(servingBuilds({ cc: "next" }, [])).toEqual({ cc: "next" });

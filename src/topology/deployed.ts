@@ -1,10 +1,10 @@
 import type { Finding } from "../config/findings.js";
 import type { LoadedSettings } from "../config/load.js";
+import { appliedResources } from "../state/applied.js";
 import type { State } from "../state/records.js";
 import type { Packages } from "./context.js";
 import { type Identity, memberTrait, type PlannedIdentity, targetIdentities } from "./identities.js";
 import type { Plan } from "./model/plan.js";
-import { storedSteps } from "./model/state.js";
 import type { StoredResource } from "./model/stored-resource.js";
 import { networkTypes } from "./networks.js";
 
@@ -27,7 +27,7 @@ export function statusRefusals(plan: Plan, state: State): Finding[] {
 
 /** Returns the image IDs of the running services. The archives may be missing or contain other builds. */
 export function servingBuilds(archived: ImageIds, state: readonly Partial<StoredResource>[]): ImageIds {
-  const [last] = storedSteps<DeploymentRecord>(state, "revision");
+  const [last] = appliedResources<DeploymentRecord>(state, "index:Revision");
   if (!last) return archived;
   return Object.assign(
     { ...archived, ...last.spec.imageIds },
@@ -57,7 +57,7 @@ export function deployedIdentities(state: readonly StoredResource[]): Identity[]
   const all = [
     ...members,
     ...(members.length > 0 ? networkTypes.flatMap((kind) => kind.storedIdentities?.(state) ?? []) : []),
-    ...storedSteps<DeploymentRecord>(state, "revision").flatMap(({ spec }) => spec.identities),
+    ...appliedResources<DeploymentRecord>(state, "index:Revision").flatMap(({ spec }) => spec.identities),
   ];
   const servers = state
     .filter(({ type }) => type === "consortium:server:Server")
@@ -86,11 +86,11 @@ interface BootstrappedQuorum {
 }
 
 function bootstrappedMembers(state: readonly StoredResource[]): Identity[] {
-  const services = storedSteps<StoredPreflight>(state, "preflight").flatMap(({ spec }) =>
+  const services = appliedResources<StoredPreflight>(state, "gate:Preflight").flatMap(({ spec }) =>
     spec.servers.flatMap((one) => one.services),
   );
   const portsOf = (member: string) => services.find(({ name }) => name === member)?.ports ?? [];
-  return storedSteps<{ readonly quorum: BootstrappedQuorum }>(state, "formed").flatMap(
+  return appliedResources<{ readonly quorum: BootstrappedQuorum }>(state, "gate:Healthy").flatMap(
     ({ spec: { quorum } }) =>
       quorum.members.map(({ name, port, server }) => ({
         id: `node ${name}`,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { fourNodes } from "./fisco/testing/chain.js";
-import { currentGenesisSettings, readTransition, type Transition } from "./genesis-settings.js";
+import { currentGenesisSettings, type Transition } from "./genesis-settings.js";
 import { networkTypes } from "./networks.js";
 import { planNetwork } from "./plan.js";
 import { planWithoutFabric } from "./testing/bridged.js";
@@ -53,18 +53,6 @@ describe("the current genesis settings", () => {
   ])("cannot be computed from $what", ({ transitions }) => {
     expect(() => currentGenesisSettings({ firstDay, transitions })).toThrow(
       /^transition \S+ of \S+ does not match the preceding state: it starts from a different ordering$/,
-    );
-  });
-});
-
-describe("a transition record", () => {
-  test("is parsed", () => {
-    expect(readTransition(JSON.stringify(toRaft))).toEqual(toRaft);
-  });
-
-  test("is rejected if its format is from a later release", () => {
-    expect(() => readTransition(JSON.stringify({ ...toRaft, version: 2 }))).toThrow(
-      "the state holds transition kafka-to-raft in format version 2, but this release reads only version 1: use the release that wrote it, or a later one",
     );
   });
 });

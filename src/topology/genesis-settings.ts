@@ -55,14 +55,3 @@ export function currentGenesisSettings<Values>({ firstDay, transitions }: Genesi
   }
   return values;
 }
-
-/** Parses a transition from its step's output. @throws Error for an unknown format version */
-export function readTransition<Values>(printed: string): Transition<Values> {
-  const record = JSON.parse(printed) as Omit<Transition<Values>, "version"> & { readonly version: number };
-  const { version, kind } = record;
-  if (version !== 1)
-    throw new Error(
-      `the state holds transition ${kind} in format version ${version}, but this release reads only version 1: use the release that wrote it, or a later one`,
-    );
-  return { ...record, version };
-}

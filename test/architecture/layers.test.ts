@@ -19,6 +19,7 @@ const product = under(
   "artifacts",
   "runtime",
   "steps",
+  "provider",
   "components",
   "cli",
   "index.ts",
@@ -78,7 +79,7 @@ describe("the layers", () => {
   });
 
   test("steps and the CLI do not import components, and steps do not import Pulumi", () => {
-    expect(crossing(under("steps", "cli"), under("components"))).toEqual([]);
+    expect(crossing(under("steps", "provider", "cli"), under("components"))).toEqual([]);
     expect(crossing(under("steps"), (path) => path.startsWith("@pulumi/"))).toEqual([]);
   });
 

@@ -167,7 +167,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     const outcome = await up();
     succeeded(outcome);
     expect(outcome.text).not.toMatch(/warning/i);
-    expect(await server.logins()).toBe(1);
+    expect(await server.logins()).toBe(2);
     expect(docker("exec", first, "cat", "/etc/app/key")).toBe(marker);
     expect(docker("exec", first, "ls", "-ln", "/etc/app/key")).toMatch(/^-rw------- +1 0 +0 /);
     expect(docker("inspect", "-f", "{{.HostConfig.Memory}} {{json .HostConfig.ExtraHosts}}", second)).toBe(
@@ -183,7 +183,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
     const outcome = await pulumi("stack", "output", "--json", "--show-secrets", "--stack", "test");
     const outputs = JSON.parse(outcome.text) as Record<string, string>;
     expect(outputs.remoteOutput).toBe("remote red");
-    expect(outputs.localOutput).toBe("dialled\nthrough the broker");
+    expect(outputs.localOutput).toBe("dialled");
     const [leaf = "", ca = ""] = (outputs.chain ?? "").split(/(?<=-----END CERTIFICATE-----\n)/);
     expect(new X509Certificate(leaf).verify(new X509Certificate(ca).publicKey)).toBe(true);
     expect(outputs.containerId).toBe(docker("inspect", "-f", "{{.Id}}", first));
@@ -197,7 +197,7 @@ describe("a stack on the fallback providers, over SSH to a real sshd and Docker"
 
   test("a second up changes nothing and opens no SSH connection", async () => {
     succeeded(await up("--expect-no-changes"));
-    expect(await server.logins()).toBe(1);
+    expect(await server.logins()).toBe(2);
   });
 
   test("refresh finds no changes", async () => {

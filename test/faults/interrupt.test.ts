@@ -7,8 +7,8 @@ test.each([
     resource: "docker:index:Container kafka1",
   },
   {
-    line: " +  command:local:Command preflight creating (0s) ",
-    resource: "command:local:Command preflight",
+    line: " +  consortium:gate:Preflight preflight creating (0s) ",
+    resource: "consortium:gate:Preflight preflight",
   },
   { line: " +  docker:index:Container kafka1 created (3s) ", resource: undefined },
   { line: " +  tls:index:PrivateKey Org1-ca-key creating (0s) ", resource: undefined },

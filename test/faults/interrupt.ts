@@ -1,6 +1,7 @@
 import { appendFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
+import { actions } from "../../src/steps/registry.js";
 import type { LabStack } from "../e2e/support/stack.js";
 
 /** The trigger and signal for interrupting a command. */
@@ -106,10 +107,18 @@ export async function interruptProcess(
 
 /** Returns the server resource (container, image, step, etc.) that a progress line reports as being created. */
 export function creatingResource(line: string): string | undefined {
-  return /^\s*\+\s+((?:docker|command):\S+ \S+) creating\b/.exec(line)?.[1];
+  return serverResource(/^\s*\+\s+((?:docker|command|consortium):\S+ \S+) creating\b/.exec(line)?.[1]);
 }
 
 /** Like {@link creatingResource}, for a resource that is being created, updated or deleted. */
 export function changingResource(line: string): string | undefined {
-  return /^\s*[-+~]+\s+((?:docker|command):\S+ \S+) (?:creating|updating|deleting)\b/.exec(line)?.[1];
+  return serverResource(
+    /^\s*[-+~]+\s+((?:docker|command|consortium):\S+ \S+) (?:creating|updating|deleting)\b/.exec(line)?.[1],
+  );
+}
+
+/** Omits the components, which share the provider's package name. */
+function serverResource(found: string | undefined): string | undefined {
+  const type = /^consortium:(\S+)/.exec(found ?? "")?.[1];
+  return type === undefined || type in actions ? found : undefined;
 }

@@ -15,6 +15,7 @@ import { withCommandContext } from "../../src/cli/runner.js";
 import type { ProcessResult } from "../../src/runtime/process.js";
 import type { Operations } from "../../src/steps/fabric/specs.js";
 import { waitUntilQuorumHealthy } from "../../src/steps/gates/bootstrap.js";
+import { actions } from "../../src/steps/registry.js";
 import type { ConnectionProfile } from "../../src/topology/fabric/profile.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
@@ -376,7 +377,9 @@ export function summaryText(text: string): string {
 
 /** Checks whether resources of this type act on a server. */
 export function isServerResource(type: string): boolean {
-  return type.startsWith("docker:") || type.startsWith("command:");
+  return (
+    type.startsWith("docker:") || type.startsWith("command:") || type.replace("consortium:", "") in actions
+  );
 }
 
 function assertSucceeded(what: string, { code, stdout, stderr }: ProcessResult): void {

@@ -116,7 +116,7 @@ describe.each<[string, GroupEdit, string]>([
     const first = firstBlock("joined");
     await stack.expectSuccess(invitation("forged.block", first));
     await stack.expectRefusal(invitation("real.block", block), name);
-    stack.storeStep("join", { channel: "joined", place: { organization: org1.msp } });
+    stack.storeStep("fabric:ChannelMembership", { channel: "joined", place: { organization: org1.msp } });
     expect(await stack.expectSuccess(invitation("real.block", block))).toContain(`warning: ${name}`);
   });
 
@@ -267,7 +267,7 @@ test("an import warns that the admission is final until the channel's Admins pol
   );
   const command = `org import ${sent("first.json", signedBundle(partner, partner))} --channel sole --dry-run`;
   expect(await stack.expectSuccess(command)).toContain("cannot be withdrawn");
-  stack.storeStep("configure-channel", { channel: "sole", wanted: { agreement } });
+  stack.storeStep("fabric:ChannelConfig", { channel: "sole", wanted: { agreement } });
   expect(await stack.expectSuccess(command)).not.toContain("cannot be withdrawn");
 });
 

@@ -118,7 +118,7 @@ describe("in the stack file", () => {
       stack.store("fabric-ca-database", "pulumi:index:Stash", { input: { caRotations } });
       expect(await stack.expectSuccess("certs rotate-ca Org1")).toContain("Already recorded");
       expect(settingsIn(stack, "fabric").caRotations).toEqual(caRotations);
-      stack.storeStep("publish-crls", { serials: [], caRotations });
+      stack.storeStep("fabric:Revocations", { serials: [], caRotations });
     }
   });
 

@@ -113,12 +113,12 @@ describe("a secret is marked as secret when it is passed to a resource:", () => 
     {
       kind: "an operator's key in a gate",
       text: "KEY of messaging-kafka-operator-key",
-      type: /^command:local:Command$/,
+      type: /^consortium:/,
     },
     {
       kind: "an administrator's key in a step",
       text: "KEY of Admin@org1.example.com-key",
-      type: /^command:local:Command$/,
+      type: /^consortium:/,
     },
   ])("$kind", ({ text, type }) => {
     const holders = all.filter((one) => type.test(one.type) && JSON.stringify(one.inputs).includes(text));
@@ -141,7 +141,7 @@ describe("no secret appears", () => {
   });
 
   test("in a step's spec, environment or command line, even if marked as secret, because process lists show them", () => {
-    for (const { name, inputs } of all.filter(({ type }) => type.startsWith("command:"))) {
+    for (const { name, inputs } of all.filter(({ type }) => /^(command|consortium):/.test(type))) {
       const { stdin: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }

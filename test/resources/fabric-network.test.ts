@@ -129,15 +129,14 @@ describe("data", () => {
 
   test("is deleted on destroy by the teardown resource, which is deleted last and depends on no server or key", () => {
     const { inputs, dependsOn } = named("fabric-teardown");
-    expect(inputs).toMatchObject({ delete: `node -e "import('consortium/step')" teardown` });
+    expect(inputs).toMatchObject({ delete: `node -e "import('consortium/action')" teardown` });
     expect(inputs).not.toHaveProperty("create");
     expect(dependsOn).toEqual(["fabric-id", "revision-publish"]);
     expect(named("revision-publish").dependsOn).toEqual(["fabric-id", "revision"]);
     expect(named("revision").dependsOn).toEqual(["fabric-id"]);
     const servers = all.filter(({ type }) => type === "consortium:server:Server");
     expect(servers.filter((one) => one.dependsOn.includes("fabric-teardown"))).toHaveLength(13);
-    const environment = inputs.environment as { readonly CONSORTIUM_STEP: string };
-    expect(JSON.parse(environment.CONSORTIUM_STEP)).toMatchObject({
+    expect(JSON.parse(String(inputs.stdin)).spec).toMatchObject({
       stack: "test",
       network: "0011223344556677",
       data: "delete",

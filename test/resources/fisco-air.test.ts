@@ -2,9 +2,9 @@ import { createPrivateKey, generateKeyPairSync } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test } from "vitest";
 import { createNetworks } from "../../components/networks.js";
+import { appliedResources } from "../../src/state/applied.js";
 import { chainKey, keyPem } from "../../src/topology/fisco/keys.js";
 import { type FiscoInput, serversOf, settingsOf } from "../../src/topology/fisco/testing/chain.js";
-import { storedSteps } from "../../src/topology/model/state.js";
 import type { StoredResource } from "../../src/topology/model/stored-resource.js";
 import { planNetwork } from "../../src/topology/plan.js";
 import { sha256 } from "../../src/topology/sha256.js";
@@ -97,7 +97,7 @@ test("the keys of a removed agency and node stay protected, and the node stays f
       ["fisco-keys-node-n0", true],
       ["fisco-keys-agency-shop", true],
     ]);
-    const [membership] = storedSteps<{ nodes: unknown[] }>(state, "fisco-membership");
+    const [membership] = appliedResources<{ nodes: unknown[] }>(state, "fisco:ConsensusMembership");
     expect(membership?.spec.nodes.at(-1)).toEqual({ name: "n0", id, role: "free", weight: 0 });
   }
   expect(inputsOf(later.all)).toEqual(inputsOf(removed.all));
@@ -157,7 +157,7 @@ describe("the private keys", () => {
     for (const { name, type, inputs } of added.all) {
       const { stdin: _, ...visible } = inputs;
       expect([name, found(maskSecrets(inputs))]).toEqual([name, []]);
-      if (type.startsWith("command:")) expect([name, found(visible)]).toEqual([name, []]);
+      if (/^(command|consortium):/.test(type)) expect([name, found(visible)]).toEqual([name, []]);
     }
   });
 

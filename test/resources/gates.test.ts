@@ -31,7 +31,7 @@ test.each(plan.services.map((service) => [service.name, service] as const))(
       .filter((name) => /(-formed|^couchdb-.*-ready)$/.test(name));
     expect(gates.sort()).toEqual([...after].sort());
     expect(findResource(proof).dependsOn).toContain(service.container);
-    expect(findResource(proof).type).toBe("command:local:Command");
+    expect(findResource(proof).type).toMatch(/^consortium:gate:/);
   },
 );
 

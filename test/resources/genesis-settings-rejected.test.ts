@@ -15,7 +15,7 @@ test("a system channel that differs from the genesis settings is rejected before
   if (!good || !hasFabric(good.plan)) throw new Error("the stack must be valid");
   const founded = genesisSettingsOf(good.plan);
   const other = { ...founded, systemChannel: "other-channel" };
-  const old = { "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: other }) } } };
+  const old = { "fabric-genesis": { applied: JSON.stringify({ founding: other }) } };
 
   // Under mocks, a program that fails never exits, because dependents of the rejected promise wait forever.
   const registered: Registration[] = [];

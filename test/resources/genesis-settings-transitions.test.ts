@@ -33,14 +33,16 @@ function network(name: string, systemChannel: string) {
     plan: planWith(systemChannel),
     kind: fabricGenesisSettings,
     record: (desired) => pulumi.output(desired),
-    first: { name: `${name}-genesis`, step: "genesis", spec: {} },
-    transitions: [{ foreseen: () => transition, proof: () => ({ step: "renamed", spec: {} }) }],
+    first: { name: `${name}-genesis`, action: "fabric:GenesisRecord", spec: {} },
+    transitions: [
+      { foreseen: () => transition, proof: () => ({ action: "fabric:GenesisRecord", spec: {} }) },
+    ],
   });
 }
 
 const stateOf = (name: string) => ({
-  [`${name}-genesis`]: { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: founded }) } },
-  [`${name}-transition-1`]: { stdout: JSON.stringify(transition) },
+  [`${name}-genesis`]: { applied: JSON.stringify({ founding: founded }) },
+  [`${name}-transition-1`]: { result: transition },
 });
 
 test("a configuration is compared with the genesis settings that result from all transitions, not with the original settings", async () => {

@@ -3,7 +3,7 @@ import { generateKeyPairSync } from "node:crypto";
 import type * as pulumi from "@pulumi/pulumi";
 import { beforeAll, expect, test, vi } from "vitest";
 import * as previousState from "../../components/previous-state.js";
-import * as steps from "../../components/quorum/run-step.js";
+import * as steps from "../../src/steps/registry.js";
 import { onServers } from "../../src/topology/fisco/rules/testing/stack.js";
 import { stored } from "../support/test-ca.js";
 import { type Registration, runProgram } from "./program.js";
@@ -36,11 +36,13 @@ beforeAll(async () => {
   vi.spyOn(previousState, "readPreviousState").mockResolvedValue([
     stored("orderer1.example.com-tls-key-2", { publicKeyPem }),
   ]);
-  vi.spyOn(steps, "stepOutput").mockResolvedValue("{}");
-  vi.spyOn(steps, "runStep").mockImplementation(async ({ step }) => {
-    if (["start-check", "fisco-prepare", "rotate-consenter"].includes(step))
-      throw new Error(`${step} failed`);
-  });
+  vi.spyOn(steps, "loadAction").mockImplementation(async (step) => ({
+    async run() {
+      if (["start-check", "fisco-prepare", "rotate-consenter"].includes(step))
+        throw new Error(`${step} failed`);
+      return {};
+    },
+  }));
   const { fabric, images, ...stack } = referencedStack();
   const { organization, orderers } = fabric.ordering;
   all = await runProgram("test", {

@@ -12,7 +12,7 @@ test("Raft orderers are updated in the order that the ready gate stored in the s
   const all = await runProgram(
     "test",
     { ...stack, accept: [], fabric },
-    { "orderers-ready": { stdout: JSON.stringify({ order }) } },
+    { "orderers-ready": { result: { order } } },
   );
 
   const gatesBefore = (resource: string) =>

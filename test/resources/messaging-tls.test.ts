@@ -21,8 +21,6 @@ const named = (name: string): Registration => {
 };
 const keysIn = (value: unknown) =>
   [...new Set(JSON.stringify(value).match(/KEY of messaging-[a-z0-9.-]+/g) ?? [])].sort();
-const textIn = (value: unknown): string =>
-  typeof value === "object" && value !== null && "value" in value ? String(value.value) : String(value);
 
 describe("a ZooKeeper or Kafka key", () => {
   test.each([
@@ -80,8 +78,7 @@ describe("a gate", () => {
   });
 
   test("has a non-secret spec that marks the port as requiring client certificates", () => {
-    const { CONSORTIUM_STEP } = named("kafka-formed").inputs.environment as Record<string, unknown>;
-    const { quorum } = JSON.parse(textIn(CONSORTIUM_STEP)) as {
+    const { quorum } = named("kafka-formed").inputs.spec as {
       quorum: { members: { authority?: string }[] };
     };
     expect(quorum.members.map(({ authority }) => authority)).toEqual(["kafka", "kafka", "kafka", "kafka"]);

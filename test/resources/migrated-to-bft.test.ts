@@ -22,8 +22,8 @@ test("a network migrated from Raft accepts a BFT stack file, without a system ch
   const transition = raftToBft(founded, { consensus: "BFT" }, "2027-03-01T09:00:00.000Z");
 
   const registered = await runProgram("test", on("BFT"), {
-    "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: founded }) } },
-    "fabric-transition-1": { stdout: JSON.stringify(transition) },
+    "fabric-genesis": { applied: JSON.stringify({ founding: founded }) },
+    "fabric-transition-1": { result: transition },
   });
 
   expect(rejections()).toEqual([]);

@@ -22,8 +22,8 @@ test("a network migrated from Kafka accepts a Raft stack file and retains the tr
   );
 
   const registered = await runProgram("test", raft, {
-    "fabric-genesis": { environment: { CONSORTIUM_STEP: JSON.stringify({ founding: founded }) } },
-    "fabric-transition-1": { stdout: JSON.stringify(transition) },
+    "fabric-genesis": { applied: JSON.stringify({ founding: founded }) },
+    "fabric-transition-1": { result: transition },
   });
 
   expect(rejections()).toEqual([]);

@@ -91,14 +91,13 @@ export function mockOutputs(
     case "kubernetes:apps/v1:StatefulSet":
     case "kubernetes:core/v1:PersistentVolumeClaim":
       return { ...inputs, metadata: { ...Object(inputs.metadata), uid: `UID of ${name}` } };
-    case "command:local:Command":
-      return {
-        ...inputs,
-        stdout: JSON.stringify({ block: "R0VORVNJUw==", timestampMs: 1_772_323_200_000, ok: true }),
-        stderr: "",
-      };
-    default:
-      return inputs;
+    default: {
+      if (!type.startsWith("consortium:") || inputs.spec === undefined) return inputs;
+      // As the provider does.
+      if (isSecret(inputs.spec)) throw new Error(`the spec of ${name} contains a secret`);
+      const applied = typeof inputs.spec === "string" ? inputs.spec : JSON.stringify(inputs.spec);
+      return { applied, result: { block: "R0VORVNJUw==", timestampMs: 1_772_323_200_000 } };
+    }
   }
 }
 

@@ -6,11 +6,10 @@ import { referencedStack } from "./stack.js";
 test("a rebuilt peer rejoins its channels, gets its chaincodes and is smoke-tested; other organisations are unchanged", async () => {
   const refilled = { "bar.org5.example.com": "2026-05-05T00:00:00.000Z" };
   const all = await runProgram("test", referencedStack(), {
-    "peers-Org5-formed": { stdout: JSON.stringify({ quorum: "peers-Org5", members: [], refilled }) },
+    "peers-Org5-formed": { result: { quorum: "peers-Org5", members: [], refilled } },
   });
   const reported = all.flatMap(({ name, inputs }) => {
-    const { CONSORTIUM_STEP: spec = "{}" } = (inputs.environment ?? {}) as Readonly<Record<string, string>>;
-    const { refilled: observed } = JSON.parse(spec) as { readonly refilled?: unknown };
+    const { refilled: observed } = Object(inputs.spec) as { readonly refilled?: unknown };
     return observed === undefined ? [] : [[name, observed]];
   });
   expect(Object.fromEntries(reported)).toEqual({

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
+import * as steps from "../../components/action.js";
 import { awaitRestore } from "../../components/await-restore.js";
-import * as steps from "../../components/step.js";
 import { restoreMarkerType } from "../../src/topology/model/restore-marker.js";
 import { withCouchdb } from "../../src/topology/testing/stack.js";
 import { expectRestoreGate } from "./restoring.js";
@@ -22,7 +22,7 @@ test.each([
   { phase: "starting", gates: 0 },
   { phase: "running", gates: 0 },
 ])("a restore in the phase $phase adds $gates gates to an update", ({ phase, gates }) => {
-  const step = vi.spyOn(steps, "step").mockReturnValue({} as never);
+  const step = vi.spyOn(steps, "ActionResource").mockImplementation(class {} as never);
   const marker = { urn: "::restore", name: "restore", type: restoreMarkerType, outputs: { phase } };
   expect(awaitRestore("test", [marker], [])).toHaveLength(gates);
   step.mockRestore();

@@ -22,9 +22,7 @@ test("with `data: keep`, every volume, the CA keys, the network ID and the genes
       "Org5-tlsca-key",
     ]),
   );
-  expect(all.find(({ name }) => name === "fabric-teardown")?.inputs.environment).toEqual({
-    CONSORTIUM_STEP: expect.stringContaining('"data":"keep"'),
-  });
+  expect(all.find(({ name }) => name === "fabric-teardown")?.inputs.stdin).toContain('"data":"keep"');
 });
 
 // `pulumi destroy --exclude-protected` keeps the dependencies of protected resources and of their parent components.

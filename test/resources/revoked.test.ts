@@ -77,8 +77,7 @@ test("the CA database keeps revocations and replaced certificates, and is protec
 });
 
 test("recorded genesis hashes stay in the state and are passed to a re-added channel and the revocation step", () => {
-  const specOf = (name: string) =>
-    JSON.parse(Object(maskSecrets(named(name)?.inputs.environment)).CONSORTIUM_STEP);
+  const specOf = (name: string) => Object(named(name)?.inputs.spec);
   expect(named("fabric-former-channels")).toMatchObject({ protect: true, inputs: { input: former } });
   expect(specOf("mychannel-genesis-hash").recorded).toBe("aa");
   expect(specOf("fabric-revocations").genesisHashes).toEqual({

@@ -67,10 +67,10 @@ test("a login for Docker Hub applies to each of its host names, as a secret", ()
 });
 
 test("the preflight gets each server's images, and the login as a secret", () => {
-  const { environment, stdin } = all.find(({ name }) => name === "preflight")?.inputs ?? {};
-  const { servers } = JSON.parse(Object(environment).CONSORTIUM_STEP);
+  const { spec, secrets } = all.find(({ name }) => name === "preflight")?.inputs ?? {};
+  const { servers } = JSON.parse(String(spec));
   expect(servers[0]).toMatchObject({ server: { name: "k1" }, pulls: [expect.stringContaining("kafka")] });
-  expect([isSecret(stdin), revealed(stdin)]).toEqual([true, expect.stringContaining("hub password")]);
+  expect([isSecret(secrets), revealed(secrets)]).toEqual([true, expect.stringContaining("hub password")]);
 });
 
 test("images that are pulled by digest stay on the server", () => {

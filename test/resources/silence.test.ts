@@ -1,10 +1,10 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { runStep } from "../../components/quorum/run-step.js";
+import { runCheck } from "../../components/action.js";
 import { silenceHooks } from "../../components/service/silence.js";
 import { fabricPlanOf, referenceStack } from "../../src/topology/testing/stack.js";
 
-vi.mock("../../components/quorum/run-step.js", () => ({ runStep: vi.fn(async () => {}) }));
+vi.mock("../../components/action.js", () => ({ runCheck: vi.fn(async () => {}) }));
 vi.mock("@pulumi/pulumi", () => ({
   log: {},
   ResourceHook: class {
@@ -26,7 +26,7 @@ test("an update renews a silence of 40 s, announces no outage, and can exit mean
   await hook?.callback({ name: "kafka1" } as pulumi.ResourceHookArgs);
   expect(timers.mock.results.map(({ value }) => value.hasRef())).toEqual([false]);
   await vi.advanceTimersByTimeAsync(15_000);
-  expect(vi.mocked(runStep).mock.calls.map(([{ spec }]) => spec)).toMatchObject(
+  expect(vi.mocked(runCheck).mock.calls.map(([{ spec }]) => spec)).toMatchObject(
     [40_000, 50_000].map((until) => ({
       signals: { "monitoring.maintenance.kafka1": until, "monitoring.outage.kafka1": 0 },
     })),

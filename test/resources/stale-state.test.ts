@@ -17,15 +17,12 @@ vi.mock("../../components/previous-state.js", async (original) => ({
       urn: "::status-format",
       name: "status-format",
       type: "pulumi:index:Stash",
-      outputs: { input: { format: 1 } },
+      outputs: { input: { format: 2 } },
     },
     {
       urn: "::revision",
-      type: "command:local:Command",
-      outputs: {
-        create: "node steps/run.mjs revision",
-        environment: { CONSORTIUM_STEP: '{"digest":"0000000000000000","identities":[]}' },
-      },
+      type: "consortium:index:Revision",
+      outputs: { applied: '{"digest":"0000000000000000","identities":[]}' },
     },
   ],
 }));
@@ -33,14 +30,15 @@ vi.mock("../../components/revision.js", async (original) => ({
   ...(await original<object>()),
   planDigest: () => "0000000000000000",
 }));
-vi.mock("../../components/quorum/run-step.js", async (original) => {
-  const run = async ({ step }: { readonly step: string }) => {
-    ran.push(step);
-    if (step === "check-revision") throw new Error("the state is stale");
-    return "{}";
-  };
-  return { ...(await original<object>()), runStep: run, stepOutput: run };
-});
+vi.mock("../../src/steps/registry.js", () => ({
+  loadAction: async (name: string) => ({
+    async run() {
+      ran.push(name);
+      if (name === "check-revision") throw new Error("the state is stale");
+      return {};
+    },
+  }),
+}));
 vi.mock("../../components/quorum/deletion-guard.js", async (original) => {
   const { DeletionGuard } = await original<typeof import("../../components/quorum/deletion-guard.js")>();
   return {

@@ -81,9 +81,8 @@ test("each container runs its server's image", () => {
 });
 
 test("both archives are pushed to the registry, each image under its own digest", async () => {
-  const push = named("command:local:Command", "images-push");
-  const environment = push?.inputs.environment as { readonly CONSORTIUM_STEP: string };
-  const { images } = JSON.parse(environment.CONSORTIUM_STEP) as {
+  const push = named("consortium:images:Push", "images-push");
+  const { images } = Object(push?.inputs.spec) as {
     readonly images: readonly { readonly name: string; readonly manifestDigest: string }[];
   };
   expect(images.filter(({ name }) => name === nginx).map(({ manifestDigest }) => manifestDigest)).toEqual([
@@ -100,9 +99,8 @@ test("a container's volumes are checked before the container is created, and its
       const mounts = (inputs.volumes ?? []) as { readonly volumeName?: string }[];
       const volumes = mounts.flatMap(({ volumeName }) => (volumeName === undefined ? [] : [volumeName]));
       const ready = all.find((one) => one.name === `${name.replace(/^test-/, "")}-ready`);
-      const reported = (ready?.inputs.environment ?? {}) as { readonly CONSORTIUM_STEP?: string };
       const server = provider?.replace(/-docker$/, "");
-      return { name, server, volumes, beforeCreate, data: JSON.parse(reported.CONSORTIUM_STEP ?? "{}").data };
+      return { name, server, volumes, beforeCreate, data: Object(ready?.inputs.spec).data };
     });
   expect(guarded.filter(({ volumes }) => volumes.length > 0).map(({ name }) => name)).toContain(
     "test-alpha-mysql",

@@ -136,7 +136,7 @@ describe("no package password appears", () => {
   });
 
   test("in a step's spec or command line, even if marked as secret, because process lists show them", () => {
-    for (const { name, inputs } of all.filter(({ type }) => type.startsWith("command:"))) {
+    for (const { name, inputs } of all.filter(({ type }) => /^(command|consortium):/.test(type))) {
       const { stdin: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }
@@ -157,8 +157,7 @@ describe("no package password appears", () => {
 test("the name of the IAM root organisation is set once IAM and MySQL are ready", () => {
   const { inputs, dependsOn } = named("alpha-root-organization");
   expect(dependsOn).toEqual(expect.arrayContaining(["alpha-mysql-ready", "alpha-welab-iam-ready"]));
-  expect(JSON.parse(String((inputs.environment as Record<string, string>).CONSORTIUM_STEP))).toMatchObject({
-    step: "wefe-root-organization",
+  expect(inputs.spec).toMatchObject({
     container: "prod-alpha-mysql",
     name: "Alpha",
     id: "prod-alpha-mysql-id",

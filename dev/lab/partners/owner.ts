@@ -45,7 +45,7 @@ export class Owner {
     await rm(this.folder, { recursive: true, force: true });
     await mkdir(join(this.folder, "state"), { recursive: true });
     const files = {
-      "Pulumi.yaml": `name: ${this.name}\nmain: index.js\nruntime: {name: nodejs, options: {typescript: false}}\n`,
+      "Pulumi.yaml": `name: ${this.name}\nmain: index.js\nruntime: {name: nodejs, options: {typescript: false}}\nplugins: { providers: [{ name: consortium, path: ${JSON.stringify(checkoutPath("bin"))} }] }\n`,
       "index.js": 'export { default } from "consortium/program";\n',
       passphrase: randomBytes(24).toString("hex"),
     };

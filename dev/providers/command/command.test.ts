@@ -45,7 +45,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   engine.close();
-  await pkg.close();
   await pool.close();
   await server.close();
   await agent.close();
@@ -70,13 +69,6 @@ describe("local.Command", () => {
       interpreter: ["node", "-e"],
     });
     expect(outputs.stdout).toBe("42");
-  });
-
-  test("a command receives the broker socket that shares the SSH connections", async () => {
-    const { outputs } = await engine.create(local, {
-      create: 'test -S "$CONSORTIUM_SSH_BROKER" && stat -c %a "$CONSORTIUM_SSH_BROKER"',
-    });
-    expect(outputs.stdout).toBe("600");
   });
 
   test("runs nothing without `create`", async () => {

@@ -6,8 +6,8 @@ import { type CommandOutcome, commandKind, type Run } from "./run.js";
 /** Time between TERM and KILL for a cancelled command. */
 const graceMs = 5000;
 
-/** Implements command.local.Command. Every command gets the variables from `environment`, such as the broker socket. */
-export function localKind(environment: () => Promise<Readonly<Record<string, string>>>): Kind {
+/** Implements command.local.Command. */
+export function localKind(): Kind {
   return {
     required: [],
     optional: [
@@ -26,11 +26,11 @@ export function localKind(environment: () => Promise<Readonly<Record<string, str
       archivePaths: "read the files in the Pulumi program and pass their content instead",
       assetPaths: "read the files in the Pulumi program and pass their content instead",
     },
-    ...commandKind(async (run) => runLocally(run, await environment())),
+    ...commandKind(runLocally),
   };
 }
 
-function runLocally(run: Run, environment: Readonly<Record<string, string>>): Promise<CommandOutcome> {
+function runLocally(run: Run): Promise<CommandOutcome> {
   const { inputs, operation } = run;
   const [program = "/bin/sh", ...words] = inputs.texts("interpreter") ?? ["/bin/sh", "-c"];
   const directory = inputs.text("dir");
@@ -41,7 +41,7 @@ function runLocally(run: Run, environment: Readonly<Record<string, string>>): Pr
     }
     const child = spawn(program, [...words, run.command], {
       ...(directory === undefined ? {} : { cwd: directory }),
-      env: { ...process.env, ...environment, ...run.previous, ...inputs.textMap("environment") },
+      env: { ...process.env, ...run.previous, ...inputs.textMap("environment") },
       stdio: ["pipe", "pipe", "pipe"],
       // Use a separate process group, so that cancellation also terminates child processes.
       detached: true,

@@ -38,8 +38,18 @@ const messagesOnly: Plugin = {
   },
 };
 
+/** Bundles the protocol bindings of the provider, whose process loads no other part of the SDK. */
+const providerProtocol: Plugin = {
+  name: "provider protocol",
+  setup({ onResolve }) {
+    onResolve({ filter: /^@pulumi\/pulumi\/proto\// }, ({ path, importer }) =>
+      importer.endsWith("/src/provider/main.ts") ? { path: checkoutPath("node_modules", path) } : undefined,
+    );
+  },
+};
+
 /**
- * Bundles the Pulumi program, the CLI and the steps for bundle.mjs. Each entry point loads only the code that it uses.
+ * Bundles the Pulumi program, the CLI, the provider and the actions for bundle.mjs. Each entry point loads only the code that it uses.
  * @param others further entry points, by output name
  * @returns the input files, relative to the checkout
  */
@@ -57,12 +67,13 @@ export async function bundlePrograms(
       index: "index.ts",
       "cli-main": "src/cli/main.ts",
       "steps-main": "src/steps/main.ts",
+      "provider-main": "src/provider/main.ts",
       ...others,
     },
     outdir,
     outExtension: { ".js": ".mjs" },
     splitting: true,
-    plugins: [besideSources(outdir), messagesOnly],
+    plugins: [besideSources(outdir), messagesOnly, providerProtocol],
     metafile: true,
   });
   // One small file, because the state holds a copy for each server.
@@ -105,7 +116,9 @@ export async function ensureProgramsBundle(): Promise<{
   }
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  const own = (await bundlePrograms(folder, {})).filter((path) => !path.startsWith("node_modules/"));
+  // Tests on simulated hosts replace entries of the registry.
+  const forTests = { "steps-registry": "src/steps/registry.ts" };
+  const own = (await bundlePrograms(folder, forTests)).filter((path) => !path.startsWith("node_modules/"));
   await recordInputs([...own, "package-lock.json"]);
   await writeCacheKey("bundle", checksum);
   return { outcome: "created", detail: "" };

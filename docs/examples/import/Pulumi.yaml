@@ -5,3 +5,7 @@ runtime:
   options:
     typescript: false
     nodeargs: "--import tsx"
+plugins:
+  providers:
+    - name: consortium
+      path: node_modules/consortium/bin

@@ -2,15 +2,16 @@
  * Saves and restores the images that the stack built and loaded over SSH, so that a restore needs no package registry.
  * Each server gets back only its own copy, because servers may belong to different organisations.
  */
+
 import { limits } from "../../runtime/limits.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { volumeDirectory } from "../../runtime/volume-directory.js";
+import { appliedResources } from "../../state/applied.js";
 import type { BuildImageSpec } from "../../steps/images/specs.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { storedSteps } from "../../topology/model/state.js";
 import { resourcesOf } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
 import type { Manifest } from "./catalog.js";
 import { type JobSite, VolumeJob } from "./restic.js";
 
@@ -19,7 +20,7 @@ type Snapshot = Manifest["snapshots"][number];
 /** Saves each built image from each server that runs it. @param options for `restic backup` @throws Error */
 export async function saveBuiltImages(site: JobSite, options: readonly string[], signal: AbortSignal) {
   const saved: (Snapshot & { readonly addedBytes: number })[] = [];
-  for (const { spec } of storedSteps<BuildImageSpec>(resourcesOf(site.state), "build-image"))
+  for (const { spec } of appliedResources<BuildImageSpec>(resourcesOf(site.state), "images:Build"))
     for (const { name: server } of spec.servers) {
       const service = site.plan.services.find((one) => one.server === server && one.image === spec.name);
       if (!service) continue;
@@ -58,7 +59,7 @@ export async function restoreBuiltImages(
       await job.complete();
       await shell('docker load --quiet --input "$at/image.tar"');
     }).catch((error: unknown) =>
-      logProgress(`warning: the image of ${service.name} must be built again: ${messageOf(error)}`),
+      logWarning(`the image of ${service.name} must be built again: ${messageOf(error)}`),
     );
   }
 }

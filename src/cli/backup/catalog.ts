@@ -1,8 +1,9 @@
 /** Lists, reads, verifies and prunes backups. Nothing here needs a server. */
+
 import { z } from "zod";
+import { logProgress } from "../../runtime/scope.js";
 import { stackRepository } from "../../topology/backup.js";
 import { UsageError } from "../cli-command.js";
-import { logProgress } from "../output/output.js";
 import { type BackupStore, type Repository, snapshotId } from "./restic.js";
 
 const manifest = z.object({

@@ -5,6 +5,7 @@ import type { LoadedSettings } from "../../config/load.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { scaled } from "../../runtime/limits.js";
 import { poll } from "../../runtime/poll.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { requireLease } from "../../steps/gates/lease.js";
 import { observe } from "../../steps/gates/observe.js";
@@ -44,7 +45,6 @@ import { planRestart, rollingRestart } from "../operations/rolling-restart.js";
 import { writeRecord } from "../operations/server-records.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";
 import { saveBuiltImages } from "./built-images.js";
@@ -257,9 +257,7 @@ export async function createBackup(
         openRecordStore(recordLocationOf(plan), context.connections).signal({
           [signalName.backup]: started.getTime(),
         }),
-    ]).catch((error: unknown) =>
-      logProgress(`warning: status may not know about this backup: ${messageOf(error)}`),
-    );
+    ]).catch((error: unknown) => logWarning(`status may not know about this backup: ${messageOf(error)}`));
     return { ...manifest, addedBytes };
   } finally {
     await rm(staging, { recursive: true, force: true });

@@ -1,4 +1,5 @@
 /** The heights and block hashes by which a backup is ordered and a restore is verified. */
+import { logProgress } from "../../runtime/scope.js";
 import { deadlineSeconds } from "../../steps/gates/member.js";
 import { observe } from "../../steps/gates/observe.js";
 import { WaitError, waitUntil } from "../../steps/gates/wait.js";
@@ -9,7 +10,7 @@ import { ledgerReaders } from "../networks.js";
 import { type CommandContext, quorumWithClient } from "../operations/command-context.js";
 import { ledgersOf } from "../operations/hibernation.js";
 import type { StackRef } from "../operations/stack-ref.js";
-import { listText, logProgress } from "../output/output.js";
+import { listText } from "../output/output.js";
 import type { Manifest } from "./catalog.js";
 
 /**

@@ -1,4 +1,5 @@
 /** Runs restic on the operator's machine and beside volumes. Secrets reach it in its environment, never as arguments. */
+
 import { scryptSync } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -9,6 +10,7 @@ import { type BackupSettings, backup } from "../../config/backup-schema.js";
 import { noLimit, scaled } from "../../runtime/limits.js";
 import { Lines } from "../../runtime/lines.js";
 import { lastLines, type ProcessResult, type RunOptions, tryRun } from "../../runtime/process.js";
+import { logProgress } from "../../runtime/scope.js";
 import { outputOf } from "../../runtime/shell.js";
 import { commandLine, quote } from "../../runtime/ssh/index.js";
 import { quorumOfService, repositoryOf, stackRepository } from "../../topology/backup.js";
@@ -19,7 +21,6 @@ import type { CommandContext } from "../operations/command-context.js";
 import { callBackend } from "../operations/pulumi.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import type { StateExport } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
 import { findProject, readSettings } from "../project.js";
 import { operationsOf } from "../target.js";
 import type { Job, JobPass } from "../target-operations.js";

@@ -1,6 +1,8 @@
 /** Restores services that lost their data into a network that still runs. */
+
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { createRuntime, platformOf } from "../../runtime/create-runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { withVolumes } from "../../runtime/volume.js";
 import { serverOf } from "../../steps/gates/member.js";
@@ -12,7 +14,6 @@ import { readCurrentState } from "../operations/current-state.js";
 import { streamPulumi } from "../operations/pulumi.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import {
   compareBlocks,

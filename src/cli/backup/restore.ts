@@ -1,5 +1,6 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { inParallel } from "../../runtime/in-parallel.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { savedServices } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
@@ -18,7 +19,7 @@ import { saveStateBackup } from "../operations/forget-state.js";
 import { attemptPulumi, streamPulumi } from "../operations/pulumi.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, versionOf } from "../operations/state.js";
-import { listText, logProgress } from "../output/output.js";
+import { listText } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { operationsOf } from "../target.js";
 import type { ProbedLocation } from "../target-operations.js";

@@ -1,3 +1,4 @@
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { stackRepository } from "../../topology/backup.js";
 import { wavesOf } from "../../topology/waves.js";
@@ -15,7 +16,7 @@ import type { Change, CliCommand, ParentCommand } from "../command.js";
 import { readStopped } from "../operations/backup-records.js";
 import { queryContainerStates } from "../operations/command-context.js";
 import { loadPlanAndSettings } from "../operations/stack-ref.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { joinLines, listText } from "../output/output.js";
 import { sizeText } from "../output/size.js";
 import { table } from "../output/table.js";
 

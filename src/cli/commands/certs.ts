@@ -1,10 +1,10 @@
 import type { CaRotation } from "../../config/ca-rotation.js";
+import { logProgress } from "../../runtime/scope.js";
 import { nextPhase, phaseCount } from "../../topology/ca-rotation.js";
 import type { CliCommand, ParentCommand } from "../command.js";
 import { extendedHelp, extensionsFor, fromOption } from "../command-extension.js";
 import { certificateCommands, certificateExtensions } from "../networks.js";
 import { writeSetting } from "../operations/edit-stack-file.js";
-import { logProgress } from "../output/output.js";
 import { table } from "../output/table.js";
 
 const listDetails = `

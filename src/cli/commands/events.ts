@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { logProgress } from "../../runtime/scope.js";
 import { openRecordStore } from "../../steps/records/open.js";
 import { recordLocationOf } from "../../steps/records/record-store.js";
 import { byName } from "../../topology/names.js";
 import type { CliCommand } from "../command.js";
 import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";
 import { loadPlan } from "../operations/stack-ref.js";
-import { logProgress } from "../output/output.js";
 import { sinceOption } from "../output/since.js";
 import { type Paint, plain, table } from "../output/table.js";
 

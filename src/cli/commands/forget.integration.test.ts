@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { useLimits } from "../../runtime/testing.js";
+import { storedAction, storedCommand } from "../../state/testing.js";
 import { planForget } from "./forget.js";
 
 useLimits({ openSeconds: 1, dialSeconds: 3 });
@@ -42,8 +43,7 @@ test("forget fails if the server is unreachable through the jump host but reacha
     { name: "k1", ssh: { ...lost.target, jump: jump.target } },
     { name: "k2", ssh: other.target },
   ];
-  const inputs = { delete: "run teardown", environment: { CONSORTIUM_STEP: JSON.stringify({ servers }) } };
-  const state = { deployment: { resources: [{ urn: "::teardown", type: "command:local:Command", inputs }] } };
+  const state = { deployment: { resources: [storedCommand("teardown", { servers })] } };
   const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
   const { report, ...rest } = await planForget(state, { place, server: "k1", planned: [] }, {});
   expect(rest).toEqual({ status: 1 });
@@ -74,23 +74,14 @@ test.each([
     }));
     const dials = [{ name: "k1", address: "127.0.0.1", ports: [] }];
     const services = [{ ports: [{ address: "0.0.0.0", port: listener.target.port }] }];
-    const step = (urn: string, commands: object, spec: object) => ({
-      urn,
-      type: "command:local:Command",
-      inputs: { ...commands, environment: { CONSORTIUM_STEP: JSON.stringify(spec) } },
-    });
     const resources = [
-      step("::teardown", { delete: "run teardown" }, { servers }),
-      step(
-        "::preflight",
-        { create: "run preflight" },
-        {
-          servers: [
-            { server: servers[0], services, dials: [] },
-            { server: servers[1], dials },
-          ],
-        },
-      ),
+      storedCommand("teardown", { servers }),
+      storedAction("gate:Preflight", {
+        servers: [
+          { server: servers[0], services, dials: [] },
+          { server: servers[1], dials },
+        ],
+      }),
     ];
     const place = { stack: "prod", label: "prod", file: "Pulumi.prod.yaml", folder: "." };
     const planned = servers.filter(({ name }) => retained.includes(name));

@@ -2,16 +2,18 @@ import { once } from "node:events";
 import { isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { dial, SshError, type SshTarget } from "../../runtime/ssh/index.js";
-import type { PreflightSpec, ReadySpec, ServiceReadySpec } from "../../steps/specs.js";
-import { storedSteps } from "../../topology/model/state.js";
+import { appliedResources, appliedSpecs } from "../../state/applied.js";
+import type { SpecOf } from "../../steps/registry.js";
+import type { ReadySpec, ServiceReadySpec } from "../../steps/specs.js";
 import type { Change, CliCommand, Outcome } from "../command.js";
 import { readCurrentState } from "../operations/current-state.js";
 import { forgetServer, saveStateBackup, serversIn, teardownSpecIn } from "../operations/forget-state.js";
 import { importState, loadPlan, requireServerTarget, type StackRef } from "../operations/stack-ref.js";
-import { nameIn, resourcesOf, type StateExport, stepsOf } from "../operations/state.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { nameIn, resourcesOf, type StateExport } from "../operations/state.js";
+import { joinLines, listText } from "../output/output.js";
 
 const details = `
 Use this command when a server is permanently lost, so that pulumi up and pulumi destroy stop trying to reach it.
@@ -139,10 +141,10 @@ export async function planForget(
 
 /** Returns the quorums and services whose data only this server has. Their markers are lost too, so no update notices. */
 function unreplicatedOn(state: StateExport, server: string): string[] {
-  const quorums = storedSteps<ReadySpec>(resourcesOf(state), "ready")
+  const quorums = appliedResources<ReadySpec>(resourcesOf(state), "gate:Ready")
     .map(({ spec }) => spec.quorum)
     .filter(({ members }) => members.every((member) => member.server.name === server));
-  const services = storedSteps<ServiceReadySpec>(resourcesOf(state), "service-ready")
+  const services = appliedResources<ServiceReadySpec>(resourcesOf(state), "gate:Service")
     .map(({ spec }) => spec)
     .filter((service) => service.data && service.server.name === server);
   return [...quorums, ...services].map(({ name }) => name);
@@ -184,9 +186,9 @@ interface ProbeSource extends Host {
  * probes prove nothing. If the stack file retains none of the connected machines, returns all other servers.
  */
 function probeSourcesOf(state: StateExport, server: string, planned: readonly Host[]): ProbeSource[] {
-  const preflights = stepsOf(state)
-    .filter(({ step }) => step === "preflight")
-    .flatMap(({ spec }) => (spec.servers ?? []) as PreflightSpec[]);
+  const preflights = appliedSpecs<SpecOf<"gate:Preflight">>(resourcesOf(state), "gate:Preflight").flatMap(
+    ({ servers }) => servers,
+  );
   const connection = (from: string, to: string) =>
     preflights.find((spec) => spec.server.name === from)?.dials.find(({ name }) => name === to);
   const own = preflights.find((spec) => spec.server.name === server);

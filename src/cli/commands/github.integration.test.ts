@@ -14,7 +14,7 @@ afterAll(() => rmSync(directory, { recursive: true }));
 function run(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [checkoutPath("src/cli/run.mjs"), "github", ...args],
+    [checkoutPath("bin/consortium.mjs"), "github", ...args],
     {
       encoding: "utf8",
       cwd: checkoutPath(),

@@ -1,18 +1,19 @@
 import { closeSync, mkdtempSync, openSync, rmSync } from "node:fs";
 import { createServer as createHttpServer, type ServerResponse } from "node:http";
-import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import type { TestAgent, TestServer } from "../../runtime/ssh/test-server.js";
+import { startAgent, startServer } from "../../runtime/ssh/test-server.js";
 import { spawnCli, writeStackFile } from "../testing.js";
 import { rangeOf } from "./logs.js";
 
-/* Runs the CLI against a fake SSH broker and a fake Docker daemon. */
+/* Runs the CLI against an SSH server and a fake Docker daemon. */
 
-const hostKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIExampleExampleExampleExampleExampleExampleE";
 let folder = "";
 let file = "";
-let broker: Server;
+let agent: TestAgent;
+let server: TestServer;
 let engine: ReturnType<typeof createHttpServer>;
 /** The open `--follow` requests to the fake daemon. */
 let followed: { readonly path: string; readonly response: ServerResponse }[] = [];
@@ -31,7 +32,6 @@ function frame(line: string): Buffer {
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "logs-"));
-  file = writeStackFile(folder, { up1: { hostKey, port: 22 }, down1: { hostKey, port: 23 } });
   engine = createHttpServer((request, response) => {
     const path = request.url ?? "";
     const container = /^\/containers\/([^/]+)\/logs/.exec(path)?.[1] ?? "";
@@ -45,37 +45,24 @@ beforeAll(async () => {
   });
   const socket = join(folder, "docker.sock");
   await new Promise<void>((resolve) => engine.listen(socket, resolve));
-  broker = createServer((client) => {
-    client.on("error", () => {});
-    client.once("data", (request: Buffer) => {
-      const { kind, target } = JSON.parse(request.toString()) as { kind: string; target: { port: number } };
-      if (target.port === 23) {
-        client.end('{"ok":false,"failure":"unreachable","message":"down1: cannot be reached"}\n');
-        return;
-      }
-      client.write('{"ok":true}\n');
-      if (kind !== "unix") return;
-      const docker = connect(socket);
-      docker.on("error", () => client.destroy());
-      client.pipe(docker).pipe(client);
-    });
-  });
-  await new Promise<void>((resolve) => broker.listen(join(folder, "broker.sock"), resolve));
+  agent = await startAgent();
+  server = await startServer({ authorized: agent.publicKey, socket });
+  file = writeStackFile(folder, { up1: server.target, down1: { ...server.target, port: 1 } });
 });
 
 beforeEach(() => {
   followed = [];
 });
 
-afterAll(() => {
-  broker.close();
+afterAll(async () => {
+  await Promise.all([server.close(), agent.close()]);
   engine.closeAllConnections();
   engine.close();
   rmSync(folder, { recursive: true });
 });
 
 function logs(...args: string[]) {
-  return spawnCli(["logs", "--file", file, ...args], { CONSORTIUM_SSH_BROKER: join(folder, "broker.sock") });
+  return spawnCli(["logs", "--file", file, ...args], { SSH_AUTH_SOCK: agent.socket });
 }
 
 const both = `up1/kafka1 | one
@@ -114,7 +101,7 @@ test("--grep filters lines, and an unreachable server is reported without affect
       text: "three",
     },
   ]);
-  expect(printed.stderr).toBe("down1/bar.org5.example.com: down1: cannot be reached\n");
+  expect(printed.stderr).toMatch(/^down1\/bar.org5.example.com: \S+ cannot be reached.*\n$/);
 }, 120_000);
 
 test("--follow resumes after a disconnect and exits with 0 on Ctrl-C", async () => {
@@ -153,7 +140,7 @@ test("--follow exits with 0 when the output pipe is closed", async () => {
 
 test("--follow exits with 2 when the output cannot be written", async () => {
   const full = openSync("/dev/full", "w");
-  const env = { CONSORTIUM_SSH_BROKER: join(folder, "broker.sock") };
+  const env = { SSH_AUTH_SOCK: agent.socket };
   const { ended, printed } = spawnCli(["logs", "--file", file, "-f", "kafka1"], env, "", full);
   closeSync(full);
   expect(await ended).toBe(2);

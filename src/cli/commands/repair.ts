@@ -1,6 +1,7 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
 import { scaled } from "../../runtime/limits.js";
+import { logProgress } from "../../runtime/scope.js";
 import { rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
@@ -19,7 +20,7 @@ import {
   type StateExport,
   withChanges,
 } from "../operations/state.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { joinLines, listText } from "../output/output.js";
 
 const details = `
 If an update is killed, it can leave the Pulumi state locked. It can also leave orphaned containers, which are not in

@@ -1,4 +1,5 @@
 import { poll } from "../../runtime/poll.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { heldVariable } from "../../steps/gates/member.js";
 import { observe, observeBeforeStop } from "../../steps/gates/observe.js";
@@ -21,7 +22,7 @@ import { planReplacement, type Replacement } from "../operations/replacement.js"
 import { selectService } from "../operations/selection.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { networkOf } from "../operations/state.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { joinLines, listText } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `

@@ -1,5 +1,6 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { requireFormat } from "../../state/records.js";
@@ -44,7 +45,7 @@ import { partnerHeightOption, partnerHeightRefusals } from "../operations/partne
 import { selectService } from "../operations/selection.js";
 import { exportState, importState, loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "../operations/state.js";
-import { joinLines, listText, logProgress, onOneLine } from "../output/output.js";
+import { joinLines, listText, onOneLine } from "../output/output.js";
 import { operationsOf } from "../target.js";
 
 const details = `

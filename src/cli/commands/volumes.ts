@@ -1,4 +1,5 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
+import { logProgress } from "../../runtime/scope.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { byName } from "../../topology/names.js";
 import type { Change, CliCommand, Outcome, ParentCommand } from "../command.js";
@@ -7,7 +8,7 @@ import { readCurrentState } from "../operations/current-state.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
 import { networkOf } from "../operations/state.js";
 import { qualifiedName, reasonsToKeepVolumes, selectUnused, volumeUse } from "../operations/volume-use.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { joinLines, listText } from "../output/output.js";
 import { table } from "../output/table.js";
 import { operationsOf } from "../target.js";
 

@@ -1,3 +1,4 @@
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Hibernation } from "../../steps/gates/hibernation.js";
 import { WaitError, waitUntil } from "../../steps/gates/wait.js";
@@ -8,7 +9,7 @@ import type { Change, CliCommand, WithLease } from "../command.js";
 import { type CommandContext, lostMonitoring, queryContainerStates } from "../operations/command-context.js";
 import { queryHeights, readHibernationState, writeHibernationRecord } from "../operations/hibernation.js";
 import { type ServiceResult, startWaves } from "../operations/power.js";
-import { joinLines, logProgress } from "../output/output.js";
+import { joinLines } from "../output/output.js";
 import { type Paint, plain, table } from "../output/table.js";
 
 const details = `
@@ -76,8 +77,7 @@ export const wake: CliCommand<WakeOptions> = {
       return { report: { ...baseReport, failed }, notice: `${failed}\n`, status: 1 };
     }
     const lost = await lostMonitoring(context);
-    if (lost[0])
-      logProgress(`warning: the monitoring server ${lost[0].server} is unreachable, and is skipped`);
+    if (lost[0]) logWarning(`the monitoring server ${lost[0].server} is unreachable, and is skipped`);
     const reachable = context.plan.services.filter((service) => !lost.includes(service));
     const { absent } = await queryContainerStates(reachable, context);
     const existing = reachable.filter((service) => !absent.includes(service));

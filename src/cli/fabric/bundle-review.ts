@@ -3,6 +3,8 @@
 import { readExchangedFile } from "../../artifacts/exchanged-file.js";
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
+import { logProgress } from "../../runtime/scope.js";
+import { appliedSpecs } from "../../state/applied.js";
 import { InvalidFileError, isSealedBy } from "../../topology/exchange.js";
 import { applicationGroup } from "../../topology/fabric/blocks/channel-groups.js";
 import { configDiff } from "../../topology/fabric/blocks/config-diff.js";
@@ -24,8 +26,8 @@ import { foreignMembers, isShared } from "../../topology/fabric/partners.js";
 import type { FabricPlan, Partner, PlanWithFabric } from "../../topology/fabric/types.js";
 import { fromFile, projectPath, replacementLines } from "../operations/exchange.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { stepsOf } from "../operations/state.js";
-import { firstLine, logProgress } from "../output/output.js";
+import { resourcesOf } from "../operations/state.js";
+import { firstLine } from "../output/output.js";
 import { selectNamed } from "./caller.js";
 import { channelClient } from "./channel-client.js";
 import { configSpecs } from "./drift.js";
@@ -77,8 +79,8 @@ export async function reviewBundle(
 async function sharedChannels(place: StackRef, plan: PlanWithFabric, mspId: string) {
   const shared = plan.networks.fabric.channels.filter(isShared);
   if (shared.length === 0) return [];
-  const steps = stepsOf(await exportState(place)).filter(({ step }) => step === "configure-channel");
-  const operations = steps.length > 0 ? await readOperations(place) : undefined;
+  const configured = appliedSpecs(resourcesOf(await exportState(place)), "fabric:ChannelConfig");
+  const operations = configured.length > 0 ? await readOperations(place) : undefined;
   return withRuntime(async (runtime) => {
     const found = shared.map(async ({ name, invitation }) => {
       if (operations?.channels.some((one) => one.name === name)) {

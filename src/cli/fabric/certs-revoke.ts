@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Revocation } from "../../config/fabric/certificates.js";
 import { suggestion } from "../../config/findings.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { latestKey } from "../../topology/fabric/pki/issued.js";
 import {
   consenterRemedy,
@@ -12,7 +13,6 @@ import {
 import type { Change, Outcome } from "../command.js";
 import { writeSetting } from "../operations/edit-stack-file.js";
 import { loadPlan, type StackRef } from "../operations/stack-ref.js";
-import { logProgress } from "../output/output.js";
 import type { CertificateInventory } from "./certs-inventory.js";
 
 /** The planned effect of revoking an identity. */
@@ -43,7 +43,7 @@ export function revokeIdentity(
   logProgress(
     `  pulumi up restarts the nodes of ${planned.organization} one at a time and updates the channels; pulumi preview warns if this would cause an outage`,
   );
-  for (const warning of planned.warnings) logProgress(`warning: ${warning}`);
+  for (const warning of planned.warnings) logWarning(`${warning}`);
 
   const entries = mergeRevocations([...inventory.fabric.revoked, ...planned.revoked], []);
   const next = `in ${place.component ? "the program" : place.file}. To apply it: pulumi up --stack ${place.stack}\n`;

@@ -1,11 +1,19 @@
 import { httpGet } from "../../runtime/exchange.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { appliedResources, appliedSpecs } from "../../state/applied.js";
 import type { CalledChaincode } from "../../steps/fabric/chaincode-probe.js";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
-import type { AnchorsSpec, ApproveSpec, CommitSpec, JoinSpec } from "../../steps/fabric/specs.js";
+import type {
+  AnchorsSpec,
+  ApproveSpec,
+  ChannelSpec,
+  CommitSpec,
+  JoinSpec,
+} from "../../steps/fabric/specs.js";
 import { serverOf } from "../../steps/gates/member.js";
 import { desiredDefinition } from "../../topology/fabric/definition.js";
 import type { DesiredChannel } from "../../topology/fabric/drift/channel.js";
@@ -18,12 +26,11 @@ import { unreplicatedData } from "../../topology/fabric/quorums/unreplicated.js"
 import { hasFabric, type PlanWithFabric } from "../../topology/fabric/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { waitingIn } from "../../topology/model/state.js";
 import type { StatusFinding } from "../../topology/status/report.js";
 import type { CallResults, CommandHooks } from "../command-hooks.js";
 import type { StackRef } from "../operations/stack-ref.js";
-import { nameIn, resourcesOf, revealSecrets, type StateExport, stepsOf } from "../operations/state.js";
-import { logProgress, onOneLine } from "../output/output.js";
+import { resourcesOf, type StateExport } from "../operations/state.js";
+import { onOneLine } from "../output/output.js";
 import { mergeCaDatabases, removedCas, withLaterUserKeys } from "./merge-restored.js";
 import { hasFabricOperations, readOperations, type StackOperations } from "./operations.js";
 
@@ -103,22 +110,22 @@ export const fabricCommandHooks: CommandHooks = {
 
 /** Returns the applied channels from their step specs. A channel can be recreated only with Kafka ordering. */
 export function desiredChannels(state: StateExport): DesiredChannel[] {
-  const steps = stepsOf(state);
-  const specs = <Spec>(step: string) =>
-    steps.filter((one) => one.step === step).map(({ spec }) => spec as unknown as Spec);
-  const channels = [...new Set(specs<JoinSpec>("join").map(({ channel }) => channel))];
+  const specs = <Spec>(type: string) => appliedSpecs<Spec>(resourcesOf(state), type);
+  const channels = [...new Set(specs<JoinSpec>("fabric:ChannelMembership").map(({ channel }) => channel))];
   return channels.map((channel) => {
-    const own = <Spec extends { readonly channel: string }>(step: string) =>
-      specs<Spec>(step).filter((spec) => spec.channel === channel);
-    const joins = own<JoinSpec>("join");
-    const approvals = own<ApproveSpec>("approve-chaincode");
-    const createStep = steps.find(({ step, spec }) => step === "channel" && spec.channel === channel);
+    const own = <Spec extends { readonly channel: string }>(type: string) =>
+      specs<Spec>(type).filter((spec) => spec.channel === channel);
+    const joins = own<JoinSpec>("fabric:ChannelMembership");
+    const approvals = own<ApproveSpec>("fabric:ChaincodeApproval");
+    const createStep = appliedResources<ChannelSpec>(resourcesOf(state), "fabric:ChannelCreation").find(
+      ({ spec }) => spec.channel === channel,
+    );
     return {
       name: channel,
       ...(createStep ? { madeBy: createStep.name } : {}),
       server: joins[0]?.place.server.name ?? "",
       anchors: Object.fromEntries(
-        own<AnchorsSpec>("anchors").map(({ place: { organization }, anchors }) => [
+        own<AnchorsSpec>("fabric:AnchorPeers").map(({ place: { organization }, anchors }) => [
           organization.name,
           { mspId: organization.mspId, anchors: anchors.map(({ host, port }) => `${host}:${port}`) },
         ]),
@@ -147,15 +154,9 @@ export function desiredChannels(state: StateExport): DesiredChannel[] {
 
 /** Returns the commit of each chaincode that took effect. One that waits for other owners is not drift. */
 function committedIn(state: StateExport, channel: string): CommitSpec[] {
-  const waiting = resourcesOf(state)
-    .filter(({ outputs }) => waitingIn(revealSecrets(outputs?.stdout)))
-    .map(({ urn }) => nameIn(urn));
-  const commits = stepsOf(state)
-    .filter(
-      ({ name, step, spec }) =>
-        step === "commit-chaincode" && spec.channel === channel && !waiting.includes(name),
-    )
-    .map(({ spec }) => spec as unknown as CommitSpec);
+  const commits = appliedResources<CommitSpec>(resourcesOf(state), "fabric:ChaincodeDefinition").flatMap(
+    ({ spec, result }) => (spec.channel === channel && !result.waiting ? [spec] : []),
+  );
   return commits.filter(
     ({ shared, chaincode }) =>
       shared !== "current" ||

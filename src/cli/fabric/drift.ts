@@ -1,18 +1,17 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
-import { ChannelReader, trustOf } from "../../steps/fabric/channel-reader.js";
-import { channelClients } from "../../steps/fabric/orderer-client.js";
+import { appliedSpecs } from "../../state/applied.js";
+import { readConfigDrift } from "../../steps/fabric/configure-channel.js";
 import { readChannels } from "../../steps/fabric/read-channels.js";
 import type { ConfigureChannelSpec, Operations } from "../../steps/fabric/specs.js";
-import { configOf } from "../../topology/fabric/blocks/index.js";
 import {
   channelDrift,
   type DesiredChannel,
   type ObservedChannel,
 } from "../../topology/fabric/drift/channel.js";
-import { configDrift } from "../../topology/fabric/drift/configuration.js";
 import type { FailedQuery, NetworkDrift } from "../command-hooks.js";
-import { type StateExport, stepsOf } from "../operations/state.js";
+import type { StateExport } from "../operations/state.js";
+import { resourcesOf } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 
 /** Channel drift, and the organisations or channels that could not be queried. */
@@ -79,9 +78,7 @@ async function chainDrift(
 
 /** Returns the last applied configuration of each channel. */
 export function configSpecs(state: StateExport): ConfigureChannelSpec[] {
-  return stepsOf(state).flatMap(({ step, spec }) =>
-    step === "configure-channel" ? [spec as unknown as ConfigureChannelSpec] : [],
-  );
+  return appliedSpecs<ConfigureChannelSpec>(resourcesOf(state), "fabric:ChannelConfig");
 }
 
 /** Compares the verified configuration of each channel, including the system channel, with the last applied one. */
@@ -92,17 +89,11 @@ function configurationDrift({ administrators }: Operations, state: StateExport):
         const { channel, kind, orderers, relays } = spec;
         try {
           if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
-          const clients = channelClients(spec, administrators, runtime);
-          const block = await new ChannelReader(
-            { ...spec, accepted: relays?.accepted, ...trustOf(administrators) },
-            clients,
-            new Deadline(60),
-          ).configBlock();
+          const found = await readConfigDrift(spec, administrators, runtime, new Deadline(60));
           // A missing application channel is not reported here, because the peer queries report it.
-          if (!block && kind === "system") throw new Error("not found on the orderers");
-          const found = block ? configDrift(spec, configOf(block).root) : [];
+          if (!found && kind === "system") throw new Error("not found on the orderers");
           return {
-            drift: found.map((one) => ({
+            drift: (found ?? []).map((one) => ({
               server: (relays?.peers ?? orderers)[0]?.server.name ?? "",
               ...one,
             })),

@@ -1,6 +1,9 @@
 /** Writes and accepts invitations to channels. */
+
 import { readExchangedFile, writePublicFile } from "../../artifacts/exchanged-file.js";
 import { requireOwnHosts } from "../../artifacts/fabric/partners.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
+import { appliedSpecs } from "../../state/applied.js";
 import { queryAllCommitted } from "../../steps/fabric/lifecycle.js";
 import { queryPeerHeight } from "../../steps/fabric/peers.js";
 import type { JoinSpec } from "../../steps/fabric/specs.js";
@@ -38,8 +41,8 @@ import {
   sealedText,
 } from "../operations/exchange.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
-import { stepsOf } from "../operations/state.js";
-import { joinLines, listText, logProgress } from "../output/output.js";
+import { resourcesOf } from "../operations/state.js";
+import { joinLines, listText } from "../output/output.js";
 import { asCaller, selectCaller, selectNamed } from "./caller.js";
 import { readOperations } from "./operations.js";
 import { aliasesIn, loadFabric, type NodeOptions, publishedNodes } from "./org.js";
@@ -115,7 +118,7 @@ export async function invite(
     ),
   };
   for (const warning of [...irremovableOwners(root, ownIds), ...oversizedGroups(name, root)])
-    logProgress(`warning: ${warning}`);
+    logWarning(`${warning}`);
   for (const warning of published.warnings) logProgress(warning);
   if (!out.endsWith(".block"))
     return exportOutcome(
@@ -253,9 +256,9 @@ export async function accept(
     ...declaredOrganizations(plan.networks.fabric, operations),
   ];
   // A forged invitation gets into the stack file and the outputs, but fails this step.
-  const joined = stepsOf(await exportState(place))
-    .filter(({ step, spec }) => step === "join" && spec.channel === channel)
-    .map(({ spec }) => (spec.place as JoinSpec["place"]).organization.mspId);
+  const joined = appliedSpecs<JoinSpec>(resourcesOf(await exportState(place)), "fabric:ChannelMembership")
+    .filter((spec) => spec.channel === channel)
+    .map((spec) => spec.place.organization.mspId);
   const differences = undeclaredIn(
     root,
     declared.filter(({ mspId }) => !joined.includes(mspId)),

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { Argument } from "commander";
 import { caller } from "../../runtime/caller.js";
+import { logProgress } from "../../runtime/scope.js";
 import { type MigrationRecord, migrationRecord } from "../../steps/fabric/migration-record.js";
 import { unappliedNames } from "../../topology/fabric/endpoint-history.js";
 import {
@@ -31,7 +32,7 @@ import {
   type StackRef,
 } from "../operations/stack-ref.js";
 import { resourcesOf, type StateExport, withChanges } from "../operations/state.js";
-import { listText, logProgress } from "../output/output.js";
+import { listText } from "../output/output.js";
 import type { Migration } from "./migration/migration.js";
 import { readOperations } from "./operations.js";
 

@@ -4,7 +4,6 @@ import { requireFabricOperations } from "./operations.js";
 
 const operations: Operations = {
   stack: "dev",
-  image: "fabric-peer:2.5",
   orderers: { tlsCaCertificate: "", nodes: [] },
   organizations: [],
   channels: [],

@@ -5,6 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { loadStack } from "../../config/load.js";
+import { storedAction } from "../../state/testing.js";
 import { bundleText, invitationText } from "../../topology/fabric/blocks/testing/bundles.js";
 import { organization, raftChannel } from "../../topology/fabric/blocks/testing/network.js";
 import { droppedPartners, sharedOrdering } from "../../topology/fabric/known-channels.js";
@@ -252,12 +253,7 @@ test.each([
     wanted: { partners: listed ? [{ mspId: "Org5MSP" }] : [] },
     managed: { revisions },
   };
-  const outputs = {
-    create: "run configure-channel",
-    environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
-    stdout: JSON.stringify({ revisions }),
-  };
-  const state = [{ urn: "", type: "", name: "", outputs }];
+  const state = [storedAction("fabric:ChannelConfig", spec, { revisions })];
   expect(droppedPartners(plan, state)).toHaveLength(refused ? 1 : 0);
   expect(sharedOrdering(plan, state)).toEqual(["trade"]);
 });

@@ -1,3 +1,4 @@
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { ledgerVolumes } from "../../steps/fabric/ledger-volumes.js";
 import { setPartnerOverride } from "../../steps/partners.js";
@@ -12,7 +13,6 @@ import { partnerHeightOption, partnerHeightRefusals } from "../operations/partne
 import { requireDeployedSources } from "../operations/pending-builds.js";
 import { exportState } from "../operations/stack-ref.js";
 import { resourcesOf } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
 
 const details = `
 Use this command when a majority of the Raft orderers have lost their data. It does the following:

@@ -11,6 +11,7 @@ import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import type { Operations } from "../../steps/fabric/specs.js";
 import { serverOf } from "../../steps/gates/member.js";
 import { type TlsClient, tlsOver } from "../../steps/tls-over.js";
@@ -21,7 +22,6 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import { loadPlan } from "../operations/stack-ref.js";
-import { logProgress } from "../output/output.js";
 import { selectNamed } from "./caller.js";
 import { readOperations } from "./operations.js";
 

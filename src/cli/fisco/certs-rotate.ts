@@ -1,3 +1,4 @@
+import { logProgress } from "../../runtime/scope.js";
 import { phaseOutOfOrder } from "../../topology/ca-rotation.js";
 import { appliedKeys, appliedRotation, recordedCertificates } from "../../topology/fisco/history.js";
 import { isShared } from "../../topology/fisco/partners/plan.js";
@@ -8,7 +9,6 @@ import type { CertificateExtension } from "../command-extension.js";
 import { writeSetting } from "../operations/edit-stack-file.js";
 import { exportState, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf } from "../operations/state.js";
-import { logProgress } from "../output/output.js";
 import { loadChain } from "./load-chain.js";
 
 export const fiscoCertificates: CertificateExtension = {

@@ -1,6 +1,7 @@
 import { Duplex } from "node:stream";
 import { expect, test } from "vitest";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { storedAction } from "../../state/testing.js";
 import { fourNodes, settingsOf } from "../../topology/fisco/testing/chain.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { planNetwork } from "../../topology/plan.js";
@@ -55,11 +56,9 @@ test.each([
   { rotatedKeys: { node1: 2 }, refused: ["Set fisco.rotatedKeys.node1 to 3"] },
   { rotatedKeys: { node1: 3 }, refused: [] },
 ])("after two rotations, a restore with $rotatedKeys is refused for $refused", ({ rotatedKeys, refused }) => {
-  const outputs = {
-    create: "node steps/run.mjs fisco-membership",
-    environment: { CONSORTIUM_STEP: JSON.stringify({ rotatedKeys: { node1: 3 } }) },
+  const state = {
+    deployment: { resources: [storedAction("fisco:ConsensusMembership", { rotatedKeys: { node1: 3 } })] },
   };
-  const state = { deployment: { resources: [{ urn: "step", type: "command:local:Command", outputs }] } };
   const plan = { networks: { fisco: { rotatedKeys } } } as unknown as Plan;
   expect(fiscoCommandHooks.undoneByRestore?.(plan, state as StateExport)).toEqual(
     refused.map((text) => expect.stringContaining(text)),

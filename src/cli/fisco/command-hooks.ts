@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
+import { appliedResources } from "../../state/applied.js";
 import type { MembershipSpec } from "../../steps/fisco/membership.js";
 import { rpcOf } from "../../steps/fisco/sealer.js";
 import { watchedQuorum } from "../../steps/gates/member.js";
@@ -15,7 +16,7 @@ import { nodeKind } from "../../topology/fisco/roles.js";
 import { lossOfStopping } from "../../topology/quorum/may-restart.js";
 import type { CommandHooks } from "../command-hooks.js";
 import { findForks, type Replica } from "../operations/forks.js";
-import { nameIn, resourcesOf, stepsOf } from "../operations/state.js";
+import { nameIn, resourcesOf } from "../operations/state.js";
 
 declare module "../../topology/drift/types.js" {
   interface DriftKinds {
@@ -76,10 +77,10 @@ export const fiscoCommandHooks: CommandHooks = {
   },
   driftSubject: ({ networks: { fisco } }) => fisco && "chain membership",
   async drift({ networks }, state) {
-    const applied = stepsOf(state).find(({ step }) => step === "fisco-membership");
+    const [applied] = appliedResources<MembershipSpec>(resourcesOf(state), "fisco:ConsensusMembership");
     const notShown = networks.fisco ? ["chain membership, because it was never applied"] : [];
     if (!applied) return { drift: [], notAsked: [], notShown };
-    const { quorum, nodes } = applied.spec as unknown as MembershipSpec;
+    const { quorum, nodes } = applied.spec;
     const health = await ConnectionPool.during(
       (connections) => observe(quorum, createRuntime(connections)),
       failFast,

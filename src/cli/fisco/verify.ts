@@ -3,6 +3,7 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import { Deadline, poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { rpcOf } from "../../steps/fisco/sealer.js";
 import { submit } from "../../steps/fisco/submit.js";
@@ -12,7 +13,7 @@ import { type ChainIdentity, hashCall } from "../../topology/fisco/transactions.
 import type { FiscoNode } from "../../topology/fisco/types.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { CommonVerifyOptions, Verdict, Verifier } from "../command-extension.js";
-import { joinLines, logProgress } from "../output/output.js";
+import { joinLines } from "../output/output.js";
 import { table } from "../output/table.js";
 import { loadChain } from "./load-chain.js";
 

@@ -11,6 +11,7 @@ import { startHelper } from "../../runtime/kubernetes/volume.js";
 import { scaled } from "../../runtime/limits.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { appliedResources, commandSpecs, deletesWith } from "../../state/applied.js";
 import { leaveNamespace, type NamespaceSpec } from "../../steps/kubernetes/namespace.js";
 import type { ClusterCheckSpec } from "../../steps/kubernetes/preflight/spec.js";
 import { jobDirectory, resticImage } from "../../topology/backup.js";
@@ -18,10 +19,9 @@ import { podOf } from "../../topology/kubernetes/pods.js";
 import { deploymentSpec } from "../../topology/kubernetes/workloads.js";
 import type { ClusterPlan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { storedSteps } from "../../topology/model/state.js";
 import { UsageError } from "../cli-command.js";
 import { forgetResources, withoutReferences } from "../operations/forget-state.js";
-import { resourcesOf, type StateExport, type StateResource } from "../operations/state.js";
+import { resourcesOf, type StateExport } from "../operations/state.js";
 import { firstLine } from "../output/output.js";
 import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from "../target-operations.js";
 import { listStackObjects } from "./labelled.js";
@@ -73,20 +73,20 @@ export function clusterBackup(plan: ClusterPlan): BackupOperations {
 }
 
 function forgetCluster(state: StateExport): StateExport {
-  const isStep = (one: StateResource, step: string) => storedSteps([one], step).length > 0;
-  const claim = resourcesOf(state).find((one) => isStep(one, "claim-namespace"))?.urn;
+  const claim = resourcesOf(state).find((one) => deletesWith("leave-namespace", one))?.urn;
   // A step that only waits for the claim has no effect in the cluster. Running it again could create another genesis block.
   const resources = state.deployment?.resources?.map((one) => withoutReferences(one, new Set([claim ?? ""])));
   return forgetResources(
     { ...state, deployment: { ...state.deployment, resources: resources ?? [] } },
     // The preflight refuses another context than that of its last run.
-    (one) => /^(consortium:)?kubernetes:/.test(one.type) || isStep(one, "cluster-preflight"),
+    (one) => /^(consortium:)?kubernetes:/.test(one.type) || one.type === "consortium:gate:ClusterPreflight",
   ).state;
 }
 
 /** Starts a pod with the service's volumes, user and scheduling constraints. */
 async function startJob(plan: ClusterPlan, service: PlannedService, pass: JobPass, state: StateExport) {
-  const images = storedSteps<ClusterCheckSpec>(resourcesOf(state), "cluster-preflight")[0]?.spec.restic;
+  const images = appliedResources<ClusterCheckSpec>(resourcesOf(state), "gate:ClusterPreflight")[0]?.spec
+    .restic;
   if (!images) throw new UsageError("the stack has no restic image yet; run pulumi up");
   const own = podOf(plan, service.server);
   const api = await connectApi(own.cluster);
@@ -179,8 +179,10 @@ async function probeNamespaces(plan: ClusterPlan, states: readonly StateExport[]
       return { ...location, machine: "", found, reason: firstLine(error) };
     }
   };
-  const former = states.flatMap((state) => storedSteps<NamespaceSpec>(resourcesOf(state), "claim-namespace"));
-  const contexts = new Map(former.map(({ spec }) => [spec.cluster.context, spec.cluster]));
+  const former = states.flatMap((state) =>
+    commandSpecs<NamespaceSpec>(resourcesOf(state), "leave-namespace"),
+  );
+  const contexts = new Map(former.map((spec) => [spec.cluster.context, spec.cluster]));
   return Promise.all([
     probe(target, true),
     ...[...contexts.values()].map((cluster): Promise<ProbedLocation> | ProbedLocation =>

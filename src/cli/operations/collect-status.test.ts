@@ -20,7 +20,6 @@ test.each([
   "the status of $given is unknown, without a destructive remedy",
   async ({ stack }) => {
     vi.stubEnv("KUBECONFIG", "/nonexistent/kubeconfig");
-    vi.stubEnv("CONSORTIUM_SSH_BROKER", "");
     const plan = planNetwork(settingsOf({ ...rest, ...stack }), { stack: "dev" });
     const state = Promise.resolve({ deployment: { resources: [] } });
     const report = await collectStatus(

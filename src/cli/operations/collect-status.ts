@@ -3,6 +3,7 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { sleep } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { withVolumes } from "../../runtime/volume.js";
+import { waitingIn } from "../../state/applied.js";
 import { serverOf, watchedQuorum } from "../../steps/gates/member.js";
 import { observe, observeProgress } from "../../steps/gates/observe.js";
 import { probeService } from "../../steps/gates/probe-service.js";
@@ -11,7 +12,6 @@ import { readyChecksOf } from "../../steps/networks.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { waitingIn } from "../../topology/model/state.js";
 import { highestOf, networkStatusRules, statusOf } from "../../topology/status/evaluate.js";
 import type { Observation, ObservedQuorum } from "../../topology/status/observed.js";
 import type { StatusFinding, StatusReport } from "../../topology/status/report.js";
@@ -24,7 +24,7 @@ import { overdueFindings } from "./backup-records.js";
 import { quorumWithClient } from "./command-context.js";
 import { notificationFindings } from "./notifications.js";
 import { exportState, type StackRef } from "./stack-ref.js";
-import { nameIn, outputsOf, resourcesOf, revealSecrets, type StateExport } from "./state.js";
+import { nameIn, outputsOf, resourcesOf, type StateExport } from "./state.js";
 
 /** Timeout for reading the stack outputs, which runs in parallel with the server queries. */
 const outputSeconds = 60;
@@ -118,10 +118,10 @@ function publicOutputs(state: StateExport | undefined): Observation["outputs"] |
 
 /** Reports what the last `pulumi up` left to other owners. */
 function waitingFindings(state: StateExport | undefined): StatusFinding[] {
-  return (state ? resourcesOf(state) : []).flatMap(({ urn, outputs }) =>
-    (waitingIn(revealSecrets(outputs?.stdout)) ?? []).map((line) => ({
+  return (state ? resourcesOf(state) : []).flatMap((one) =>
+    (waitingIn(one) ?? []).map((line) => ({
       level: "warn" as const,
-      subject: nameIn(urn),
+      subject: nameIn(one.urn),
       says: `${line}; the next pulumi up checks again`,
     })),
   );

@@ -1,6 +1,7 @@
 import { throwOnErrors } from "../../config/load.js";
 import { type ConnectionPool, isUnreachable } from "../../runtime/connection-pool.js";
-import type { Action, Runtime } from "../../runtime/runtime.js";
+import type { ContainerAction, Runtime } from "../../runtime/runtime.js";
+import { logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { WatchedChannels } from "../../steps/gates/availability.js";
 import { withClient } from "../../steps/gates/client-port.js";
@@ -19,7 +20,7 @@ import { isMonitoringOnly } from "../../topology/monitoring/roles.js";
 import type { Wave } from "../../topology/waves.js";
 import { UsageError } from "../cli-command.js";
 import type { QuorumClients } from "../command-hooks.js";
-import { listText, logProgress } from "../output/output.js";
+import { listText } from "../output/output.js";
 import { exportState, type StackRef } from "./stack-ref.js";
 import { limitedTo, resourcesOf } from "./state.js";
 
@@ -96,7 +97,7 @@ export async function withSilences<T>(
 ): Promise<T> {
   const { plan, connections } = context;
   if (!plan.monitoring) return work(context);
-  const warn = (text: string) => logProgress(`warning: ${text}`);
+  const warn = (text: string) => logWarning(`${text}`);
   const silences = new Silences(plan, (spec) => writeSignals(spec, connections), warn);
   let states: ServicesByState | undefined;
   try {
@@ -139,13 +140,13 @@ export async function stackToRepair(
     throw new UsageError(
       `the monitoring server ${lost.server} is unreachable, so nothing was changed. Run npx consortium check. If the server is permanently lost, see docs/guides/monitoring.md`,
     );
-  logProgress(`warning: the monitoring server ${lost.server} is unreachable, so monitoring is not updated`);
+  logWarning(`the monitoring server ${lost.server} is unreachable, so monitoring is not updated`);
   return { ...place, lostServer: lost.server };
 }
 
 /** Starts, stops or restarts a service's container. Returns the elapsed seconds. @throws Error when Docker fails */
 export async function runServiceAction(
-  action: Action,
+  action: ContainerAction,
   service: PlannedService,
   { plan, runtime }: CommandContext,
 ): Promise<number> {

@@ -1,5 +1,7 @@
 import { messageOf } from "../../runtime/ssh/errors.js";
+import { appliedResources } from "../../state/applied.js";
 import { recordLocationOf } from "../../steps/records/record-store.js";
+import type { Revision } from "../../steps/revision.js";
 import {
   type RevisionSpec,
   requireCurrent,
@@ -7,7 +9,6 @@ import {
   withRevisionStores,
 } from "../../steps/revision.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { storedSteps } from "../../topology/model/state.js";
 import { UsageError } from "../cli-command.js";
 import { exportState, plannedWithoutState, type StackRef } from "./stack-ref.js";
 import { networkOf, resourcesOf, type StateExport } from "./state.js";
@@ -59,6 +60,6 @@ export async function acceptStaleState(plan: Plan, state: StateExport): Promise<
 
 function revisionSpec(plan: Plan, state: StateExport): RevisionSpec | undefined {
   const network = networkOf(state);
-  const [last] = storedSteps(resourcesOf(state), "revision");
-  return network === undefined ? undefined : { ...recordLocationOf(plan), network, revision: last?.stdout };
+  const [last] = appliedResources<unknown, Revision>(resourcesOf(state), "index:Revision");
+  return network === undefined ? undefined : { ...recordLocationOf(plan), network, revision: last?.result };
 }

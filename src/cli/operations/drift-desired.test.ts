@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { storedAction, storedCommand } from "../../state/testing.js";
 import { desiredChannels } from "../fabric/command-hooks.js";
 import { desiredFromState } from "./drift-desired.js";
 import type { StateExport, StateResource } from "./state.js";
@@ -47,14 +48,7 @@ const networkId: StateResource = {
 };
 
 function step(name: string, kind: string, spec: object): StateResource {
-  return {
-    urn: `${prefix}command:local:Command::${name}`,
-    type: "command:local:Command",
-    inputs: {
-      create: `node steps/run.mjs ${kind}`,
-      environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
-    },
-  };
+  return storedAction(kind, spec, {}, name);
 }
 
 const stateOf = (...resources: StateResource[]): StateExport => ({ deployment: { resources } });
@@ -176,14 +170,11 @@ test("desired images, volumes and hosts come from the state", () => {
         provider,
         inputs: { name: "prod-kafka1-data" },
       },
-      {
-        urn: `${prefix}command:remote:Command::k1-prepare`,
-        type: "command:remote:Command",
-        inputs: {
-          stdin: `set -eu\nprintf '%s\\n' 'script ${hash}' >/var/lib/consortium/prod/stamps/prepare.$$\n`,
-        },
-      },
-      step("kafka-formed", "formed", {
+      storedCommand("release-server", {
+        server: { name: "k1" },
+        script: `set -eu\nprintf '%s\\n' 'script ${hash}' >/var/lib/consortium/prod/stamps/prepare.$$\n`,
+      }),
+      step("kafka-formed", "gate:Healthy", {
         quorum: { name: "kafka", members: [{ server: { name: "k1" } }, { server: { name: "k2" } }] },
       }),
     ),
@@ -239,18 +230,22 @@ test.each([
   };
   const channel = "mychannel";
   const state = stateOf(
-    step("mychannel-genesis", "genesis", { genesis: { channel } }),
+    step("mychannel-genesis", "fabric:GenesisBlock", { genesis: { channel } }),
     step(made, kind, { channel }),
-    step("mychannel-join-Org1", "join", { place, channel, peers: [{ name: "peer0.org1.example.com" }] }),
-    step("mychannel-anchors-Org1", "anchors", {
+    step("mychannel-join-Org1", "fabric:ChannelMembership", {
+      place,
+      channel,
+      peers: [{ name: "peer0.org1.example.com" }],
+    }),
+    step("mychannel-anchors-Org1", "fabric:AnchorPeers", {
       place,
       channel,
       anchors: [{ host: "10.0.0.21", port: 7051 }],
     }),
-    step("mychannel-mycc-approve-Org1", "approve-chaincode", {
+    step("mychannel-mycc-approve-Org1", "fabric:ChaincodeApproval", {
       ...{ place, channel, chaincode, packageId: "mycc_1.0:abc" },
     }),
-    step("mychannel-mycc-commit", "commit-chaincode", { place, channel, chaincode }),
+    step("mychannel-mycc-commit", "fabric:ChaincodeDefinition", { place, channel, chaincode }),
   );
   expect(desiredChannels(state)).toEqual([
     {

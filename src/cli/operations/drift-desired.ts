@@ -1,3 +1,5 @@
+import { appliedSpecs } from "../../state/applied.js";
+import type { BootstrapGateSpec } from "../../steps/specs.js";
 import { markerHashOf } from "../../topology/drift/marker.js";
 import type { Desired, DesiredHost } from "../../topology/drift/types.js";
 import { containerFromState } from "./drift-container.js";
@@ -9,7 +11,6 @@ import {
   type StateExport,
   type StateResource,
   serverOf,
-  stepsOf,
 } from "./state.js";
 
 /**
@@ -54,15 +55,9 @@ interface BridgeInputs {
 
 /** Returns each prepared server with the checksum of its preparation script and its bootstrapped quorums. */
 function hostsOf(resources: readonly StateResource[], state: StateExport): DesiredHost[] {
-  const bootstrapped = stepsOf(state)
-    .filter(({ step }) => step === "formed")
-    .flatMap(({ spec }) => {
-      const { name, members } = spec.quorum as {
-        readonly name: string;
-        readonly members: readonly { readonly server: { readonly name: string } }[];
-      };
-      return members.map(({ server }) => ({ quorum: name, server: server.name }));
-    });
+  const bootstrapped = appliedSpecs<BootstrapGateSpec>(resourcesOf(state), "gate:Healthy").flatMap(
+    ({ quorum: { name, members } }) => members.map(({ server }) => ({ quorum: name, server: server.name })),
+  );
   return preparationsIn(resources).map(({ server, script: text }) => {
     const script = text === undefined ? undefined : markerHashOf(text, "prepare");
     const formed = [

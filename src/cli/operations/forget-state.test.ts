@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { storedAction, storedCommand } from "../../state/testing.js";
 import { forgetServer, serversIn, teardownSpecIn } from "./forget-state.js";
 
 const urn = (type: string, name: string) => `urn:pulumi:prod::consortium::${type}::${name}`;
@@ -6,10 +7,6 @@ const target = (host: string) => ({ host, port: 22, user: "root", hostKey: "ssh-
 const server = (name: string, host: string) => ({ name, address: host, ssh: target(host) });
 const docker = (name: string) => urn("pulumi:providers:docker", `${name}-docker`);
 const component = (name: string) => urn("consortium:server:Server", name);
-const stepOf = (kind: string, spec: object) => ({
-  create: `node steps/run.mjs ${kind}`,
-  environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
-});
 
 /** A minimal state with two brokers on two servers and their references. */
 const state = {
@@ -33,19 +30,14 @@ const state = {
         },
       ]),
       {
-        urn: urn("command:local:Command", "fabric-teardown"),
-        type: "command:local:Command",
-        inputs: {
-          delete: "node steps/run.mjs teardown",
-          environment: {
-            CONSORTIUM_STEP: JSON.stringify({
-              step: "teardown",
-              servers: [server("k1", "10.0.0.1"), server("k2", "10.0.0.2")],
-              formerServers: [server("k0", "10.0.0.9")],
-            }),
+        ...storedCommand(
+          "teardown",
+          {
+            servers: [server("k1", "10.0.0.1"), server("k2", "10.0.0.2")],
+            formerServers: [server("k0", "10.0.0.9")],
           },
-        },
-        outputs: { environment: { CONSORTIUM_STEP: "old" } },
+          "fabric-teardown",
+        ),
         dependencies: ["k1", "k2"].map((name) => urn("command:local:Command", `${name}-prepare`)),
       },
       ...["1", "2"].flatMap((n) => [
@@ -63,37 +55,29 @@ const state = {
           dependencies: [urn("docker:index/volume:Volume", `prod-kafka${n}-data`)],
         },
         {
-          urn: urn("command:local:Command", `kafka${n}-in-sync`),
-          type: "command:local:Command",
-          inputs: stepOf("in-sync", { member: `kafka${n}` }),
+          ...storedAction("gate:InSync", { member: `kafka${n}` }, {}, `kafka${n}-in-sync`),
           dependencies: [urn("docker:index/container:Container", `prod-kafka${n}`)],
-          propertyDependencies: { environment: [urn("docker:index/container:Container", `prod-kafka${n}`)] },
+          propertyDependencies: { spec: [urn("docker:index/container:Container", `prod-kafka${n}`)] },
         },
       ]),
       {
-        urn: urn("command:local:Command", "kafka-formed"),
-        type: "command:local:Command",
-        inputs: stepOf("formed", {}),
+        ...storedAction("gate:Healthy", {}, {}, "kafka-formed"),
         dependencies: ["1", "2"].map((n) => urn("docker:index/container:Container", `prod-kafka${n}`)),
       },
       {
-        urn: urn("command:local:Command", "orderers-ready"),
-        type: "command:local:Command",
-        inputs: stepOf("ready", {}),
-        dependencies: [urn("command:local:Command", "kafka-formed")],
-        propertyDependencies: { environment: [urn("command:local:Command", "kafka-formed")] },
+        ...storedAction("gate:Ready", {}, {}, "orderers-ready"),
+        dependencies: [urn("consortium:gate:Healthy", "kafka-formed")],
+        propertyDependencies: { spec: [urn("consortium:gate:Healthy", "kafka-formed")] },
       },
       {
         urn: urn("docker:index/container:Container", "prod-orderer0"),
         type: "docker:index/container:Container",
         provider: `${docker("k1")}::p`,
-        dependencies: [urn("command:local:Command", "orderers-ready")],
+        dependencies: [urn("consortium:gate:Ready", "orderers-ready")],
         deletedWith: docker("k2"),
       },
       {
-        urn: urn("command:local:Command", "orderer0-in-sync"),
-        type: "command:local:Command",
-        inputs: stepOf("in-sync", {}),
+        ...storedAction("gate:InSync", {}, {}, "orderer0-in-sync"),
         dependencies: [urn("docker:index/container:Container", "prod-orderer0")],
       },
     ],
@@ -143,15 +127,10 @@ describe("forgetting a server", () => {
   test("removes it from the teardown's inputs and outputs", () => {
     expect(serversIn(after).map(({ name }) => name)).toEqual(["k1"]);
     const teardown = left.find((one) => one.urn.endsWith("fabric-teardown"));
-    expect(teardown?.outputs).toEqual({
-      environment: {
-        CONSORTIUM_STEP: JSON.stringify({
-          step: "teardown",
-          servers: [server("k1", "10.0.0.1")],
-          formerServers: [server("k0", "10.0.0.9")],
-        }),
-      },
+    const stdin = JSON.stringify({
+      spec: { servers: [server("k1", "10.0.0.1")], formerServers: [server("k0", "10.0.0.9")] },
     });
+    expect(teardown).toMatchObject({ inputs: { stdin }, outputs: { stdin } });
   });
 
   test("removes its pending operations and preserves the rest of the export", () => {
@@ -182,7 +161,7 @@ test("forgetting a server keeps the partner check, which depends on all containe
   const check = {
     urn: urn("command:local:Command", "partner-check"),
     type: "command:local:Command",
-    inputs: { delete: `node -e "import('consortium/step')" partner-check` },
+    outputs: { delete: `node -e "import('consortium/action')" partner-check` },
     dependencies: [urn("docker:index/container:Container", "prod-kafka2")],
   };
   const resources = [...state.deployment.resources, check];

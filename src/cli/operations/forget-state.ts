@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Host } from "../../runtime/host.js";
+import { commandSpecs, deletesWith, runsAction } from "../../state/applied.js";
 import { partnerCheckName } from "../../steps/partners.js";
 import type { TeardownSpec } from "../../steps/teardown/teardown.js";
-import { specIn, withSpec } from "../../topology/model/step-input.js";
 import type { StackRef } from "./stack-ref.js";
 import { nameIn, resourcesOf, type StateExport, type StateResource, serverOf } from "./state.js";
 
@@ -12,8 +12,6 @@ export interface ForgetResult {
   readonly state: StateExport;
   readonly removed: readonly StateResource[];
 }
-
-const step = "command:local:Command";
 
 /** Returns the servers in the state, with their last known addresses. */
 export function serversIn(state: StateExport): readonly Host[] {
@@ -57,7 +55,7 @@ export function forgetResources(
   // A state lists each resource after its dependencies, so one pass also finds steps that depend on removed steps.
   for (const resource of resources)
     if (
-      resource.type === step &&
+      runsAction(resource) &&
       !isTeardown(resource) &&
       !deletesWith(partnerCheckName, resource) &&
       referencesOf(resource).some((urn) => removed.has(urn))
@@ -102,25 +100,17 @@ function isTeardown(resource: StateResource): boolean {
   return deletesWith("teardown", resource);
 }
 
-function deletesWith(name: string, { type, inputs }: StateResource): boolean {
-  return type === step && typeof inputs?.delete === "string" && inputs.delete.endsWith(` ${name}`);
-}
-
-function specOf({ inputs }: StateResource): Partial<TeardownSpec> {
-  return JSON.parse(specIn(inputs) ?? "{}") as Partial<TeardownSpec>;
+function specOf(teardown: StateResource): Partial<TeardownSpec> {
+  return commandSpecs<TeardownSpec>([teardown], "teardown")[0] ?? {};
 }
 
 function withoutTeardownServer(server: string, resource: StateResource): StateResource {
   const { servers = [], formerServers, ...spec } = specOf(resource);
   const other = ({ name }: Host) => name !== server;
-  const text = JSON.stringify({
-    ...spec,
-    servers: servers.filter(other),
-    formerServers: formerServers?.filter(other),
+  const stdin = JSON.stringify({
+    spec: { ...spec, servers: servers.filter(other), formerServers: formerServers?.filter(other) },
   });
-  const edited = (properties: StateResource["inputs"]) => properties && withSpec(properties, text);
-  const [inputs, outputs] = [edited(resource.inputs), edited(resource.outputs)];
-  return { ...resource, ...(inputs ? { inputs } : {}), ...(outputs ? { outputs } : {}) };
+  return { ...resource, inputs: { ...resource.inputs, stdin }, outputs: { ...resource.outputs, stdin } };
 }
 
 /** Saves a state that is about to be replaced next to the audit log, with its secrets encrypted. @returns the path */

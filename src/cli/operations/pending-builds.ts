@@ -1,8 +1,8 @@
 import { readBuilds } from "../../artifacts/images/builds.js";
 import { loadStack } from "../../config/load.js";
+import { appliedResources } from "../../state/applied.js";
 import type { DeploymentRecord } from "../../topology/deployed.js";
 import { requiredImages } from "../../topology/images/sources.js";
-import { storedSteps } from "../../topology/model/state.js";
 import { UsageError } from "../cli-command.js";
 import { findProject, readSettings } from "../project.js";
 import { exportState, type StackRef } from "./stack-ref.js";
@@ -18,7 +18,7 @@ export async function requireDeployedSources(place: StackRef): Promise<void> {
   const built = settings ? requiredImages(settings).filter(({ build }) => build) : [];
   if (!settings || built.length === 0) return;
   const [{ builds }, state] = await Promise.all([readBuilds(settings, directory), exportState(place)]);
-  const [last] = storedSteps<DeploymentRecord>(state.deployment?.resources ?? [], "revision");
+  const [last] = appliedResources<DeploymentRecord>(state.deployment?.resources ?? [], "index:Revision");
   const changed = built.filter(
     ({ name }) => builds[name] === undefined || builds[name].id !== last?.spec.imageIds[name],
   );

@@ -1,3 +1,4 @@
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { waitUntilUp } from "../../steps/gates/in-sync.js";
 import { serverOf } from "../../steps/gates/member.js";
@@ -6,7 +7,6 @@ import { checkStart, prepareStart } from "../../steps/networks.js";
 import type { PlannedService } from "../../topology/model/service.js";
 import type { Heights } from "../../topology/quorum/rules.js";
 import type { Wave } from "../../topology/waves.js";
-import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import {
   type CommandContext,

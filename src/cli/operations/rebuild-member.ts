@@ -1,3 +1,4 @@
+import { logProgress } from "../../runtime/scope.js";
 import { observe } from "../../steps/gates/observe.js";
 import { waitForQuorum } from "../../steps/gates/wait-for-quorum.js";
 import type { PlannedQuorum } from "../../topology/model/quorum.js";
@@ -5,7 +6,6 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { heightsOfOthers } from "../../topology/quorum/heights.js";
 import { notInSync } from "../../topology/quorum/in-sync.js";
 import { commandHooks } from "../networks.js";
-import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import { type CommandContext, quorumWithClient } from "./command-context.js";
 import { awaitsRenewal, missingLedgers, type Replacement } from "./replacement.js";

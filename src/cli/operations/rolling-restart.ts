@@ -1,3 +1,4 @@
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { observeChannels, waitUntilDispensable } from "../../steps/gates/availability.js";
 import { waitUntilRecovered } from "../../steps/gates/in-sync.js";
@@ -21,7 +22,6 @@ import { restartOrder } from "../../topology/quorum/restart-order.js";
 import type { Health } from "../../topology/quorum/rules.js";
 import { sidecarsOf } from "../../topology/sidecars.js";
 import type { ChosenMembers, Wave } from "../../topology/waves.js";
-import { logProgress } from "../output/output.js";
 import { operationsOf } from "../target.js";
 import {
   type CommandContext,

@@ -23,6 +23,8 @@ export function projectFiles(directory: string): NewFiles {
   // Pulumi chooses between `import` and `require` by this field, whatever the file's extension is.
   const isModule = manifest !== undefined && JSON.parse(readFileSync(manifest, "utf8")).type === "module";
   const main = existsSync(join(folder, "index.js")) ? "network.js" : "index.js";
+  // A workspace has its packages in a parent directory.
+  const installed = nearest(folder, [join("node_modules", "consortium")]) ?? checkoutPath();
   const files = {
     "Pulumi.yaml": [
       `name: ${
@@ -36,6 +38,10 @@ export function projectFiles(directory: string): NewFiles {
       "  name: nodejs",
       "  options:",
       "    typescript: false",
+      "plugins:",
+      "  providers:",
+      "    - name: consortium",
+      `      path: ${relative(folder, join(installed, "bin"))}`,
     ],
     [main]: [
       "// Deploys the network that Pulumi.<stack>.yaml describes.",

@@ -12,7 +12,6 @@ import { withDeployedPartners } from "../../steps/partners.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import { networkHistory, servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { decryptedSpec, hasSpecOnStdin, specIn } from "../../topology/model/step-input.js";
 import { networkTypes } from "../../topology/networks.js";
 import { UsageError } from "../cli-command.js";
 import { currentProject, findProject, readSettings } from "../project.js";
@@ -146,20 +145,7 @@ async function runExport(
 
 /** Exports the stack's state with its secrets encrypted. @throws UsageError when it cannot be read */
 export async function exportState(place: StackRef, timeoutSeconds = 120): Promise<StateExport> {
-  if (place.state) return place.state;
-  const state = await runExport(place, timeoutSeconds);
-  // A large spec is encrypted together with its step's secrets, and checks that depend on it must not be skipped.
-  const encrypted = (state.deployment?.resources ?? []).filter(
-    ({ inputs }) => hasSpecOnStdin(inputs) && specIn(inputs) === undefined,
-  );
-  if (encrypted.length === 0) return state;
-  const { deployment } = await runExport(place, timeoutSeconds, "--show-secrets");
-  for (const one of encrypted) {
-    const decrypted = deployment?.resources?.find(({ urn, id }) => urn === one.urn && id === one.id);
-    for (const side of ["inputs", "outputs"] as const)
-      Object.assign(Object(one[side]?.stdin), { [decryptedSpec]: specIn(decrypted?.[side]) });
-  }
-  return state;
+  return place.state ?? runExport(place, timeoutSeconds);
 }
 
 /**

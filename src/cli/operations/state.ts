@@ -1,6 +1,5 @@
+import { commandSpecs, networkIdIn } from "../../state/applied.js";
 import { componentType, inComponent, ownResources } from "../../state/component.js";
-import { networkIdIn } from "../../topology/model/state.js";
-import { specIn } from "../../topology/model/step-input.js";
 
 /** The parts of `pulumi stack export` that the CLI reads. They are never printed. */
 export interface StateExport {
@@ -94,41 +93,13 @@ export function serverOf({ provider }: Pick<StateResource, "provider">): string 
   return name.endsWith("-docker") ? name.slice(0, -"-docker".length) : undefined;
 }
 
-/** Returns each prepared server with its last applied preparation script; undefined if the script is encrypted. */
+/** Returns each prepared server with its last applied preparation script. */
 export function preparationsIn(resources: readonly StateResource[]) {
-  return resources.flatMap(({ urn, type, inputs }) => {
-    const server = /^(.*)-prepare$/.exec(nameIn(urn))?.[1];
-    if (server === undefined) return [];
-    const { create, stdin } = (revealSecrets(inputs) ?? {}) as {
-      readonly create?: string;
-      readonly stdin?: string;
-    };
-    // Earlier releases ran the script as a remote command.
-    if (type === "command:remote:Command") return [{ server, script: stdin }];
-    if (!create?.endsWith(" prepare-server")) return [];
-    const { script } = JSON.parse(specIn(inputs) ?? "{}") as { readonly script?: string };
-    return [{ server, script }];
-  });
-}
-
-/** A step in the state: its name in `src/steps/main.ts`, and its spec. */
-export interface StateStep {
-  /** Resource name, e.g. `kafka-formed`. */
-  readonly name: string;
-  /** The step's name in `src/steps/main.ts`, e.g. `formed`. */
-  readonly step: string;
-  readonly spec: Readonly<Record<string, unknown>>;
-}
-
-/** Returns the steps in a state, except those with an encrypted spec. */
-export function stepsOf({ deployment }: StateExport): StateStep[] {
-  return (deployment?.resources ?? []).flatMap(({ type, urn, inputs, delete: deleting }) => {
-    if (type !== "command:local:Command" || deleting === true) return [];
-    const [create, spec] = [revealSecrets(inputs?.create), specIn(inputs)];
-    if (typeof create !== "string" || spec === undefined) return [];
-    const step = create.split(" ").at(-1) ?? "";
-    return [{ name: nameIn(urn), step, spec: JSON.parse(spec) as StateStep["spec"] }];
-  });
+  type Spec = { readonly server: { readonly name: string }; readonly script: string };
+  return commandSpecs<Spec>(resources, "release-server").map(({ server, script }) => ({
+    server: server.name,
+    script,
+  }));
 }
 
 /** The signature with which Pulumi marks a secret in the state (sdk/v3/go/common/resource/sig). */

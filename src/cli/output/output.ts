@@ -64,11 +64,6 @@ export function quotedText(message: string): string {
   return message.replace(/\n(?=\S)/g, "\n  ");
 }
 
-/** Writes a line to stderr, so that stdout holds only the result. */
-export function logProgress(line: string): void {
-  process.stderr.write(`${line}\n`);
-}
-
 /** Joins lines and groups of lines, and ends each line with a newline. Skips `false`. */
 export function joinLines(...parts: readonly (string | false | readonly string[])[]): string {
   return parts

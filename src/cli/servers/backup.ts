@@ -3,12 +3,12 @@ import type { Host } from "../../runtime/host.js";
 import { rootShell } from "../../runtime/shell.js";
 import { commandLine, quote, SshError } from "../../runtime/ssh/index.js";
 import { labelKey } from "../../runtime/stored-names.js";
+import { appliedResources } from "../../state/applied.js";
 import type { ResticImageSpec } from "../../steps/backup.js";
 import { teardown } from "../../steps/teardown/teardown.js";
 import { jobDirectory } from "../../topology/backup.js";
 import type { Plan } from "../../topology/model/plan.js";
 import type { PlannedService } from "../../topology/model/service.js";
-import { storedSteps } from "../../topology/model/state.js";
 import { UsageError } from "../cli-command.js";
 import { forgetServer, teardownSpecIn } from "../operations/forget-state.js";
 import { resourcesOf, type StateExport } from "../operations/state.js";
@@ -19,7 +19,7 @@ import type { BackupOperations, JobPass, LocationFinding, ProbedLocation } from 
 export function serverBackup(plan: Plan): BackupOperations {
   return {
     async openJob(service, pass, state, connections) {
-      const stored = storedSteps<ResticImageSpec>(resourcesOf(state), "restic-image").find(
+      const stored = appliedResources<ResticImageSpec>(resourcesOf(state), "gate:ResticImage").find(
         ({ spec }) => spec.server.name === service.server,
       );
       if (!stored) throw new UsageError(`${service.server} has no restic image yet; run pulumi up`);

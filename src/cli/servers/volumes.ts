@@ -1,5 +1,6 @@
 import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import type { SshHost } from "../../runtime/host.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
@@ -13,7 +14,6 @@ import { decidePurge, workloadsIn } from "../operations/purge-decision.js";
 import { loadPlanAndSettings, type StackRef } from "../operations/stack-ref.js";
 import { networkOf, resourcesOf, type StateExport, serverOf } from "../operations/state.js";
 import { qualifiedName } from "../operations/volume-use.js";
-import { logProgress } from "../output/output.js";
 import type { RetainedData, VolumeInventory } from "../target-operations.js";
 
 /** Finds the volumes and Docker networks that a destroyed stack has left on its servers. */

@@ -3,10 +3,7 @@ import { text } from "node:stream/consumers";
 import type { StackInput } from "../../config/schema.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
-import { type BrokerServer, serveBroker } from "../../runtime/ssh/broker.js";
 import type { Connection, ExecOptions, ExecResult } from "../../runtime/ssh/index.js";
-import type { SshPool } from "../../runtime/ssh/pool.js";
-import type { SshTarget } from "../../runtime/ssh/target.js";
 import { readRecordScript, writeRecordScript } from "../../steps/gates/server-record.js";
 import { planNetwork } from "../../topology/plan.js";
 import { referenceStack, settingsOf } from "../../topology/testing/stack.js";
@@ -52,21 +49,14 @@ export class FakeServers {
     });
   }
 
-  /** Exposes these servers to CLI processes through a broker socket. */
-  serve(): Promise<BrokerServer> {
-    const connection = async ({ host }: SshTarget) => {
-      const server = this.context.plan.servers.find(({ ssh }) => ssh.host === host);
-      const connection = this.#connection(server?.name ?? "");
-      const exec: Connection["exec"] = async (command, options = {}) => {
-        const result = await connection.exec(command, options);
-        options.onStdout?.(Buffer.from(result.stdout));
-        options.onStderr?.(Buffer.from(result.stderr));
-        return result;
-      };
-      return { ...connection, exec };
+  /** Returns a connection to a server that also runs the scripts on its stdin. */
+  connectionTo(server: string): Connection {
+    const connection = this.#connection(server);
+    return {
+      ...connection,
+      exec: (command, { stdin = "" } = {}) =>
+        connection.exec(command, { stdin: stdin instanceof Readable ? stdin : Readable.from([stdin]) }),
     };
-    // `serveBroker` calls only `SshPool.connection`.
-    return serveBroker({ connection } as unknown as SshPool);
   }
 
   #connection(server: string): Connection {

@@ -2,7 +2,7 @@ import type { ConnectionPool } from "../connection-pool.js";
 import { dialFrom, type Host } from "../host.js";
 import { limits, scaled } from "../limits.js";
 import { asHost } from "../pod.js";
-import type { Action, ActionTarget, Platform, Runtime, ServiceHandle } from "../runtime.js";
+import type { ActionTarget, ContainerAction, Platform, Runtime, ServiceHandle } from "../runtime.js";
 import { dockerOf, outputOf, rootShell } from "../shell.js";
 import { type Connection, commandLine, describeTarget } from "../ssh/index.js";
 import { quote } from "../ssh/quote.js";
@@ -58,7 +58,7 @@ const dockerSeconds = scaled(60);
 
 /** Returns the Docker command for an action, with the service's stop timeout where it applies. */
 export function actionCommand(
-  action: Action,
+  action: ContainerAction,
   { container, stopSeconds }: ActionTarget,
   user: string,
 ): string {

@@ -5,6 +5,7 @@ import type { KubeConfig } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { ClusterTarget } from "../pod.js";
 import { sleep } from "../poll.js";
+import { currentScope } from "../scope.js";
 import { messageOf } from "../ssh/errors.js";
 import { ClusterError, ignoring } from "./errors.js";
 import type { Connection } from "./kubeconfig.js";
@@ -121,6 +122,7 @@ export class Api {
       // A login may wait for the user, so it comes before the attempt and its timeout.
       const credential = this.#plugin?.credential();
       await credential;
+      currentScope()?.signal.throwIfAborted();
       try {
         return await attempt();
       } catch (error) {

@@ -3,6 +3,7 @@ import { Duplex, PassThrough, Readable, Writable } from "node:stream";
 import type { V1Status } from "@kubernetes/client-node";
 import { limits } from "../limits.js";
 import type { Pod } from "../pod.js";
+import { currentScope } from "../scope.js";
 import { onAbort } from "../ssh/on-abort.js";
 import type { ExecOptions, ExecResult } from "../ssh/types.js";
 import { connectApi } from "./api.js";
@@ -45,6 +46,10 @@ export async function forwardPort(to: Pick<Pod, "name" | "cluster">, port: numbe
     ),
   );
   socket.once("close", () => stream.push(null));
+  stream.once(
+    "close",
+    onAbort(currentScope()?.signal, () => stream.destroy()),
+  );
   stream.once("end", () => stream.destroy()).once("close", () => socket.terminate());
   return stream;
 }
@@ -56,7 +61,7 @@ export async function runInPod(
   words: readonly string[],
   {
     stdin,
-    signal,
+    signal = currentScope()?.signal,
     onStdout,
     onStderr,
     timeoutSeconds = limits.programSeconds,

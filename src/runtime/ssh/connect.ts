@@ -29,7 +29,7 @@ export async function connect(target: SshTarget, options: ConnectOptions = {}): 
   const credentials = options.credentials ?? {};
   const timeoutSeconds = options.timeoutSeconds ?? limits.dialSeconds;
   const login = await loginMethods(target, credentials);
-  // ssh2 is loaded on demand, because a step that connects through the broker never needs it.
+  // ssh2 is loaded on demand, because a preview never needs it.
   const { default: ssh2 } = await import("ssh2");
   const client = new ssh2.Client();
   const proxy = target.proxyCommand === undefined ? undefined : startProxy(target, target.proxyCommand);

@@ -1,16 +1,17 @@
-import { connectViaBroker, sendBrokerRequest } from "./broker-client.js";
+import { AsyncResource } from "node:async_hooks";
+import { setMaxListeners } from "node:events";
+import type { Duplex } from "node:stream";
+import { limits } from "../limits.js";
+import { currentScope } from "../scope.js";
+import type { SshConnection } from "./connection.js";
 import { onAbort } from "./on-abort.js";
 import { type DialPolicy, SshPool } from "./pool.js";
 import type { SshTarget } from "./target.js";
 import type { Connection } from "./types.js";
 
-/** The environment variable that holds the path of the SSH broker's socket. */
-export const brokerVariable = "CONSORTIUM_SSH_BROKER";
-
 /**
- * Connects to a server: through the broker if `CONSORTIUM_SSH_BROKER` is set, or else directly, with a pinned host key
- * and the target's key file or the SSH agent. Resolves once the server has responded. The policy applies only to
- * direct connections. Close the connection when done, or the process stays alive.
+ * Connects to a server with a pinned host key, and the target's key file or the SSH agent. In a scope, the login is
+ * shared with other actions. Close the connection when done, or the process stays alive.
  * @param signal closes the connection or cancels the connection attempt when aborted
  * @throws SshError that names the server and the remedy.
  */
@@ -19,8 +20,8 @@ export async function dial(
   policy: DialPolicy = {},
   signal?: AbortSignal,
 ): Promise<Connection> {
-  const broker = process.env[brokerVariable];
-  if (broker !== undefined && broker !== "") return connectViaBroker(broker, target);
+  const scope = currentScope();
+  if (scope) return dialShared(scope.ssh, target, policy, [scope.signal, signal]);
   const pool = new SshPool();
   onAbort(signal, () => void pool.close());
   try {
@@ -32,8 +33,56 @@ export async function dial(
   return { ...pool.link(target, policy), close: () => pool.close() };
 }
 
-/** Closes the broker's connection to a server, if there is a broker. New group memberships need a new login. */
-export async function endSharedLogin(target: SshTarget): Promise<void> {
-  const broker = process.env[brokerVariable];
-  if (broker) (await sendBrokerRequest(broker, { kind: "disconnect", target })).destroy();
+/** Returns a handle on a shared login. Closing it ends only its own commands and streams. */
+async function dialShared(
+  pool: SshPool,
+  target: SshTarget,
+  policy: DialPolicy,
+  signals: readonly (AbortSignal | undefined)[],
+): Promise<Connection> {
+  const closed = new AbortController();
+  setMaxListeners(0, closed.signal);
+  for (const signal of signals)
+    onAbort(
+      closed.signal,
+      onAbort(signal, () => closed.abort()),
+    );
+  const options = { ...policy, signal: closed.signal };
+  const login = await pool.connection(target, options);
+  if (target.user !== "root" && (await predatesDockerGroup(login))) pool.retire(login);
+  const link = pool.link(target, options);
+  const owned = (stream: Duplex) =>
+    stream.once(
+      "close",
+      onAbort(closed.signal, () => stream.destroy()),
+    );
+  return {
+    exec: (command, { signal, onStdout, onStderr, ...rest } = {}) =>
+      link.exec(command, {
+        ...rest,
+        signal: signal ? AbortSignal.any([signal, closed.signal]) : closed.signal,
+        // They would otherwise run in the scope of the action that logged in.
+        ...(onStdout && { onStdout: AsyncResource.bind(onStdout) }),
+        ...(onStderr && { onStderr: AsyncResource.bind(onStderr) }),
+      }),
+    connectTcp: (host, port) => link.connectTcp(host, port).then(owned),
+    connectUnix: (path) => link.connectUnix(path).then(owned),
+    close: async () => closed.abort(),
+  };
+}
+
+const inDockerGroup = new WeakSet<SshConnection>();
+
+/** Checks whether the user was added to the docker group after this login, as the preparation of a new server does. */
+async function predatesDockerGroup(login: SshConnection): Promise<boolean> {
+  if (inDockerGroup.has(login)) return false;
+  // The caller's own command reports a server that runs none.
+  const printed = await login
+    .exec('id -nG; id -nG "$(id -un)"', { timeoutSeconds: limits.openSeconds })
+    .catch(() => undefined);
+  const [ofLogin, ofUser] = (printed?.stdout ?? "")
+    .split("\n")
+    .map((line) => line.split(" ").includes("docker"));
+  if (ofLogin) inDockerGroup.add(login);
+  return !ofLogin && ofUser === true;
 }

@@ -1,7 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { useLimits } from "../testing.js";
-import { serveBroker } from "./broker.js";
-import { connectViaBroker } from "./broker-client.js";
 import { SshPool } from "./pool.js";
 import { type Fault, startAgent, startServer, type TestAgent, type TestServer } from "./test-server.js";
 
@@ -107,28 +105,19 @@ describe("when a server sends endless output", () => {
     });
   });
 
-  test("the command also fails if it runs through the broker", async () => {
-    const { target } = await serverWith("flood");
-    const broker = await serveBroker(newPool());
-    ends.push(() => broker.close());
-    await expect((await connectViaBroker(broker.path, target)).exec("true")).rejects.toMatchObject({
-      failure: "output",
-    });
-  });
-
   test("a busy reader applies backpressure", async () => {
     const { target } = await serverWith("flood");
-    const broker = await serveBroker(newPool());
-    ends.push(() => broker.close());
     const stop = new AbortController();
     let taken = 0;
-    const running = (await connectViaBroker(broker.path, target)).exec("true", {
-      signal: stop.signal,
-      onStdout: (chunk) => {
-        taken += chunk.length;
-        return new Promise(() => {});
-      },
-    });
+    const running = newPool()
+      .link(target)
+      .exec("true", {
+        signal: stop.signal,
+        onStdout: (chunk) => {
+          taken += chunk.length;
+          return new Promise(() => {});
+        },
+      });
     await expect.poll(() => taken, { timeout: 20_000 }).toBeGreaterThan(0);
     stop.abort();
     await expect(running).rejects.toMatchObject({ failure: "aborted" });

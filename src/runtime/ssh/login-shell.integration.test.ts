@@ -2,10 +2,8 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { serveBroker } from "./broker.js";
-import { brokerVariable, dial, endSharedLogin } from "./dial.js";
+import { dial } from "./dial.js";
 import { loginCommand, MarkedOutput } from "./login-shell.js";
-import { SshPool } from "./pool.js";
 import { quote } from "./quote.js";
 import { startAgent, type TestAgent } from "./test-server.js";
 import { haveSshd, startSshd } from "./test-sshd.js";
@@ -74,21 +72,5 @@ describe.skipIf(!haveSshd)("on an OpenSSH server", () => {
       failure: "shell",
       message: expect.stringContaining("(exit status 0): This account is currently not available."),
     });
-  });
-
-  test("the broker passes on the greeting, and logs in again after its login was ended", async () => {
-    const server = await serverThatRuns(noisy("sh"));
-    const pool = new SshPool();
-    const broker = await serveBroker(pool);
-    vi.stubEnv(brokerVariable, broker.path);
-    onTestFinished(async () => {
-      vi.stubEnv(brokerVariable, "");
-      await broker.close();
-      await pool.close();
-    });
-    const connection = await dial(server.target);
-    await endSharedLogin(server.target);
-    expect(await connection.exec("echo 42")).toMatchObject({ stdout: "42\n", preamble: "Welcome\n" });
-    await expect.poll(server.logins).toBe(2);
   });
 });

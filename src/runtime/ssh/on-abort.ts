@@ -7,3 +7,11 @@ export function onAbort(signal: AbortSignal | undefined, act: () => void): () =>
   else signal?.addEventListener("abort", act, { once: true });
   return () => signal?.removeEventListener("abort", act);
 }
+
+/** Settles like the promise, or rejects with the signal's reason if that is aborted first. */
+export function unlessAborted<T>(signal: AbortSignal | undefined, promise: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const unwatch = onAbort(signal, () => reject(signal?.reason));
+    promise.then(resolve, reject).finally(unwatch);
+  });
+}

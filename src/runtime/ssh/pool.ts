@@ -1,10 +1,12 @@
 import { createHash } from "node:crypto";
+import { setMaxListeners } from "node:events";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { scaled } from "../limits.js";
 import { connect } from "./connect.js";
 import { SshConnection } from "./connection.js";
 import { isRetryable, SshError } from "./errors.js";
+import { unlessAborted } from "./on-abort.js";
 import { describeTarget, type SshCredentials, type SshTarget } from "./target.js";
 import type { Connection } from "./types.js";
 
@@ -23,6 +25,8 @@ export interface ConnectionOptions extends DialPolicy {
   readonly credentials?: SshCredentials;
   /** Credentials for the jump host, if they differ from those for the server. */
   readonly jumpCredentials?: SshCredentials;
+  /** Ends the caller's retries. The connection stays open for others. */
+  readonly signal?: AbortSignal;
 }
 
 /**
@@ -31,7 +35,12 @@ export interface ConnectionOptions extends DialPolicy {
  */
 export class SshPool {
   readonly #connections = new Map<string, Promise<SshConnection>>();
+  readonly #retired = new Set<SshConnection>();
   readonly #stop = new AbortController();
+
+  constructor() {
+    setMaxListeners(0, this.#stop.signal);
+  }
 
   /** Returns a handle that connects on first use. It lasts as long as the pool, so closing it has no effect. */
   link(target: SshTarget, options: ConnectionOptions = {}): Connection {
@@ -44,20 +53,25 @@ export class SshPool {
     };
   }
 
-  /** Returns the live connection to a server, opening it if needed. @throws SshError */
-  async connection(target: SshTarget, options: ConnectionOptions = {}): Promise<SshConnection> {
+  /** Makes later calls log in again. Running commands and streams continue. */
+  retire(connection: SshConnection): void {
+    this.#retired.add(connection);
+  }
+
+  /** Concurrent callers share one attempt, but each retries by its own policy. */
+  async #attempt(target: SshTarget, options: ConnectionOptions): Promise<SshConnection> {
     const key = keyOf(target, options);
     const known = this.#connections.get(key);
     if (known !== undefined) {
       const connection = await known;
-      if (connection.open) return connection;
+      if (connection.open && !this.#retired.has(connection)) return connection;
       if (this.#connections.get(key) === known) this.#connections.delete(key);
-      return this.connection(target, options);
+      return this.#attempt(target, options);
     }
     const forget = () => {
       if (this.#connections.get(key) === created) this.#connections.delete(key);
     };
-    const created = this.#dial(target, options, forget);
+    const created = this.#dialOnce(target, options, forget);
     this.#connections.set(key, created);
     created.catch(forget);
     return created;
@@ -66,22 +80,25 @@ export class SshPool {
   /** Closes every connection. Pending attempts fail with "aborted". */
   async close(): Promise<void> {
     this.#stop.abort();
-    const all = [...this.#connections.values()];
+    const all = [...this.#connections.values(), ...[...this.#retired].map(async (one) => one)];
     this.#connections.clear();
     await Promise.all(all.map((created) => created.then((connection) => connection.close()).catch(() => {})));
   }
 
-  async #dial(target: SshTarget, options: ConnectionOptions, closed: () => void): Promise<SshConnection> {
+  /** Returns the live connection to a server, opening it if needed. @throws SshError */
+  async connection(target: SshTarget, options: ConnectionOptions = {}): Promise<SshConnection> {
+    const { signal, ...shared } = options;
+    const cancelled = () => new SshError("aborted", `${describeTarget(target)}: connecting was cancelled`);
     const attempts = options.attempts ?? 10;
     const deadline = Date.now() + scaled(options.deadlineSeconds ?? 60) * 1000;
     // Connect to the jump host first. Otherwise, each attempt here would repeat all of the jump host's retries.
     if (target.jump !== undefined) await this.connection(target.jump, jumpOptions(options));
     for (let attempt = 1, waitMs = 100; ; attempt += 1, waitMs = Math.min(waitMs * 1.5, 5000)) {
-      if (this.#stop.signal.aborted)
-        throw new SshError("aborted", `${describeTarget(target)}: connecting was cancelled`);
+      if (this.#stop.signal.aborted || signal?.aborted) throw cancelled();
       try {
-        return await this.#dialOnce(target, options, closed);
+        return await unlessAborted(signal, this.#attempt(target, shared));
       } catch (error) {
+        if (signal?.aborted) throw cancelled();
         const last = (attempts >= 0 && attempt >= attempts) || Date.now() + waitMs > deadline;
         if (!isRetryable(error) || last) {
           if (attempt > 1 && error instanceof SshError)
@@ -89,7 +106,7 @@ export class SshPool {
           throw error;
         }
       }
-      await sleep(waitMs);
+      await sleep(waitMs, undefined, { signal }).catch(() => {});
     }
   }
 

@@ -1,12 +1,11 @@
-import { mkdtemp, rm, stat } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import { Readable } from "node:stream";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { type BrokerServer, serveBroker } from "./broker.js";
-import { connectViaBroker } from "./broker-client.js";
+import { inScope } from "../scope.js";
 import { dial } from "./dial.js";
 import { SshPool } from "./pool.js";
 import type { SshTarget } from "./target.js";
@@ -25,7 +24,6 @@ afterAll(async () => {
 afterEach(() => {
   if (savedAgent === undefined) delete process.env.SSH_AUTH_SOCK;
   else process.env.SSH_AUTH_SOCK = savedAgent;
-  delete process.env.CONSORTIUM_SSH_BROKER;
 });
 
 const servers = [
@@ -36,15 +34,12 @@ const servers = [
 describe.each(servers)("on $server", ({ start }) => {
   let server: TestServer;
   let pool: SshPool;
-  let broker: BrokerServer;
   beforeAll(async () => {
     server = await start({ authorized: agent.publicKey });
     process.env.SSH_AUTH_SOCK = agent.socket;
     pool = new SshPool();
-    broker = await serveBroker(pool);
   });
   afterAll(async () => {
-    await broker.close();
     await pool.close();
     await server.close();
   });
@@ -54,7 +49,17 @@ describe.each(servers)("on $server", ({ start }) => {
       way: "direct",
       open: async () => pool.link(server.target, { credentials: { agentSocket: agent.socket } }),
     },
-    { way: "broker", open: () => connectViaBroker(broker.path, server.target) },
+    {
+      way: "shared",
+      open: () =>
+        new Promise((resolve) => {
+          // The scope never ends, so that the connection stays usable.
+          void inScope(
+            { signal: new AbortController().signal, ssh: pool, log() {} },
+            () => new Promise(() => resolve(dial(server.target))),
+          );
+        }),
+    },
   ];
 
   describe.each(connections)("through a $way connection", ({ open }) => {
@@ -146,7 +151,7 @@ describe.each(servers)("on $server", ({ start }) => {
     });
   });
 
-  test("the preceding tests reused one SSH connection per mode (direct, broker)", () => {
+  test("the preceding tests reused one SSH connection per mode (direct, shared)", () => {
     expect(server.logins()).toBe(2);
   });
 
@@ -209,24 +214,6 @@ describe.each(servers)("on $server", ({ start }) => {
     );
     await otherAgent.close();
   });
-
-  test("dial connects through the socket in CONSORTIUM_SSH_BROKER", async () => {
-    process.env.CONSORTIUM_SSH_BROKER = broker.path;
-    process.env.SSH_AUTH_SOCK = agent.socket;
-    const first = await dial(server.target);
-    expect((await first.exec("echo shared")).stdout).toBe("shared\n");
-    const before = server.logins();
-    const second = await dial(server.target);
-    expect((await second.exec("echo again")).stdout).toBe("again\n");
-    await first.close();
-    expect((await second.exec("echo still")).stdout).toBe("still\n");
-    expect(server.logins()).toBe(before);
-  });
-
-  test("only the owner can access the broker's socket", async () => {
-    expect((await stat(broker.path)).mode & 0o777).toBe(0o600);
-    expect((await stat(dirname(broker.path))).mode & 0o777).toBe(0o700);
-  });
 });
 
 describe("a server that allows only 3 sessions", () => {
@@ -282,11 +269,6 @@ describe("the error explains the cause", () => {
       ),
     ).rejects.toThrow(/no SSH session was established within 0\.3 s/);
     silent.close();
-  });
-
-  test("when the broker's socket is missing", async () => {
-    process.env.CONSORTIUM_SSH_BROKER = "/nonexistent/broker";
-    await expect(dial(nowhere)).rejects.toThrow(/the SSH broker at \/nonexistent\/broker does not respond/);
   });
 });
 

@@ -4,8 +4,10 @@ import { connect, createServer, type Server as NetServer, type Socket } from "no
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
+import { PassThrough } from "node:stream";
 import ssh2, { type Connection, type ParsedKey } from "ssh2";
 import type { SshTarget } from "./target.js";
+import type { Connection as FakeHost } from "./types.js";
 
 /** An SSH server, for tests. */
 export interface TestServer {
@@ -85,6 +87,8 @@ export interface TestServerOptions {
   readonly fault?: Fault;
   /** The socket to which all socket paths are forwarded. Default: the requested path. */
   readonly socket?: string;
+  /** Serves all commands and sockets, instead of this machine. */
+  readonly fake?: FakeHost;
   /** The public key that may log in. */
   readonly authorized: string;
   /** A host key to pin, offered after the server's own Ed25519 key. */
@@ -115,6 +119,7 @@ export async function startServer(options: TestServerOptions): Promise<TestServe
     });
     client.on("ready", () => {
       if (options.fault !== undefined) return misbehave(client, options.fault);
+      if (options.fake) return serveFake(client, options.fake);
       client.on("session", (accept, reject) => {
         if (sessions >= (options.maxSessions ?? Number.POSITIVE_INFINITY)) return reject();
         sessions += 1;
@@ -151,7 +156,7 @@ export async function startServer(options: TestServerOptions): Promise<TestServe
   server.on("connection", () => {});
   const front = createServer((socket) => {
     sockets.add(socket);
-    socket.on("error", () => {});
+    socket.setNoDelay().on("error", () => {});
     socket.once("close", () => sockets.delete(socket));
     if (options.fault !== "silent") server.injectSocket(socket);
   });
@@ -170,6 +175,33 @@ export async function startServer(options: TestServerOptions): Promise<TestServe
       await new Promise<void>((resolve) => front.close(() => resolve()));
     },
   };
+}
+
+function serveFake(client: Connection, fake: FakeHost): void {
+  client.on("session", (accept) =>
+    accept().on("exec", async (acceptExec, _reject, { command }) => {
+      const channel = acceptExec();
+      // The inverse of `loginCommand`.
+      const line = (command.split("'").at(-2) ?? "").replace(/\\0(\d{3})/g, (_, code) =>
+        String.fromCharCode(Number.parseInt(code, 8)),
+      );
+      const [, errorMarker, marker, sent = ""] = /^echo (\S+) >&2; echo (\S+); (.*)$/s.exec(line) ?? [];
+      const { code, stdout, stderr } = await fake.exec(sent, { stdin: channel.pipe(new PassThrough()) });
+      channel.stderr.write(`${errorMarker}\n${stderr}`);
+      channel.write(`${marker}\n${stdout}`);
+      channel.exit(code);
+      channel.end();
+    }),
+  );
+  const forward = async (channel: Duplex, opened: Promise<Duplex>) =>
+    channel
+      .on("error", () => {})
+      .pipe(await opened)
+      .pipe(channel);
+  client.on("tcpip", (accept, _reject, to) => forward(accept(), fake.connectTcp(to.destIP, to.destPort)));
+  client.on("openssh.streamlocal", (accept, _reject, to) =>
+    forward(accept(), fake.connectUnix(to.socketPath)),
+  );
 }
 
 function misbehave(client: Connection, fault: Fault): void {

@@ -12,10 +12,8 @@ test.each([
   { when: "the step is created or replaced", last: "", revision: 1, sets: true },
   { when: "they were edited", last: '{"revision":1}', revision: 2, sets: true },
   { when: "only another input changed", last: '{"revision":1}', revision: 1, sets: false },
-  { when: "an earlier release set them", last: '{"changed":true}', revision: 0, sets: false },
 ])("when $when, the decision to set the anchor peers is $sets", async ({ last, revision, sets }) => {
-  vi.stubEnv("PULUMI_COMMAND_STDOUT", last);
   const use = vi.spyOn(OrganizationClient, "use").mockResolvedValue({});
-  await anchors.run({ revision } as AnchorsSpec, {} as Secrets);
+  await anchors.run({ revision } as AnchorsSpec, {} as Secrets, last ? JSON.parse(last) : undefined);
   expect(use).toHaveBeenCalledTimes(sets ? 1 : 0);
 });

@@ -1,18 +1,19 @@
 import { pollUntil } from "../../runtime/poll.js";
 import { anchorUpdate } from "../../topology/fabric/blocks/index.js";
-import { lastResult } from "../input.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { OrganizationClient } from "./organization-client.js";
 import type { AnchorsSpec, Secrets } from "./specs.js";
 
 /** Sets the organisation's anchor peers in the channel configuration, unless they already match the plan. */
-export const anchors: Step<AnchorsSpec & { readonly isAbsent?: true }, Secrets> = {
-  run({ place, channel, genesisHash, anchors, revision = 0, isAbsent }, secrets) {
+export const anchors: Action<
+  AnchorsSpec & { readonly isAbsent?: true },
+  Secrets,
+  { readonly changed: boolean; readonly revision: number }
+> = {
+  run({ place, channel, genesisHash, anchors, revision = 0, isAbsent }, secrets, previous) {
     if (isAbsent) return Promise.resolve({ changed: false, revision: -1 });
-    const last = lastResult();
     // A certificate renewal also runs the step, and must not overwrite manually changed anchor peers.
-    if (last && ((JSON.parse(last) as Partial<AnchorsSpec>).revision ?? 0) === revision)
-      return Promise.resolve({ changed: false, revision });
+    if (previous?.revision === revision) return Promise.resolve({ changed: false, revision });
     return OrganizationClient.use(place, secrets, async (client) => {
       const reader = client.reader({ channel, genesisHash });
       let changed = false;

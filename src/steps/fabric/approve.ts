@@ -1,22 +1,22 @@
 import { pollUntil } from "../../runtime/poll.js";
+import type { Waiting } from "../../state/applied.js";
 import {
   type DefinedChaincode,
   type Definition,
   desiredDefinition,
   withSequence,
 } from "../../topology/fabric/definition.js";
-import { lastResult } from "../input.js";
 import { approveAction, sharedStage } from "./actions.js";
 import { retryableFailures } from "./failures.js";
 import { approve, queryApproved, queryCommitted, usesPackage } from "./lifecycle.js";
-import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { adminAction, type OrganizationClient } from "./organization-client.js";
 import { callOf } from "./peers.js";
 import type { ApproveSpec } from "./specs.js";
 import type { Target } from "./targets.js";
 
 /** Approves the definition for the organisation, unless it is already approved with the same package. */
-export const approveChaincode = adminStep(
-  async (client, { place, channel, chaincode: written, packageId, peer: node, shared }: ApproveSpec) => {
+export const approveChaincode = adminAction<ApproveSpec, Waiting & { readonly sequence: number }>(
+  async (client, { place, channel, chaincode: written, packageId, peer: node, shared }, previous) => {
     const { mspId, tlsCaCertificate } = place.organization;
     const own = { mspId, node, tlsCaCertificate };
     let sent = false;
@@ -32,7 +32,7 @@ export const approveChaincode = adminStep(
       const chaincode = withSequence(written, committed);
       const desired = { ...desiredDefinition(chaincode), packageId };
       if (written.sequence === undefined && committed && chaincode.sequence > committed.sequence)
-        await requireOwnDefinition(client, own, { channel, chaincode }, committed);
+        await requireOwnDefinition(client, own, { channel, chaincode }, committed, previous?.sequence);
       const approved = await queryApproved(client, own, channel, chaincode);
       const action = approveAction(
         desired,
@@ -67,6 +67,7 @@ export const approveChaincode = adminStep(
 
 /**
  * Checks that a derived sequence may supersede the committed definition.
+ * @param approved the sequence that the stack approved last. A new or replaced resource has none, and applies the stack file
  * @throws Error if that would undo a definition that the stack did not approve, or skip `init`
  */
 async function requireOwnDefinition(
@@ -74,11 +75,8 @@ async function requireOwnDefinition(
   own: Target,
   { channel, chaincode: { name, init } }: { readonly channel: string; readonly chaincode: DefinedChaincode },
   committed: Definition,
+  approved = Infinity,
 ): Promise<void> {
-  // A step that is created or replaced has no previous result, and so applies the stack file.
-  const { sequence: approved = Infinity } = JSON.parse(lastResult() || "{}") as {
-    sequence?: number;
-  };
   if (committed.sequence > approved)
     throw client.error(
       `sequence ${committed.sequence} of ${name} was committed outside this stack, and differs from the stack file`,

@@ -15,7 +15,7 @@ export function asUser<T>(
   organization: OperatedOrganization,
   work: (client: OrganizationClient) => Promise<T>,
 ): Promise<T> {
-  const { stack, image, orderers, channels } = operations;
+  const { stack, orderers, channels } = operations;
   const { name, server, identities, peers } = organization;
   const relays = Object.fromEntries(
     channels
@@ -26,7 +26,6 @@ export function asUser<T>(
     stack,
     organization,
     server,
-    image,
     orderers,
     relays,
     deadlineSeconds,

@@ -1,5 +1,6 @@
 import { shortReason } from "../../runtime/exchange.js";
 import { type Attempt, type Deadline, pollUntil } from "../../runtime/poll.js";
+import { logWarning } from "../../runtime/scope.js";
 import {
   configOf,
   hasValidDataHash,
@@ -147,8 +148,8 @@ export class ChannelReader {
       if (unverified !== undefined) return { instead: unverified };
       for (const { client, number, hash } of responses.delivered)
         if (number === found.number && hash !== found.hash)
-          process.stderr.write(
-            `warning: ${client.orderer.name} delivers a block ${number} of ${this.#channel} that differs from the other orderers'. This orderer has forked or is compromised\n`,
+          logWarning(
+            `${client.orderer.name} delivers a block ${number} of ${this.#channel} that differs from the other orderers'. This orderer has forked or is compromised`,
           );
       this.#newest = found;
       return { done: found.block };
@@ -256,8 +257,8 @@ export class ChannelReader {
       }
     }
     if (unproven.length > this.#unproven.length)
-      process.stderr.write(
-        `warning: ${this.#channel}: a change to the group of ${unproven.at(-1)?.mspId} cannot be verified. ${trustRemedy(newest)}\n`,
+      logWarning(
+        `${this.#channel}: a change to the group of ${unproven.at(-1)?.mspId} cannot be verified. ${trustRemedy(newest)}`,
       );
     this.#unproven = unproven;
     return undefined;

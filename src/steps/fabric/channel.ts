@@ -1,13 +1,13 @@
 import { pollUntil } from "../../runtime/poll.js";
 import { channelCreation, readBlock } from "../../topology/fabric/blocks/index.js";
-import { adminStep } from "./organization-client.js";
+import { adminAction } from "./organization-client.js";
 import type { ChannelSpec } from "./specs.js";
 
 /**
  * Creates the channel if it does not exist. Concurrent runs create it only once. A separate step updates its
  * configuration.
  */
-export const channel = adminStep(async (client, { channel, version, mspIds }: ChannelSpec) => {
+export const channel = adminAction(async (client, { channel, version, mspIds }: ChannelSpec) => {
   const hash = await pollUntil(client.deadline, `channel ${channel} on the orderers`, async () => {
     const block = await client.reader({ channel }).genesisBlock();
     if (block) return { done: readBlock(block).hash };

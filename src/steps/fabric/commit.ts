@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from "node:util";
 import { scaled } from "../../runtime/limits.js";
 import { type Attempt, Deadline, pollUntil, sleep } from "../../runtime/poll.js";
+import type { Waiting } from "../../state/applied.js";
 import {
   type ChaincodeCall,
   configOf,
@@ -11,13 +13,12 @@ import { type Definition, desiredDefinition, initRequired } from "../../topology
 import { commitAction, sharedStage } from "./actions.js";
 import { type Failure, retryableFailures } from "./failures.js";
 import { commit, commitCall, queryCommitReadiness, queryCommitted } from "./lifecycle.js";
-import { adminStep, type OrganizationClient, type RequestFailure } from "./organization-client.js";
+import { adminAction, OrganizationClient, type RequestFailure } from "./organization-client.js";
 import { callOf } from "./peers.js";
 import type { CommitSpec, SharedDefinition } from "./specs.js";
 import { firstPeers, type Target } from "./targets.js";
 
-/** Commits the definition once all organisations have approved it, then calls `init` if it was never called. */
-export const commitChaincode = adminStep(async (client, spec: CommitSpec) => {
+const commitOrWait = adminAction<CommitSpec, Waiting & Record<string, unknown>>(async (client, spec) => {
   const endorsers = firstPeers(spec.organizations);
   const { mspId } = spec.place.organization;
   const own = endorsers.find((one) => one.mspId === mspId);
@@ -28,6 +29,27 @@ export const commitChaincode = adminStep(async (client, spec: CommitSpec) => {
   const initialized = await initializeOnce(client, spec, own, (call) => client.order(endorsers, call));
   return { committed, initialized };
 });
+
+/** Commits the definition once all organisations have approved it, then calls `init` if it was never called. */
+export const commitChaincode: typeof commitOrWait = {
+  run: commitOrWait.run,
+  observe: ({ place, channel, chaincode, organizations }, secrets) =>
+    OrganizationClient.use({ ...place, deadlineSeconds: 5 }, secrets, async (client) => {
+      const own = firstPeers(organizations).find(({ mspId }) => mspId === place.organization.mspId);
+      const found = own && (await queryCommitted(client, own, channel, chaincode.name));
+      if (!found) return { sequence: "none" };
+      const fieldsOf = ({ sequence, content }: Definition): Record<string, unknown> => ({
+        sequence,
+        ...JSON.parse(content),
+      });
+      const desired = fieldsOf(desiredDefinition(chaincode));
+      return Object.fromEntries(
+        Object.entries(fieldsOf(found))
+          .filter(([field, value]) => !isDeepStrictEqual(value, desired[field]))
+          .map(([field, value]) => [field, typeof value === "string" ? value : JSON.stringify(value)]),
+      );
+    }),
+};
 
 /** How long to try the other owners' peers before the step leaves a transaction to the next update. */
 const partnerSeconds = scaled(45);

@@ -1,6 +1,9 @@
 import { rmSync } from "node:fs";
+import { failFast } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
+import { Deadline } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import {
   type ChannelChange,
   changedSettings,
@@ -21,9 +24,10 @@ import {
 } from "../../topology/fabric/blocks/partners.js";
 import { configDrift } from "../../topology/fabric/drift/configuration.js";
 import { type Applied, updateScope } from "../../topology/fabric/managed.js";
-import { lastResult } from "../input.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { ChannelOrderers, ConfigTooLargeError } from "./channel-orderers.js";
+import { ChannelReader, trustOf } from "./channel-reader.js";
+import { channelClients } from "./orderer-client.js";
 import { SignaturesMissingError } from "./proposals.js";
 import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
 
@@ -32,13 +36,33 @@ import type { ConfigureChannelSecrets, ConfigureChannelSpec } from "./specs.js";
  * each signed by the required organisations. An update that other owners must sign is written as a proposal, and the
  * updates that do not depend on it go ahead. The next run resumes after an interruption at any point.
  */
-export const configureChannel: Step<ConfigureChannelSpec, ConfigureChannelSecrets> = {
-  run(spec, secrets) {
-    const last = lastResult();
-    const applied = last ? (JSON.parse(last) as Applied) : undefined;
-    return withRuntime((runtime) => updateChannel(spec, secrets, applied, runtime));
+export const configureChannel: Action<ConfigureChannelSpec, ConfigureChannelSecrets, Applied> = {
+  run: (spec, secrets, applied) => withRuntime((runtime) => updateChannel(spec, secrets, applied, runtime)),
+  async observe(spec, secrets) {
+    const drift = await withRuntime(
+      (runtime) => readConfigDrift(spec, secrets, runtime, new Deadline(5)),
+      failFast,
+    );
+    if (!drift) throw new Error(`channel ${spec.channel} was not found`);
+    return Object.fromEntries(drift.map(({ name, found }) => [name.slice(spec.channel.length + 1), found]));
   },
 };
+
+/** Compares a channel's verified configuration with a spec. Returns undefined if the channel does not exist. */
+export async function readConfigDrift(
+  spec: ConfigureChannelSpec,
+  identities: Pick<ConfigureChannelSecrets, "sender" | "admins" | "trustedBlocks">,
+  runtime: Runtime,
+  deadline: Deadline,
+) {
+  const pinned = { ...spec, accepted: spec.relays?.accepted, ...trustOf(identities) };
+  const block = await new ChannelReader(
+    pinned,
+    channelClients(spec, identities, runtime),
+    deadline,
+  ).configBlock();
+  return block && configDrift(spec, configOf(block).root);
+}
 
 /** Matches the settings that add or remove orderers. Each of their updates depends on the one before. */
 const ordererSetting = /^Orderer\/(Consenters\/|[^/]+\/Endpoints\/|(?!Capabilities$|ConsensusType$)[^/]+$)/;
@@ -67,8 +91,7 @@ export async function updateChannel(
   // The group may have changed since the invitation.
   if (wanted.invited && !applied)
     for (const { name, found, expected } of configDrift(spec, configOf(await orderers.configBlock()).root))
-      if (found !== "none")
-        process.stderr.write(`warning: ${name} is ${found}, but the stack file has ${expected}\n`);
+      if (found !== "none") logWarning(`${name} is ${found}, but the stack file has ${expected}`);
   const waiting = Object.entries(refused).map(
     ([mspId, reason]) =>
       `${mspId} cannot be admitted: ${reason}. Import a new one with npx consortium org import`,
@@ -111,7 +134,7 @@ export async function updateChannel(
           ),
         ...irremovableOwners(root, own).map((warning) => `${channel}: ${warning}`),
       ];
-      for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
+      for (const warning of warnings) logWarning(warning);
       for (const file of applied?.proposals ?? [])
         if (!proposals.includes(file)) rmSync(file, { force: true });
       const members = organizationsIn(root, "Application").map(({ mspId }) => mspId);
@@ -124,7 +147,7 @@ export async function updateChannel(
         ...(waiting.length > 0 && { waiting, proposals, absent }),
       };
     }
-    process.stderr.write(`${channel}: ${next.what}\n`);
+    logProgress(`${channel}: ${next.what}`);
     try {
       // The change may be valid only after one that is waiting.
       if (skipped.length > 0 && !orderers.isAuthorized(root, next)) skipped.push(next.phase);
@@ -132,7 +155,7 @@ export async function updateChannel(
     } catch (error) {
       const removal = error instanceof ConfigTooLargeError && nextPartnerRemoval(root, desired, inScope);
       if (removal) {
-        process.stderr.write(`warning: ${error.message}\n${channel}: first, ${removal.what}\n`);
+        logWarning(`${error.message}\n${channel}: first, ${removal.what}`);
         await orderers.change(config, removal);
         continue;
       }

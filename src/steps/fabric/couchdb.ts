@@ -1,13 +1,13 @@
 import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import { type HttpResponse, httpGet } from "../../runtime/exchange.js";
 import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
+import type { Action } from "../action.js";
 import { waitForService } from "../gates/probe-service.js";
-import type { Step } from "../step.js";
 import { couchdbCheck } from "./couchdb-checks.js";
 import type { CouchDBReadySpec, CouchDBSecrets } from "./specs.js";
 
 /** Waits until CouchDB responds, and checks that its peer can use it. See {@link CouchDBReadySpec}. */
-export const couchdbReady: Step<CouchDBReadySpec, CouchDBSecrets> = {
+export const couchdbReady: Action<CouchDBReadySpec, CouchDBSecrets> = {
   run: ({ port, user, volume, ...spec }, { password }) =>
     withRuntime(async (runtime) => {
       await waitForService({ ...spec, checks: [couchdbCheck(port)] }, runtime);

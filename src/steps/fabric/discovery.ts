@@ -5,6 +5,7 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { grpcCall } from "../../runtime/grpc.js";
 import { scaled } from "../../runtime/limits.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logWarning } from "../../runtime/scope.js";
 import { hasAnchors } from "../../topology/fabric/availability.js";
 import { creatorOf, type SigningIdentity, signContent } from "../../topology/fabric/blocks/index.js";
 import { create, encode } from "../../topology/fabric/blocks/message.js";
@@ -15,10 +16,10 @@ import {
   type OwnPeer,
 } from "../../topology/fabric/discovery.js";
 import type { PlanWithFabric } from "../../topology/fabric/types.js";
+import type { Action } from "../action.js";
 import { gateMember, serverOf } from "../gates/member.js";
 import { waitOrExplain } from "../gates/wait-or-explain.js";
 import type { GateMember } from "../specs.js";
-import type { Step } from "../step.js";
 import { tlsOver } from "../tls-over.js";
 
 /** A peer that is restarted, and all peers that share a channel with it. */
@@ -146,15 +147,15 @@ export async function waitForDiscovery(
     runtime,
   );
   for (const line of new Set(missing.map(({ observer, condition }) => `${observer}: ${condition}`)))
-    process.stderr.write(`warning: ${line}\n`);
+    logWarning(line);
 }
 
 /** Reads the listings before a peer stops. */
-export const readDiscovery: Step<DiscoverySpec, DiscoverySecrets> = {
+export const readDiscovery: Action<DiscoverySpec, DiscoverySecrets> = {
   run: (spec, secrets) => withRuntime((runtime) => readListings(spec, secrets, runtime), failFast),
 };
 
 /** Calls {@link waitForDiscovery}. */
-export const awaitDiscovery: Step<DiscoverySpec, DiscoverySecrets> = {
+export const awaitDiscovery: Action<DiscoverySpec, DiscoverySecrets> = {
   run: (spec, secrets) => withRuntime((runtime) => waitForDiscovery(spec, secrets, runtime)),
 };

@@ -1,14 +1,21 @@
 import { randomBytes } from "node:crypto";
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { type Attempt, Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
+import { logWarning } from "../../runtime/scope.js";
 import { genesisBlock, readBlock } from "../../topology/fabric/blocks/index.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { ChannelReader } from "./channel-reader.js";
 import { OrdererClient, type OrdererRefusal } from "./orderer-client.js";
 import type { ConfigureChannelSecrets, FirstBlockSpec, GenesisSpec } from "./specs.js";
 
+/** A block 0 in base64, and its hash in hex. */
+export interface GenesisBlock {
+  readonly block: string;
+  readonly hash: string;
+}
+
 /** Creates the genesis block of a new network. Every run creates a different block, so the result must be stored. */
-export const genesis: Step<GenesisSpec> = {
+export const genesis: Action<GenesisSpec, Record<string, never>, GenesisBlock> = {
   async run(spec) {
     const block = genesisBlock(spec.genesis, { timestamp: new Date(), nonce: randomBytes(24) });
     return { block: Buffer.from(block).toString("base64"), hash: readBlock(block).hash };
@@ -16,7 +23,7 @@ export const genesis: Step<GenesisSpec> = {
 };
 
 /** Fetches a channel's genesis block from the orderers, or creates it when none of them has the channel. */
-export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">> = {
+export const firstBlock: Action<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sender">, GenesisBlock> = {
   run: (spec, { sender }) =>
     withRuntime(async (runtime) => {
       const { channel } = spec.genesis;
@@ -35,7 +42,7 @@ export const firstBlock: Step<FirstBlockSpec, Pick<ConfigureChannelSecrets, "sen
     }),
 };
 
-/** `genesis-hash`: finds the hash of a channel's block 0, which the state pins as a trust anchor. Result `{ hash }`. */
+/** `fabric:GenesisHash`: finds the hash of a channel's block 0, which the state pins as a trust anchor. Result `{ hash }`. */
 export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
   readonly channel: string;
   /** Hash of the block that the stack created. A channel that is re-added to the stack file keeps its older block. */
@@ -44,7 +51,11 @@ export interface GenesisHashSpec extends Omit<FirstBlockSpec, "genesis"> {
   readonly recorded?: string;
 }
 
-export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "sender">> = {
+export const genesisHash: Action<
+  GenesisHashSpec,
+  Pick<ConfigureChannelSecrets, "sender">,
+  { readonly hash: string }
+> = {
   run: ({ channel, created, recorded, orderers, deadlineSeconds }, { sender }) =>
     withRuntime(async (runtime) => {
       const clients = orderers.map((orderer) => new OrdererClient(orderer, sender, runtime));
@@ -58,8 +69,8 @@ export const genesisHash: Step<GenesisHashSpec, Pick<ConfigureChannelSecrets, "s
       }
       if (hash === undefined) throw new Error(`channel ${channel} does not exist on the orderers`);
       if (created !== undefined && hash !== created)
-        process.stderr.write(
-          `warning: the orderers already have a channel ${channel}; its genesis block ${hash} is trusted from now on\n`,
+        logWarning(
+          `the orderers already have a channel ${channel}; its genesis block ${hash} is trusted from now on`,
         );
       return { hash };
     }),

@@ -1,35 +1,37 @@
 import { hasFabric } from "../../topology/fabric/types.js";
-import type { NetworkSteps } from "../network-type.js";
+import type { NetworkActions } from "../network-type.js";
 import { couchdbChecks } from "./couchdb-checks.js";
 
-/** The steps of a Fabric network. */
-export const fabricSteps: NetworkSteps = {
-  steps: {
-    "couchdb-ready": async () => (await import("./couchdb.js")).couchdbReady,
-    "kafka-rights": async () => (await import("./kafka-acls.js")).kafkaAcls,
-    "kafka-partitions": async () => (await import("./kafka-partitions.js")).kafkaPartitions,
-    // Records when the network was created. Pulumi stores the step's input, which holds the genesis settings.
-    founding: async () => ({ run: async () => ({ at: new Date().toISOString() }) }),
-    migrated: async () => (await import("./migrated.js")).migrated,
-    "no-system-channel": async () => (await import("./no-system-channel.js")).noSystemChannel,
-    genesis: async () => (await import("./first-block.js")).genesis,
-    "first-block": async () => (await import("./first-block.js")).firstBlock,
-    "genesis-hash": async () => (await import("./first-block.js")).genesisHash,
-    channel: async () => (await import("./channel.js")).channel,
-    "configure-channel": async () => (await import("./configure-channel.js")).configureChannel,
-    "publish-crls": async () => (await import("./publish-crls.js")).publishCrls,
+/** The actions of a Fabric network. */
+export const fabricActions = {
+  actions: {
+    "gate:CouchDB": async () => (await import("./couchdb.js")).couchdbReady,
+    "fabric:KafkaAcls": async () => (await import("./kafka-acls.js")).kafkaAcls,
+    "fabric:KafkaPartitions": async () => (await import("./kafka-partitions.js")).kafkaPartitions,
+    // Records when the network was created. Pulumi stores the spec, which holds the genesis settings.
+    "fabric:GenesisRecord": async () => ({
+      run: async (_spec: object) => ({ at: new Date().toISOString() }),
+    }),
+    "gate:Migration": async () => (await import("./migrated.js")).migrated,
+    "fabric:SystemChannelRemoval": async () => (await import("./no-system-channel.js")).noSystemChannel,
+    "fabric:GenesisBlock": async () => (await import("./first-block.js")).genesis,
+    "fabric:FetchedGenesisBlock": async () => (await import("./first-block.js")).firstBlock,
+    "fabric:GenesisHash": async () => (await import("./first-block.js")).genesisHash,
+    "fabric:ChannelCreation": async () => (await import("./channel.js")).channel,
+    "fabric:ChannelConfig": async () => (await import("./configure-channel.js")).configureChannel,
+    "fabric:Revocations": async () => (await import("./publish-crls.js")).publishCrls,
     "rotate-consenter": async () => (await import("./rotate-consenter.js")).rotateConsenter,
-    managed: async () => (await import("./managed.js")).managed,
+    "fabric:ManagedSettings": async () => (await import("./managed.js")).managed,
     versions: async () => (await import("./versions.js")).versions,
-    join: async () => (await import("./join.js")).join,
-    anchors: async () => (await import("./anchors.js")).anchors,
-    "install-chaincode": async () => (await import("./install.js")).installChaincode,
-    "approve-chaincode": async () => (await import("./approve.js")).approveChaincode,
-    "commit-chaincode": async () => (await import("./commit.js")).commitChaincode,
+    "fabric:ChannelMembership": async () => (await import("./join.js")).join,
+    "fabric:AnchorPeers": async () => (await import("./anchors.js")).anchors,
+    "fabric:ChaincodePackage": async () => (await import("./install.js")).installChaincode,
+    "fabric:ChaincodeApproval": async () => (await import("./approve.js")).approveChaincode,
+    "fabric:ChaincodeDefinition": async () => (await import("./commit.js")).commitChaincode,
     "start-check": async () => (await import("./start-check.js")).startCheck,
     "read-discovery": async () => (await import("./discovery.js")).readDiscovery,
     "await-discovery": async () => (await import("./discovery.js")).awaitDiscovery,
-    smoke: async () => (await import("./smoke.js")).smoke,
+    "gate:SmokeTest": async () => (await import("./smoke.js")).smoke,
   },
   async checkStart(plan, services, recorded) {
     const starting = services.filter(({ role }) => role === "orderer").map(({ name }) => name);
@@ -44,4 +46,4 @@ export const fabricSteps: NetworkSteps = {
     });
   },
   checks: { couchdb: couchdbChecks },
-};
+} satisfies NetworkActions;

@@ -1,12 +1,12 @@
 import { peer } from "@hyperledger/fabric-protos";
 import { queryInstalled } from "./lifecycle.js";
-import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { adminAction, type OrganizationClient } from "./organization-client.js";
 import { payloadOf, systemCall } from "./peers.js";
 import type { InstallSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
 
 /** Installs the package on the organisation's peers that lack it. */
-export const installChaincode = adminStep(
+export const installChaincode = adminAction(
   async (client, { place, peers, packageId, packageBase64 }: InstallSpec) => {
     const installed = targetsIn({ ...place.organization, peers }).map(async (target) => {
       const { name } = target.node;

@@ -1,13 +1,14 @@
 import { Deadline, pollUntil, sleep } from "../../runtime/poll.js";
+import { logProgress } from "../../runtime/scope.js";
 import { readBlock } from "../../topology/fabric/blocks/index.js";
 import { joinAction } from "./actions.js";
-import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { adminAction, type OrganizationClient } from "./organization-client.js";
 import { joinedChannels, payloadOf, queryPeerHeight, systemCall } from "./peers.js";
 import type { JoinSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
 
 /** Joins the organisation's peers to the channel. Rejects a peer that holds another network's ledger. */
-export const join = adminStep(
+export const join = adminAction(
   async (client, { place, channel, genesisHash, peers, invitation }: JoinSpec) => {
     const block = invitation
       ? Buffer.from(invitation.genesisBlock, "base64")
@@ -58,7 +59,7 @@ async function catchUp(
           };
     });
     if (reached >= goal) return reached;
-    process.stderr.write(`waiting for ${what}: height ${reached}\n`);
+    logProgress(`waiting for ${what}: height ${reached}`);
   }
 }
 

@@ -1,7 +1,7 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import type { Action } from "../action.js";
 import { type GateSecrets, withClient } from "../gates/client-port.js";
-import type { Step } from "../step.js";
 import { send } from "./kafka.js";
 import { encodeArray, encodeRequest, encodeString, responseTo } from "./kafka-wire.js";
 import type { KafkaAclsSpec } from "./specs.js";
@@ -56,7 +56,7 @@ export function readCreateAclsResponse(bytes: Buffer, correlation: number): void
 }
 
 /** Restricts the brokers' clients with ACLs. See {@link KafkaAclsSpec}. */
-export const kafkaAcls: Step<KafkaAclsSpec, GateSecrets> = {
+export const kafkaAcls: Action<KafkaAclsSpec, GateSecrets> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
       const problems: string[] = [];

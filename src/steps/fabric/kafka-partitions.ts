@@ -1,15 +1,16 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import { agreedPartitions, type Partition } from "../../topology/fabric/ordering/kafka/broker-rules.js";
 import { nextReassignment, type Reassignment } from "../../topology/fabric/ordering/kafka/reassignment.js";
 import { leaderOf } from "../../topology/quorum/health.js";
 import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
+import type { Action } from "../action.js";
 import { type GateSecrets, withClient } from "../gates/client-port.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { waitOrExplain } from "../gates/wait-or-explain.js";
 import type { GateMember, WatchedQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { kafkaProbe, send } from "./kafka.js";
 import { compactLength, encodeRequest, int32, type Reader, responseTo } from "./kafka-wire.js";
 import type { KafkaPartitionsSpec } from "./specs.js";
@@ -18,7 +19,7 @@ import type { KafkaPartitionsSpec } from "./specs.js";
  * Reassigns one replica at a time until the brokers are balanced. Kafka drops the old replica only when the new one is
  * in sync, and completes a reassignment by itself, so an interrupted run needs no cleanup.
  */
-export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
+export const kafkaPartitions: Action<KafkaPartitionsSpec, GateSecrets> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
       const quorum = withClient(spec.quorum, secrets);
@@ -26,9 +27,7 @@ export const kafkaPartitions: Step<KafkaPartitionsSpec, GateSecrets> = {
         const { controller, partitions } = await waitForStableReplicas(quorum, runtime);
         const move = nextReassignment(spec.brokers, partitions);
         if (!move) return { moved };
-        process.stderr.write(
-          `${move.topic}: moving a replica from broker ${move.from} to broker ${move.to}\n`,
-        );
+        logProgress(`${move.topic}: moving a replica from broker ${move.from} to broker ${move.to}`);
         readReassigned(await send(await runtime.to(controller), controller, reassignRequest(1, move)), 1);
       }
     }),

@@ -4,7 +4,7 @@ import { nextAnchorRevisions } from "../../topology/fabric/managed.js";
 import { mergeManaged } from "./managed.js";
 
 const spec = { kind: "application", wanted: raftChannel } as const;
-const earlier = JSON.stringify({ organizations: ["Org7MSP"], consenters: ["10.0.0.1:7050"] });
+const earlier = { organizations: ["Org7MSP"], consenters: ["10.0.0.1:7050"], revisions: {} };
 
 test("everything that the stack ever added to a channel stays recorded as managed", () => {
   const managed = mergeManaged(earlier, spec);
@@ -12,7 +12,7 @@ test("everything that the stack ever added to a channel stays recorded as manage
     organizations: ["Org7MSP", "Org1MSP", "Org5MSP", "OrdererMSP"],
     consenters: ["10.0.0.1:7050", "10.0.1.31:7050", "10.0.1.32:7050", "10.0.1.41:7050"],
   });
-  expect(mergeManaged(JSON.stringify(managed), spec)).toEqual(managed);
+  expect(mergeManaged(managed, spec)).toEqual(managed);
 });
 
 test.each([{ Org1: "b:7051" }, {}])(

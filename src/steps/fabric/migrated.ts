@@ -1,13 +1,13 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { agreedRecord } from "../../topology/fabric/migration/phases.js";
 import { targets } from "../../topology/fabric/migration/targets.js";
+import type { Action } from "../action.js";
 import { openRecordStore } from "../records/open.js";
-import type { Step } from "../step.js";
 import { type MigrationRecord, migrationRecord } from "./migration-record.js";
 import type { MigratedSpec } from "./specs.js";
 
 /** Checks the migration record on each server, and returns the transition to record in the genesis settings. */
-export const migrated: Step<MigratedSpec> = {
+export const migrated: Action<MigratedSpec, Record<string, never>, MigratedSpec["transition"]> = {
   run: ({ stack, servers, way, transition }) =>
     ConnectionPool.during(async (connections) => {
       const found = await Promise.all(

@@ -1,12 +1,13 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline, failedAttempt, pollUntil } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
 import { stateChange } from "../../topology/fabric/migration/changes.js";
 import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
+import type { Action } from "../action.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
-import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { adminPortOf, type Participation } from "./participation.js";
 import { raftProbe } from "./raft.js";
@@ -24,7 +25,7 @@ interface OrdererChannels {
  * Removes the system channel of a network that was created on Kafka. Orderers leave it one at a time, because an
  * orderer restarts all its channels when it leaves. If the step is interrupted at any point, the next run resumes it.
  */
-export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets> = {
+export const noSystemChannel: Action<NoSystemChannelSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
       const reported: OrdererChannels[] = [];
@@ -55,7 +56,7 @@ export const noSystemChannel: Step<NoSystemChannelSpec, ConfigureChannelSecrets>
         );
       for (const { orderer, admin, system } of withSystemChannel) {
         await waitUntilHealthy();
-        process.stderr.write(`removing ${orderer.name} from ${system}\n`);
+        logProgress(`removing ${orderer.name} from ${system}`);
         // The orderer responds only after its channels have restarted, which can exceed the request timeout.
         await pollUntil(new Deadline(deadlineSeconds), `${orderer.name} to leave ${system}`, () =>
           admin.leave(system).then((done) => ({ done }), failedAttempt),

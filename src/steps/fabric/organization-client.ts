@@ -23,7 +23,7 @@ import {
   writtenBy,
 } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { tlsOver } from "../tls-over.js";
 import { ChannelReader, type ChannelTrust } from "./channel-reader.js";
 import { classify, type Failure } from "./failures.js";
@@ -332,14 +332,16 @@ export class OrganizationClient {
  * Returns a step that runs `work` as the identity in the step's secrets. It does nothing while `isAbsent` is set, which
  * means that the organisation still waits for admission to the channel.
  */
-export function adminStep<Spec extends { readonly place: AdminContext }>(
-  work: (client: OrganizationClient, spec: Spec) => Promise<unknown>,
-): Step<Spec & { readonly isAbsent?: true }, Secrets> {
+export function adminAction<Spec extends { readonly place: AdminContext }, Result>(
+  work: (client: OrganizationClient, spec: Spec, previous: Partial<Result> | undefined) => Promise<Result>,
+): Action<Spec & { readonly isAbsent?: true }, Secrets, Partial<Result> & { readonly isAbsent?: true }> {
   return {
-    run: async (spec, secrets) =>
+    run: async (spec, secrets, previous) =>
       spec.isAbsent
-        ? { isAbsent: true }
-        : OrganizationClient.use(spec.place, secrets, (client) => work(client, spec)),
+        ? { ...({} as Partial<Result>), isAbsent: true }
+        : (OrganizationClient.use(spec.place, secrets, (client) => work(client, spec, previous)) as Promise<
+            Partial<Result>
+          >),
   };
 }
 

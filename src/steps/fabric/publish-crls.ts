@@ -1,16 +1,17 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { Deadline } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { configOf } from "../../topology/fabric/blocks/index.js";
 import { type PublicOrganization, withCrls } from "../../topology/fabric/blocks/msp.js";
 import { openGroups } from "../../topology/fabric/blocks/partner-warnings.js";
 import type { CaDatabase } from "../../topology/fabric/pki/issued.js";
 import { downMembers } from "../../topology/quorum/health.js";
+import type { Action } from "../action.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
 import type { WatchedQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { ChannelOrderers } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
 import { ordererProbe } from "./ledger.js";
@@ -36,7 +37,7 @@ export interface PublishCrlsSpec extends Pick<ConfigureChannelSpec, "orderers" |
 }
 
 /** The last step of a revocation or a CA rotation: updates the CRLs and CAs of every channel on the orderers. */
-export const publishCrls: Step<PublishCrlsSpec, ConfigureChannelSecrets> = {
+export const publishCrls: Action<PublishCrlsSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
       const { quorum } = spec;
@@ -74,7 +75,7 @@ export async function publishTo(
       if (isFormer && (await isRemoved(channel, channelClients({ ...spec, relays }, secrets, runtime))))
         continue;
       await addCrls(await orderersOf(channel, spec, secrets, runtime), spec.organizations, spec.retiredCas);
-      process.stderr.write(`${channel}: the CAs and CRLs are up to date\n`);
+      logProgress(`${channel}: the CAs and CRLs are up to date`);
     } catch (error) {
       // The peers of a removed organisation do not receive the block that removes it.
       if (
@@ -82,9 +83,7 @@ export async function publishTo(
         relays &&
         /The orderers rejected the update: .*(FORBIDDEN|permission denied)/.test(messageOf(error))
       )
-        process.stderr.write(
-          `warning: ${channel} is not updated, because its orderers reject ${relays.mspId}\n`,
-        );
+        logWarning(`${channel} is not updated, because its orderers reject ${relays.mspId}`);
       else failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
     }
   }
@@ -143,8 +142,7 @@ export async function addCrls(
     const { channel, config, root } = configOf(await orderers.configBlock());
     const to = withCrls(root, organizations, retiredCas);
     if (!to) {
-      for (const warning of openGroups(channel, root))
-        process.stderr.write(`warning: ${channel}: ${warning}\n`);
+      for (const warning of openGroups(channel, root)) logWarning(`${channel}: ${warning}`);
       return;
     }
     await orderers.change(config, { what: "CRLs or CAs change", to });

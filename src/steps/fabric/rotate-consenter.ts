@@ -3,7 +3,7 @@ import { configOf } from "../../topology/fabric/blocks/index.js";
 import { withConsenterCertificate } from "../../topology/fabric/blocks/membership.js";
 import { pemBytes } from "../../topology/fabric/blocks/msp.js";
 import { refersTo } from "../../topology/fabric/endpoints.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { adminPortOf } from "./participation.js";
 import { orderersOf, type PublishCrlsSpec } from "./publish-crls.js";
 import type { ConfigureChannelSecrets } from "./specs.js";
@@ -20,7 +20,7 @@ interface RotateConsenterSpec
  * Replaces the TLS certificate of a Raft consenter in all its channels. The orderer has already restarted with the new
  * key, so it runs as a follower, and the update takes no vote away from a channel.
  */
-export const rotateConsenter: Step<RotateConsenterSpec, ConfigureChannelSecrets> = {
+export const rotateConsenter: Action<RotateConsenterSpec, ConfigureChannelSecrets> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime) => {
       const orderer = spec.orderers.find(({ name }) => name === spec.name);

@@ -1,6 +1,6 @@
 import { pollUntil } from "../../runtime/poll.js";
 import { queryCommitted } from "./lifecycle.js";
-import { adminStep, type OrganizationClient } from "./organization-client.js";
+import { adminAction, type OrganizationClient } from "./organization-client.js";
 import { callOf, queryChaincodeWithRetry, queryEachPeer, queryPeerHeight } from "./peers.js";
 import type { SmokeSpec } from "./specs.js";
 import { type Target, targetsIn } from "./targets.js";
@@ -9,7 +9,7 @@ import { type Target, targetsIn } from "./targets.js";
  * Runs a read-only end-to-end check: all peers have the same height and chaincode definitions, and return the same
  * responses.
  */
-export const smoke = adminStep(async (client, spec: SmokeSpec) => {
+export const smoke = adminAction(async (client, spec: SmokeSpec) => {
   const targets = spec.organizations.flatMap(targetsIn);
   const height = await waitForSameHeight(client, targets, spec.channel);
   const responses: Record<string, Record<string, string>> = {};

@@ -1,6 +1,6 @@
 /**
- * The inputs of a Fabric network's admin operations. Specs contain no secrets and appear in previews. A step receives
- * private keys separately on stdin (`Secrets`), and only the keys of the organisation that it acts for.
+ * The inputs of a Fabric network's admin operations. Specs contain no secrets and appear in previews. An action receives
+ * private keys separately (`Secrets`), and only the keys of the organisation that it acts for.
  */
 
 import type { CollectionSettings } from "../../config/fabric/schema.js";
@@ -49,14 +49,10 @@ export interface AdminContext {
   readonly organization: {
     readonly name: string;
     readonly mspId: string;
-    /** Certificate of the organisation's identity CA, PEM. Unused, and retained for the same reason as `image`. */
-    readonly caCertificate: string;
     /** Certificate of its TLS CA, PEM. */
     readonly tlsCaCertificate: string;
   };
   readonly server: HostOrPod;
-  /** Unused. It is retained so that stacks deployed by earlier releases show no diff. */
-  readonly image: string;
   readonly orderers: {
     /** Certificate of the ordering organisation's TLS CA, PEM. */
     readonly tlsCaCertificate: string;
@@ -95,14 +91,13 @@ export interface ChaincodeDefinition {
   readonly collections: readonly CollectionSettings[];
 }
 
-/** `kafka-rights`: creates the Kafka ACLs for orderers. Needs the operator's certificate. Idempotent. */
+/** `fabric:KafkaAcls`: creates the Kafka ACLs for orderers. Needs the operator's certificate. Idempotent. */
 export interface KafkaAclsSpec {
-  readonly step: "kafka-rights";
   /** The brokers. At least one must respond. */
   readonly members: readonly GateMember[];
 }
 
-/** `kafka-partitions`: balances partition replicas across brokers. Result `{ moved }`: the number of replicas moved. */
+/** `fabric:KafkaPartitions`: balances partition replicas across brokers. Result `{ moved }`: the number of replicas moved. */
 export interface KafkaPartitionsSpec {
   readonly quorum: WatchedQuorum;
   readonly brokers: readonly PlacedBroker[];
@@ -146,7 +141,7 @@ export interface PinnedChannel {
   readonly genesisHash?: string | undefined;
 }
 
-/** `managed`: records the parts of a channel that the stack manages. Result: `Managed`. */
+/** `fabric:ManagedSettings`: records the parts of a channel that the stack manages. Result: `Managed`. */
 export interface ManagedSpec {
   readonly kind: "system" | "application";
   /** The desired channel configuration, derived from the current stack file. */
@@ -155,7 +150,7 @@ export interface ManagedSpec {
   readonly anchors?: AnchorRevisions;
 }
 
-/** `configure-channel`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
+/** `fabric:ChannelConfig`: applies the stack file's edits to a channel. Result `{ channel, revisions }`. */
 export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "anchors"> {
   /** The result of the preceding `managed` step. */
   readonly managed: Managed;
@@ -168,9 +163,9 @@ export interface ConfigureChannelSpec extends PinnedChannel, Omit<ManagedSpec, "
   readonly deadlineSeconds: number;
 }
 
-/** The stdin input of `configure-channel`. */
+/** The secrets of `fabric:ChannelConfig`. */
 export interface ConfigureChannelSecrets {
-  /** The genesis block (base64), if orderers join with it. It may be too large for an environment variable. */
+  /** The genesis block (base64), if orderers join with it. It is public, but too large for a diff. */
   readonly firstBlock?: string;
   /** Administrator of an ordering organisation, used to read blocks and submit updates. */
   readonly sender: SigningIdentity;
@@ -184,7 +179,7 @@ export interface ConfigureChannelSecrets {
   readonly clients: Readonly<Record<string, TlsClient>>;
 }
 
-/** `migrated`: verifies that `npx consortium migrate` has completed. Result: the transition. */
+/** `gate:Migration`: verifies that `npx consortium migrate` has completed. Result: the transition. */
 export interface MigratedSpec {
   readonly stack: string;
   readonly servers: readonly Host[];
@@ -193,7 +188,7 @@ export interface MigratedSpec {
   readonly transition: Transition<FabricGenesisSettings>;
 }
 
-/** `no-system-channel`: removes the system channel from Raft orderers, one at a time. Result `{ orderers }`. */
+/** `fabric:SystemChannelRemoval`: removes the system channel from Raft orderers, one at a time. Result `{ orderers }`. */
 export interface NoSystemChannelSpec {
   readonly orderers: readonly ChannelOrderer[];
   readonly quorum: WatchedQuorum;
@@ -207,19 +202,19 @@ export interface VersionsSpec {
   readonly nodes: readonly GateMember[];
 }
 
-/** `genesis`: creates the genesis block offline, without secrets. Result `{ block, hash }`, the block in base64. */
+/** `fabric:GenesisBlock`: creates the genesis block offline, without secrets. Result `{ block, hash }`, the block in base64. */
 export interface GenesisSpec {
   readonly genesis: Genesis;
 }
 
-/** `first-block`: fetches a channel's genesis block, or creates it if the channel is new. Result as for `genesis`. */
+/** `fabric:FetchedGenesisBlock`: fetches a channel's genesis block, or creates it if the channel is new. Result as for `genesis`. */
 export interface FirstBlockSpec extends GenesisSpec {
   readonly orderers: readonly DialledOrderer[];
   /** Timeout of the whole step. */
   readonly deadlineSeconds: number;
 }
 
-/** `channel`: creates the channel if it does not exist. Result `{ channel, hash }` of block 0. */
+/** `fabric:ChannelCreation`: creates the channel if it does not exist. Result `{ channel, hash }` of block 0. */
 export interface ChannelSpec {
   readonly place: AdminContext;
   readonly channel: string;
@@ -234,7 +229,7 @@ export interface ChannelSpec {
  */
 type RebuiltPeers = Readonly<Record<string, string>>;
 
-/** `join`: the organisation's peers join the channel. Result `{ heights }` by peer. */
+/** `fabric:ChannelMembership`: the organisation's peers join the channel. Result `{ heights }` by peer. */
 export interface JoinSpec extends PinnedChannel {
   readonly place: AdminContext;
   readonly peers: readonly FabricNode[];
@@ -243,7 +238,7 @@ export interface JoinSpec extends PinnedChannel {
   readonly invitation?: Pick<Invitation, "genesisBlock" | "height" | "block">;
 }
 
-/** `anchors`: sets the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
+/** `fabric:AnchorPeers`: sets the organisation's anchor peers in the channel. Result `{ changed, revision }`. */
 export interface AnchorsSpec extends PinnedChannel {
   readonly place: AdminContext;
   readonly anchors: readonly Anchor[];
@@ -251,7 +246,7 @@ export interface AnchorsSpec extends PinnedChannel {
   readonly revision?: number;
 }
 
-/** `install-chaincode`: installs a package on the organisation's peers. Result `{ packageId, installed }`. */
+/** `fabric:ChaincodePackage`: installs a package on the organisation's peers. Result `{ packageId, installed }`. */
 export interface InstallSpec {
   readonly place: AdminContext;
   readonly peers: readonly FabricNode[];
@@ -260,7 +255,7 @@ export interface InstallSpec {
   readonly refilled?: RebuiltPeers;
 }
 
-/** `approve-chaincode`: approves a definition for the organisation. Result `{ approved, sequence }`. */
+/** `fabric:ChaincodeApproval`: approves a definition for the organisation. Result `{ approved, sequence }`. */
 export interface ApproveSpec {
   readonly place: AdminContext;
   readonly channel: string;
@@ -268,6 +263,12 @@ export interface ApproveSpec {
   readonly packageId: string;
   /** A peer of the organisation that has joined the channel. */
   readonly peer: FabricNode;
+  /** The port, build and images of the approved package, which the next plan reads. */
+  readonly port: number;
+  readonly build: string;
+  readonly imageIds: Readonly<Record<string, string>>;
+  /** Changes with each installation of the package. */
+  readonly installedAt?: string;
   readonly shared?: SharedDefinition;
 }
 
@@ -275,7 +276,7 @@ export interface ApproveSpec {
 export type SharedDefinition = "only" | "current" | "next";
 
 /**
- * `commit-chaincode`: commits a definition that all organisations approved and calls `init` once. Result `{ committed,
+ * `fabric:ChaincodeDefinition`: commits a definition that all organisations approved and calls `init` once. Result `{ committed,
  * initialized }`.
  */
 export interface CommitSpec extends PinnedChannel {
@@ -290,7 +291,7 @@ export interface CommitSpec extends PinnedChannel {
   readonly shared?: SharedDefinition;
 }
 
-/** `smoke`: runs a read-only check. Result `{ height, answers }`, with the responses by chaincode and peer. */
+/** `gate:SmokeTest`: runs a read-only check. Result `{ height, answers }`, with the responses by chaincode and peer. */
 export interface SmokeSpec {
   readonly place: AdminContext;
   readonly channel: string;
@@ -314,8 +315,6 @@ export interface Operations {
   readonly stack: string;
   /** Client certificates for ZooKeeper and Kafka, if these use TLS. */
   readonly messaging?: Readonly<Record<MessagingCluster, TlsClient>>;
-  /** No longer used. */
-  readonly image: string;
   readonly orderers: AdminContext["orderers"];
   /** The identities that read, sign and submit channel updates. Absent in outputs of earlier releases. */
   readonly administrators?: Pick<ConfigureChannelSecrets, "sender" | "admins" | "trustedBlocks">;
@@ -356,9 +355,10 @@ export interface OperatedOrganization {
   readonly requested?: Readonly<Record<string, string>>;
 }
 
-/** `couchdb-ready`: waits until CouchDB responds on its own server, and checks that its peer can use it. */
+/** `gate:CouchDB`: waits until CouchDB responds on its own server, and checks that its peer can use it. */
 export interface CouchDBReadySpec {
-  readonly step: "couchdb-ready";
+  /** The container's ID, so that the gate runs again when it is replaced. */
+  readonly id?: string;
   readonly name: string;
   readonly container: string;
   readonly server: HostOrPod;

@@ -1,5 +1,6 @@
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import { withRuntime } from "../../runtime/create-runtime.js";
+import { logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type OpenVolume, withVolumes } from "../../runtime/volume.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
@@ -9,8 +10,8 @@ import { raftQuorum } from "../../topology/fabric/ordering/quorum-size.js";
 import { hasRaftLog, quorumSize, usesBrokers } from "../../topology/fabric/ordering/traits.js";
 import type { HeightsByService } from "../../topology/heights.js";
 import { highest } from "../../topology/quorum/heights.js";
+import type { Action } from "../action.js";
 import { hasPartnerOverride, partnerOverride } from "../partners.js";
-import type { Step } from "../step.js";
 import type { LedgerVolumes } from "./ledger-volumes.js";
 import { isLogged } from "./stored-ledger.js";
 import { findGap, type Gap, hasEntry, readNodes, type StoredNode, stagingDirectory } from "./stored-nodes.js";
@@ -26,7 +27,7 @@ export interface StartCheckSpec extends LedgerVolumes {
 }
 
 /** Prevents a fork: fails if the orderers could reuse block numbers that a peer has already committed. */
-export const startCheck: Step<StartCheckSpec> = { run: checkStart };
+export const startCheck: Action<StartCheckSpec> = { run: checkStart };
 
 /** See {@link startCheck}. @throws Error that names the blocks and the remedy */
 export function checkStart(spec: StartCheckSpec): Promise<void> {
@@ -77,7 +78,7 @@ export async function startRefusal(spec: StartCheckSpec, open: OpenVolume): Prom
       "fix the problem and run the command again.",
     );
   for (const { name, problem } of peers)
-    if (problem) process.stderr.write(`warning: the orderers were not compared with ${name}: ${problem}\n`);
+    if (problem) logWarning(`the orderers were not compared with ${name}: ${problem}`);
 
   const stale = await staleQuorums(spec, { orderers, peers }, open);
   if (stale.some(({ orderer }) => starts(orderer))) {
@@ -272,8 +273,8 @@ async function isGapInKafka(
       `for file in $(ls -r ${channel}-0/*.log 2>/dev/null | head -n 1); do head -c 23 "$file"; done`,
     );
     if (batch[16] === 2 && (batch[22] ?? 0) & 7) {
-      process.stderr.write(
-        `warning: cannot verify that Kafka topic ${channel} contains the peers' latest transactions, because its records are compressed\n`,
+      logWarning(
+        `cannot verify that Kafka topic ${channel} contains the peers' latest transactions, because its records are compressed`,
       );
       return true;
     }

@@ -1,4 +1,5 @@
 import { shortReason } from "../../runtime/exchange.js";
+import { logWarning } from "../../runtime/scope.js";
 import type { OpenVolume, ServiceVolume, VolumeShell } from "../../runtime/volume.js";
 import type { StoredBlock } from "../../topology/fabric/blocks/block-file.js";
 import { isSignedByOrderer } from "../../topology/fabric/blocks/block-signature.js";
@@ -83,8 +84,8 @@ export async function findGap(
   if (!forked && (await isLogged(orderer.shell, `*/wal/${channel}/*.wal`, last))) return undefined;
   const evidence = await theirs.block(forked ? shared : own.height);
   if (!isSignedByOrderer(evidence.bytes(), await own.configAt(shared))) {
-    process.stderr.write(
-      `warning: ignoring ${other.name}: no orderer signed its block ${evidence.number} of channel ${channel}\n`,
+    logWarning(
+      `ignoring ${other.name}: no orderer signed its block ${evidence.number} of channel ${channel}`,
     );
     return undefined;
   }

@@ -2,12 +2,12 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { httpGet } from "../../runtime/exchange.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { compareVersions } from "../../topology/engine-range.js";
+import type { Action } from "../action.js";
 import type { GateMember } from "../specs.js";
-import type { Step } from "../step.js";
 import type { VersionsSpec } from "./specs.js";
 
 /** Fails unless every node runs at least the given version. Read-only. */
-export const versions: Step<VersionsSpec> = {
+export const versions: Action<VersionsSpec> = {
   run: ({ version, nodes }) =>
     withRuntime(async (runtime) => {
       const observed = await Promise.all(

@@ -3,12 +3,11 @@ import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Host } from "../../runtime/host.js";
 import { scaled } from "../../runtime/limits.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
-import { progress } from "../images/progress.js";
-import type { Step } from "../step.js";
+import { logProgress } from "../../runtime/scope.js";
+import type { Action } from "../action.js";
 
-/** `fisco-contracts`: uses the FISCO BCOS console to deploy any missing contracts that applications look up by name. */
+/** `fisco:Contracts`: uses the FISCO BCOS console to deploy any missing contracts that applications look up by name. */
 export interface FiscoContractsSpec {
-  readonly step: "fisco-contracts";
   readonly server: Host;
   /** The console's container. */
   readonly container: string;
@@ -29,7 +28,7 @@ export interface NamedContract {
  * Deploys the missing contracts and verifies that every name resolves afterwards. A contract that exists in any
  * version is left unchanged, because a new deployment would not have its data.
  */
-export const fiscoContracts: Step<FiscoContractsSpec> = {
+export const fiscoContracts: Action<FiscoContractsSpec> = {
   run: (spec) =>
     ConnectionPool.during(async (connections) => {
       const service = await dockerRuntime(connections).to(spec);
@@ -62,7 +61,7 @@ export async function deployMissing(
       found = readNames(await console("queryCNS", contract));
       if (found.length === 0)
         throw new Error(`contract ${contract} was not deployed: ${deploymentFailureReason(output)}`);
-      progress(`${contract} ${version} deployed`);
+      logProgress(`${contract} ${version} deployed`);
       deployed.push(contract);
     }
     // Applications use the most recently registered version.

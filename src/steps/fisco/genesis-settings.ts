@@ -1,8 +1,7 @@
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 
-/** `fisco-founding`: returns the chain's creation time. Its spec records the genesis settings in the Pulumi state. */
+/** `fisco:GenesisRecord`: returns the chain's creation time. Its spec records the genesis settings in the Pulumi state. */
 export interface FiscoGenesisSpec {
-  readonly step: "fisco-founding";
   readonly founding: unknown;
 }
 
@@ -13,7 +12,7 @@ export interface FiscoGenesisResult {
 }
 
 /** Returns the current time. A second run would create a different chain, so the state retains the first result. */
-export const fiscoGenesisStep: Step<FiscoGenesisSpec> = {
+export const fiscoGenesisStep: Action<FiscoGenesisSpec, Record<string, never>, FiscoGenesisResult> = {
   async run(): Promise<FiscoGenesisResult> {
     return { timestampMs: Date.now() };
   },

@@ -1,15 +1,16 @@
-import type { NetworkSteps } from "../network-type.js";
+import type { ChainRecord } from "../../topology/fisco/history.js";
+import type { NetworkActions } from "../network-type.js";
 
-/** The steps of a FISCO BCOS network. */
-export const fiscoSteps: NetworkSteps = {
-  steps: {
-    "fisco-founding": async () => (await import("./genesis-settings.js")).fiscoGenesisStep,
-    "fisco-contracts": async () => (await import("./contracts.js")).fiscoContracts,
+/** The actions of a FISCO BCOS network. */
+export const fiscoActions = {
+  actions: {
+    "fisco:GenesisRecord": async () => (await import("./genesis-settings.js")).fiscoGenesisStep,
+    "fisco:Contracts": async () => (await import("./contracts.js")).fiscoContracts,
     // Its spec is a record that only has to be stored in the state.
-    "fisco-record": async () => ({ run: async () => undefined }),
+    "fisco:ChainRecord": async () => ({ run: async (_record: ChainRecord) => undefined }),
     "fisco-prepare": async () => (await import("./prepare.js")).fiscoPrepare,
     "fisco-simulate": async () => (await import("./membership.js")).fiscoSimulation,
-    "fisco-membership": async () => (await import("./membership.js")).fiscoMembership,
+    "fisco:ConsensusMembership": async () => (await import("./membership.js")).fiscoMembership,
   },
   async prepareStart(plan, services, recorded) {
     const chain = plan.networks.fisco;
@@ -31,4 +32,4 @@ export const fiscoSteps: NetworkSteps = {
       partners: isAir(chain) && !chain.invitation ? partnerNodes(chain) : undefined,
     });
   },
-};
+} satisfies NetworkActions;

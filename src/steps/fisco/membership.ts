@@ -2,7 +2,9 @@ import { ConnectionPool, failFast } from "../../runtime/connection-pool.js";
 import { createRuntime } from "../../runtime/create-runtime.js";
 import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
+import type { Waiting } from "../../state/applied.js";
 import type { Receipt } from "../../topology/fisco/health/rpc.js";
 import { chainKey } from "../../topology/fisco/keys.js";
 import { type Change, changeText, type DesiredMember } from "../../topology/fisco/membership.js";
@@ -11,15 +13,14 @@ import type { SealerHealth } from "../../topology/fisco/quorum/consensus.js";
 import { nextChange, simulateChanges } from "../../topology/fisco/quorum/next-change.js";
 import { isAir } from "../../topology/fisco/release.js";
 import { type ChainIdentity, membershipCall } from "../../topology/fisco/transactions.js";
+import type { FiscoPlan } from "../../topology/fisco/types.js";
 import { isBroken } from "../../topology/quorum/health.js";
+import type { Action } from "../action.js";
 import { createUpLease, requireLease, withLease } from "../gates/lease.js";
-import { parseJsonFields } from "../gates/lease-scripts.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
-import { lastResult } from "../input.js";
 import type { GateMember, GateQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { rpcOf, sealerProbe } from "./sealer.js";
 import { submit } from "./submit.js";
 
@@ -39,7 +40,7 @@ export interface MembershipSecrets {
 }
 
 /** The input of `fisco-membership`. */
-interface ReconcileSpec extends MembershipSpec {
+interface ReconcileSpec extends MembershipSpec, Pick<FiscoPlan, "caRotation" | "rotatedKeys"> {
   /** The revision of the chain's record. Only the resource passes it; a hook sets `settled` on the nodes instead. */
   readonly revision?: number;
   /** The revision that last changed each node. */
@@ -49,14 +50,18 @@ interface ReconcileSpec extends MembershipSpec {
 }
 
 /**
- * `fisco-membership`: sends the transactions that give the changed nodes their desired roles and weights. It also runs
+ * `fisco:ConsensusMembership`: sends the transactions that give the changed nodes their desired roles and weights. It also runs
  * before a member is stopped, so that a rolling update has the fault tolerance of the new membership.
  */
-export const fiscoMembership: Step<ReconcileSpec, MembershipSecrets> = {
-  run: ({ before, revision, changed, ...spec }, secrets) =>
+export const fiscoMembership: Action<
+  ReconcileSpec,
+  MembershipSecrets,
+  Waiting & { readonly revision?: number | undefined }
+> = {
+  run: ({ before, revision, changed, ...spec }, secrets, previous) =>
     ConnectionPool.during(async (connections) => {
       const runtime = createRuntime(connections);
-      const completed = Number(parseJsonFields(lastResult() ?? "").revision ?? 0);
+      const completed = previous?.revision ?? 0;
       const nodes = spec.nodes
         .map((node) => (changed ? { ...node, settled: (changed[node.name] ?? 0) <= completed } : node))
         // The member may need its update before it can join. A partner's settled nodes count towards its weight.
@@ -77,7 +82,7 @@ export const fiscoMembership: Step<ReconcileSpec, MembershipSecrets> = {
           : found;
       if (waiting.length === 0 || before !== undefined) return { revision };
       for (const { name, reason } of waiting)
-        process.stderr.write(`warning: waiting for ${name}, which ${reason}. A later pulumi up continues\n`);
+        logWarning(`waiting for ${name}, which ${reason}. A later pulumi up continues`);
       return { revision, waiting: waiting.map(({ name }) => name) };
     }),
 };
@@ -91,7 +96,11 @@ export interface SimulationSpec extends MembershipSpec {
 }
 
 /** `fisco-simulate`: lists the changes of membership, and fails if one of them would break the quorum. */
-export const fiscoSimulation: Step<SimulationSpec> = {
+export const fiscoSimulation: Action<
+  SimulationSpec,
+  Record<string, never>,
+  { readonly changes?: readonly string[] | undefined }
+> = {
   run: (spec) =>
     ConnectionPool.during(async (connections) => {
       const { quorum, nodes, moving, rekeyed } = spec;
@@ -180,7 +189,7 @@ export async function applyMembership(
       },
     );
     refuseFailure(next.change, receipt, spec.chain);
-    process.stderr.write(`${text} (block ${receipt.block})\n`);
+    logProgress(`${text} (block ${receipt.block})`);
     applied.push(text);
     height = receipt.block;
   }

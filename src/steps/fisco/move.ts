@@ -4,6 +4,7 @@ import { createRuntime } from "../../runtime/create-runtime.js";
 import { noLimit } from "../../runtime/limits.js";
 import { asHost } from "../../runtime/pod.js";
 import { poll } from "../../runtime/poll.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { asRoot, outputOf } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
@@ -108,9 +109,7 @@ export async function moveNode(
       `${from.name} was not moved: ${messageOf(error)}\nNext: fix the cause, set onMove: resync or revert the change. Then run pulumi up again soon, because a sealer that left consensus rejoins only then.`,
     );
   }
-  process.stderr.write(
-    `warning: ${from.name} no longer uses ${source}. Delete that volume after the update\n`,
-  );
+  logWarning(`${from.name} no longer uses ${source}. Delete that volume after the update`);
 }
 
 /**
@@ -145,10 +144,10 @@ export async function discardIncompleteCopy(member: GateMember, connections: Con
 }
 
 async function copy(source: Ledger, target: Ledger, sizeKiB: number): Promise<void> {
-  process.stderr.write(`waiting for the copy of ${mebibytes(sizeKiB)} from ${source} to ${target}\n`);
+  logProgress(`waiting for the copy of ${mebibytes(sizeKiB)} from ${source} to ${target}`);
   await target.run("marking", `touch ${marker}; sync .`);
   await source.copyTo(target);
-  process.stderr.write(`waiting for the checksums of ${source} and ${target}\n`);
+  logProgress(`waiting for the checksums of ${source} and ${target}`);
   const [expected, found] = await Promise.all([source.checksum(), target.checksum()]);
   if (expected !== found) throw new Error(`the copy in ${target} differs from ${source}`);
   await target.run("completing", `sync -f .; rm ${marker}; sync .`);

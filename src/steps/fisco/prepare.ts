@@ -7,12 +7,12 @@ import { commandLine, quote } from "../../runtime/ssh/quote.js";
 import { nodeBinary } from "../../topology/fisco/node.js";
 import { consensusOf, hasQuorum } from "../../topology/fisco/quorum/consensus.js";
 import { isAir } from "../../topology/fisco/release.js";
+import type { Action } from "../action.js";
 import { runContainerAction } from "../gates/container-action.js";
 import { createUpLease, withLease } from "../gates/lease.js";
 import { confirmationMs } from "../gates/observe-members.js";
 import { readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import type { GateMember } from "../specs.js";
-import type { Step } from "../step.js";
 import {
   applyMembership,
   type MembershipSecrets,
@@ -36,7 +36,7 @@ export interface PrepareSpec extends Pick<ChainStart, "chain" | "owners" | "part
 }
 
 /** `fisco-prepare`: runs once in an update, before any node is stopped or started. */
-export const fiscoPrepare: Step<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
+export const fiscoPrepare: Action<PrepareSpec, MembershipSecrets & { readonly sources: NodeSources }> = {
   run: (
     { chain, membership, directories, move, rekeyed = [], previousVersion, owners = "one", partners },
     { sources, ...secrets },

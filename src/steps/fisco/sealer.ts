@@ -1,6 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { httpPost, shortReason } from "../../runtime/exchange.js";
 import type { ServiceHandle } from "../../runtime/runtime.js";
+import { scopedCache } from "../../runtime/scope.js";
 import { outputOf } from "../../runtime/shell.js";
 import type { FiscoNodeState } from "../../topology/fisco/health/readings.js";
 import { type NodeRpc, rpc29, rpcAir } from "../../topology/fisco/health/rpc.js";
@@ -12,13 +13,13 @@ import type { GateMember } from "../specs.js";
 import { type TlsClient, tlsOver } from "../tls-over.js";
 
 /** Each node's earlier responses since it started or became reachable. Progress is measured against the first. */
-const baselines = new Map<string, readonly { readonly state: FiscoNodeState; readonly at: number }[]>();
+const baselines = scopedCache<readonly { readonly state: FiscoNodeState; readonly at: number }[]>();
 
 /** A baseline is one to two such periods old, so that a long-running probe notices a later stall. */
 const baselineMs = 60_000;
 
 /** Each 3.x node's TLS files, which are cached because gates poll several times a second. */
-const credentials = new Map<string, Promise<Required<TlsClient>>>();
+const credentials = scopedCache<Promise<Required<TlsClient>>>();
 
 /**
  * Queries a FISCO BCOS node through its JSON-RPC port, from its own server. Progress is measured since the first probe,
@@ -30,12 +31,12 @@ async function querySealer(
 ): Promise<MemberResponse<SealerResponse>> {
   try {
     const last = await rpcOf(service, member).state();
-    const known = baselines.get(keyOf(member));
+    const known = baselines().get(keyOf(member));
     const now = { state: last, at: Date.now() };
     const earlier = known?.[0] && !wasRestarted(known[0].state, last) ? known : [];
     const kept = now.at - (earlier.at(-1)?.at ?? 0) > baselineMs ? [...earlier.slice(-1), now] : earlier;
     const [first = now] = kept;
-    baselines.set(keyOf(member), kept);
+    baselines().set(keyOf(member), kept);
     return {
       heights: { [`group ${last.group}`]: last.height },
       readings: { first: first.state, last, seconds: (Date.now() - first.at) / 1000 },
@@ -48,8 +49,8 @@ async function querySealer(
 
 /** Discards what is known about a stopped node, because its container may be replaced. */
 function forgetSealer(member: GateMember): void {
-  baselines.delete(keyOf(member));
-  credentials.delete(keyOf(member));
+  baselines().delete(keyOf(member));
+  credentials().delete(keyOf(member));
 }
 
 /** Detects a restart. The view only increases while a node runs, and is reset by a restart. */
@@ -94,9 +95,9 @@ function credentialsOf(service: ServiceHandle, member: GateMember): Promise<Requ
     const second = rest.length > 1 && new X509Certificate(rest[0] ?? "").ca ? rest.splice(0, 1) : [];
     return { ca: [first, ...second].join("\n"), key, certificate: rest.join("\n") };
   };
-  const known = credentials.get(keyOf(member)) ?? read();
-  credentials.set(keyOf(member), known);
-  known.catch(() => credentials.delete(keyOf(member)));
+  const known = credentials().get(keyOf(member)) ?? read();
+  credentials().set(keyOf(member), known);
+  known.catch(() => credentials().delete(keyOf(member)));
   return known;
 }
 

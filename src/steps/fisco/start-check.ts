@@ -3,6 +3,7 @@ import { ConnectionPool, interactiveDialPolicy } from "../../runtime/connection-
 import { createRuntime } from "../../runtime/create-runtime.js";
 import type { Host } from "../../runtime/host.js";
 import { scaled } from "../../runtime/limits.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { outputOf, rootShell } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote } from "../../runtime/ssh/quote.js";
@@ -115,7 +116,7 @@ async function compareWithPartners(
         `Only if no node was restored from a backup or a disk snapshot, run it with ${partnerOverride(stack)}`,
       ].join("\n"),
     );
-  for (const problem of problems) process.stderr.write(`warning: ${problem}\n`);
+  for (const problem of problems) logWarning(problem);
 }
 
 /** The node verifies the blocks that it receives, but not the announced heights and hashes. @returns the problems */
@@ -124,7 +125,7 @@ async function fetchBlocks(node: ProbedNode, others: readonly ForeignNode[]): Pr
   let compared = compareLedgers({ height: 0 }, others);
   const problems = await waitUntil({
     deadlineSeconds: responseSeconds,
-    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    logProgress: (line) => logProgress(`waiting ${line}`),
     probe: async () => {
       const state = await node.query().catch(() => undefined);
       if (!state) return { unmet: [{ member: node.name, condition: "no response" }], restarts: {} };
@@ -155,8 +156,8 @@ async function synchronize(
   stack: string,
 ): Promise<void> {
   const nodes = all.filter(({ name }) => name === source || targets.includes(name));
-  process.stderr.write(
-    `waiting for ${targets.join(", ")} to fetch blocks up to ${height} from ${source}, so that the chain cannot fork\n`,
+  logProgress(
+    `waiting for ${targets.join(", ")} to fetch blocks up to ${height} from ${source}, so that the chain cannot fork`,
   );
   // The running nodes may not dial a temporary container, so it dials them. Only one side of a pair may dial.
   const dialled = (node: ProbedNode) =>
@@ -166,7 +167,7 @@ async function synchronize(
   await Promise.all(nodes.map((node) => node.connect(dialled(node))));
   await waitUntil({
     deadlineSeconds: responseSeconds,
-    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    logProgress: (line) => logProgress(`waiting ${line}`),
     probe: async () => {
       const unmet = await Promise.all(
         nodes.map(async (node) => {
@@ -302,7 +303,7 @@ class ProbedNode {
     const service = await createRuntime(this.#connections).to({ ...this.#member, container });
     await waitUntil({
       deadlineSeconds: responseSeconds,
-      logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+      logProgress: (line) => logProgress(`waiting ${line}`),
       probe: async () => {
         if ((await service.state()).status !== "running") throw new Error("the node exits on start");
         const silent = [{ member: this.name, condition: "has not reported its height" }];

@@ -1,6 +1,7 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { poll } from "../../runtime/poll.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logWarning } from "../../runtime/scope.js";
 import {
   type ChannelObservation,
   faultyServices,
@@ -11,8 +12,8 @@ import {
 } from "../../topology/availability/evaluate.js";
 import type { Channel } from "../../topology/model/channel.js";
 import { isUp } from "../../topology/quorum/health.js";
+import type { Action } from "../action.js";
 import type { GateQuorum, WatchedQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { createUpLease, withLease } from "./lease.js";
 import { observe } from "./observe.js";
 import { confirmationMs } from "./observe-members.js";
@@ -117,7 +118,7 @@ export interface AvailabilityCheckSpec extends WatchedChannels {
 }
 
 /** Passes if the channels stay available without a service, or if no repair would keep them available. */
-export const availabilityCheck: Step<AvailabilityCheckSpec> = {
+export const availabilityCheck: Action<AvailabilityCheckSpec> = {
   run: ({ service, leased, isUrgent, ...watched }) =>
     withRuntime((runtime, connections) => {
       const isMember = leased.members.some(({ name }) => name === service);
@@ -127,7 +128,7 @@ export const availabilityCheck: Step<AvailabilityCheckSpec> = {
               outageText({ ...one, repairFirst: [] }, service),
             )
           : await waitUntilDispensable(watched, service, runtime);
-        for (const warning of warnings) process.stderr.write(`warning: ${warning}\n`);
+        for (const warning of warnings) logWarning(warning);
       });
     }),
 };
@@ -141,7 +142,7 @@ export interface ChannelOrder {
 }
 
 /** Returns the {@link ChannelOrder}. */
-export const channelOrder: Step<WatchedChannels> = {
+export const channelOrder: Action<WatchedChannels, Record<string, never>, ChannelOrder> = {
   run: (watched) =>
     withRuntime(async (runtime): Promise<ChannelOrder> => {
       const observed = await observeChannels(watched, runtime);

@@ -2,9 +2,9 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { unmetQuorumConditions } from "../../topology/quorum/in-sync.js";
 import type { Health } from "../../topology/quorum/rules.js";
+import type { Action } from "../action.js";
 import { recordStoreOf } from "../records/open.js";
 import type { BootstrapGateSpec, HealthyGateSpec, WatchedQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { buildBootstrapMarker, rebuildTimes } from "./bootstrap-marker.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { createUpLease, withLease } from "./lease.js";
@@ -13,7 +13,11 @@ import type { QuorumWait } from "./wait-for-health.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
 /** Waits until the quorum is healthy, then writes the bootstrap marker on its servers. See {@link BootstrapGateSpec}. */
-export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
+export const bootstrapGate: Action<
+  BootstrapGateSpec,
+  GateSecrets,
+  { readonly refilled?: Readonly<Record<string, string>> }
+> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime, connections) => {
       const quorum = withClient(spec.quorum, secrets);
@@ -27,16 +31,12 @@ export const bootstrapGate: Step<BootstrapGateSpec, GateSecrets> = {
       const stamp = buildBootstrapMarker(quorum, bootstrapMarkersIn(found), new Date(), accepted);
       await recordStoreOf(quorum, connections).writeBootstrapMarker(quorum, stamp);
       const refilled = rebuildTimes(stamp);
-      return {
-        quorum: quorum.name,
-        members: quorum.members.map(({ name }) => name),
-        ...(refilled ? { refilled } : {}),
-      };
+      return refilled ? { refilled } : {};
     }),
 };
 
 /** Waits until the quorum is healthy after members were restarted. Writes no marker. See {@link HealthyGateSpec}. */
-export const healthyGate: Step<HealthyGateSpec, GateSecrets> = {
+export const healthyGate: Action<HealthyGateSpec, GateSecrets> = {
   run: (spec, secrets) =>
     withRuntime((runtime) => waitUntilQuorumHealthy(withClient(spec.quorum, secrets), runtime)),
 };

@@ -1,5 +1,5 @@
 import { Deadline, sleep } from "../../runtime/poll.js";
-import type { Action, ActionTarget, Runtime, ServiceLocation } from "../../runtime/runtime.js";
+import type { ActionTarget, ContainerAction, Runtime, ServiceLocation } from "../../runtime/runtime.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { requireLease } from "./lease.js";
 
@@ -11,7 +11,7 @@ const portSeconds = 90;
  * @throws LeaseError for a stop or restart after the lease was lost; Error when the runtime rejects the request
  */
 export async function runContainerAction(
-  action: Action,
+  action: ContainerAction,
   service: ActionTarget & ServiceLocation,
   runtime: Runtime,
 ): Promise<void> {

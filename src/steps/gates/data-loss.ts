@@ -1,12 +1,12 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
+import type { Action } from "../action.js";
 import type { DataLossCheckSpec, GuardedVolumes } from "../specs.js";
-import type { Step } from "../step.js";
 import { volumeState } from "./bootstrap-marker.js";
 
 /** Checks that a server's services still have their data. See {@link DataLossCheckSpec}. */
-export const dataLossCheck: Step<DataLossCheckSpec> = {
+export const dataLossCheck: Action<DataLossCheckSpec> = {
   run: ({ server, data }) =>
     ConnectionPool.during(async (connections) => {
       const lost = parseLost(

@@ -3,9 +3,9 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import type { Action } from "../action.js";
 import { type PartnerCheckSpec, partnerCheck } from "../partners.js";
 import type { GateMember } from "../specs.js";
-import type { Step } from "../step.js";
 
 /** A quorum member whose container or StatefulSet Pulumi is about to delete. */
 export interface DeletionSpec {
@@ -44,7 +44,7 @@ export function runningProgram(network: string): string | undefined {
  * Asks the running Pulumi program for permission to delete a member. `pulumi destroy` does not run the program, so only
  * the partner check applies to it.
  */
-export const requestDeletion: Step<DeletionSpec> = {
+export const requestDeletion: Action<DeletionSpec> = {
   async run(spec) {
     const reply = await text(connect(deletionSocket(spec.network)).end(JSON.stringify(spec))).catch(
       async (error: NodeJS.ErrnoException) => {

@@ -1,14 +1,19 @@
 import { expect, test } from "vitest";
-import { isAlreadyVerified } from "./in-sync.js";
+import type { InSyncSpec } from "../specs.js";
+import { inSync } from "./in-sync.js";
 
-test.each([
-  { last: '{"member":"kafka1","state":"in sync","container":"c1"}', verified: true },
-  { last: '{"member":"kafka1","state":"kept","container":"c1"}', verified: true },
-  { last: '{"member":"kafka1","state":"in sync","container":"c0"}', verified: false },
-  { last: '{"member":"kafka1","state":"being born"}', verified: false },
-  { last: '{"member":"kafka1","state":"being born","container":"c1"}', verified: true },
-  { last: undefined, verified: false },
-  { last: "", verified: false },
-])("isAlreadyVerified returns $verified for container c1 after the result $last", ({ last, verified }) =>
-  expect(isAlreadyVerified("c1", last)).toBe(verified),
+const server = { name: "k1", ssh: { host: "127.0.0.1", port: 1, user: "root", hostKey: "invalid" } };
+const quorum = {
+  stack: "prod",
+  name: "kafka",
+  kind: "kafka",
+  members: [{ name: "kafka1", server, volumes: [] }],
+};
+const spec = { quorum, member: "kafka1", container: "c1" } as unknown as InSyncSpec;
+
+test("a container that was already verified passes without a connection", () =>
+  expect(inSync.run(spec, {}, { container: "c1" })).resolves.toEqual({ container: "c1" }));
+
+test.each([{ container: "c0" }, undefined])("after the result %j, the gate connects", (previous) =>
+  expect(inSync.run(spec, {}, previous)).rejects.toThrow("127.0.0.1"),
 );

@@ -4,40 +4,28 @@ import { heightsOfOthers, highest } from "../../topology/quorum/heights.js";
 import { notInSync, plannedAfter, rolloutBlockers } from "../../topology/quorum/in-sync.js";
 import { changingMembers } from "../../topology/quorum/rollout.js";
 import type { Heights } from "../../topology/quorum/rules.js";
-import { lastResult } from "../input.js";
+import type { Action } from "../action.js";
 import type { InSyncSpec, WatchedQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { createUpLease, withLease } from "./lease.js";
 import { isBootstrapping, readStoredState } from "./stored-state.js";
 import { waitForQuorum } from "./wait-for-quorum.js";
 
 /** Checks that this member has recovered and that the next one may be replaced. See {@link InSyncSpec}. */
-export const inSync: Step<InSyncSpec, GateSecrets> = {
-  run: ({ member, container, ...spec }, secrets) =>
+export const inSync: Action<InSyncSpec, GateSecrets, { readonly container: string }> = {
+  run: ({ member, container, ...spec }, secrets, previous) =>
     withRuntime(async (runtime, connections) => {
-      if (isAlreadyVerified(container, lastResult())) return { member, state: "kept", container };
+      // Another input has changed, such as the host key of another member's new server. The gate must not wait for that
+      // member, which is created only after the gate has passed.
+      if (previous?.container === container) return { container };
       const quorum = withClient(spec.quorum, secrets);
       const found = await readStoredState(quorum, connections);
-      if (isBootstrapping(found)) return { member, state: "being born", container };
+      if (isBootstrapping(found)) return { container };
       const back = { quorum, member, after: plannedAfter(quorum, member, spec.order) };
       await withLease(createUpLease(quorum), connections, "pass on", () => waitUntilRecovered(back, runtime));
-      return { member, state: "in sync", container };
+      return { container };
     }),
 };
-
-/**
- * Checks whether this container was already verified, either by this gate's last successful run or by the `formed` gate
- * at bootstrap. If so, the gate is running only because another input changed, such as the host key of another member's
- * new server. The gate must not wait for that other member, which is created only after the gate has passed.
- */
-export function isAlreadyVerified(container: string, lastResult: string | undefined): boolean {
-  try {
-    return (JSON.parse(lastResult ?? "{}") as { readonly container?: unknown }).container === container;
-  } catch {
-    return false;
-  }
-}
 
 /** The parameters for waiting until a member has recovered. */
 export interface MemberRecovery {

@@ -3,6 +3,8 @@ import { randomUUID } from "node:crypto";
 import { caller } from "../../runtime/caller.js";
 import type { ConnectionPool } from "../../runtime/connection-pool.js";
 import { currentProcessId, hasExited } from "../../runtime/process-id.js";
+import { currentScope, logProgress } from "../../runtime/scope.js";
+import { unlessAborted } from "../../runtime/ssh/on-abort.js";
 import { recordStoreOf } from "../records/open.js";
 import { type Lease, LeaseError, type RecordStore } from "../records/record-store.js";
 import type { GateQuorum } from "../specs.js";
@@ -87,7 +89,10 @@ export async function withLease<T>(
         renewed = renewed.then(renew);
       }, renewalSeconds * 1000);
     });
-    const result = await Promise.race([currentTerm.run(term, work), lost]);
+    const result = await unlessAborted(
+      currentScope()?.signal,
+      Promise.race([currentTerm.run(term, work), lost]),
+    );
     currentTerm.run(term, requireLease);
     passOn = after === "pass on";
     return result;
@@ -109,7 +114,7 @@ async function acquireLease(
   if (refusal?.held) {
     const { seconds, holder } = refusal.held;
     if (holder.process !== undefined && hasExited(holder.process) && !evicted.includes(holder.id)) {
-      process.stderr.write(`took over the lease from ${nameOf(holder)}, which has exited\n`);
+      logProgress(`took over the lease from ${nameOf(holder)}, which has exited`);
       await releaseLease({ ...lease, holder }, store);
       return acquireLease(lease, store, [...evicted, holder.id]);
     }
@@ -119,8 +124,7 @@ async function acquireLease(
     );
   }
   const left = new Set(taken.flatMap((one) => one.left.map(nameOf)));
-  for (const name of left)
-    process.stderr.write(`took over the lease from ${name}, which did not release it\n`);
+  for (const name of left) logProgress(`took over the lease from ${name}, which did not release it`);
 }
 
 async function releaseLease(lease: Lease, store: RecordStore): Promise<void> {

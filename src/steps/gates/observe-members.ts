@@ -3,6 +3,7 @@ import { platformOf } from "../../runtime/create-runtime.js";
 import type { ContainerState } from "../../runtime/docker/container-state.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime, ServiceHandle } from "../../runtime/runtime.js";
+import { scopedCache } from "../../runtime/scope.js";
 import { SshError } from "../../runtime/ssh/errors.js";
 import type { Health, MemberProbeResult, QuorumRules } from "../../topology/quorum/rules.js";
 import type { GateMember } from "../specs.js";
@@ -94,7 +95,7 @@ function isTunnelFailure(error: unknown): boolean {
 }
 
 /** Certificate expiry dates by container and spec hash. They are cached because gates poll several times a second. */
-const expiries = new Map<string, Date>();
+const expiries = scopedCache<Date>();
 
 /** Returns undefined if the certificate cannot be read. Treating it as expired would allow the member to be stopped. */
 async function cachedExpiry(
@@ -103,7 +104,7 @@ async function cachedExpiry(
   read: () => Promise<Date | undefined>,
 ): Promise<Date | undefined> {
   const key = `${member.server.name} ${member.container} ${spec}`;
-  const expires = expiries.get(key) ?? (await read().catch(() => undefined));
-  if (expires && spec !== undefined) expiries.set(key, expires);
+  const expires = expiries().get(key) ?? (await read().catch(() => undefined));
+  if (expires && spec !== undefined) expiries().set(key, expires);
   return expires;
 }

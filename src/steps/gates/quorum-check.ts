@@ -2,8 +2,8 @@ import { platformOf, withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { downMembers, isUp } from "../../topology/quorum/health.js";
 import { lossWithout, obstaclesToStopping } from "../../topology/quorum/may-restart.js";
+import type { Action } from "../action.js";
 import type { GateMember, GateQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { createUpLease, withLease } from "./lease.js";
 import { observe } from "./observe.js";
@@ -20,7 +20,7 @@ export interface QuorumCheckSpec {
 }
 
 /** Passes if the quorum keeps working without a member. Runs immediately before the member is deleted. */
-export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
+export const quorumCheck: Action<QuorumCheckSpec, GateSecrets> = {
   run: ({ member, precaution, ...spec }, secrets) =>
     withRuntime(async (runtime, connections) => {
       const planned = withClient(spec.quorum, secrets);
@@ -41,7 +41,7 @@ export const quorumCheck: Step<QuorumCheckSpec, GateSecrets> = {
  * Passes if the other members form a quorum without this one, even if it is down already. A member that restarts with a
  * new key has no vote until they have accepted that key.
  */
-export const rekeyCheck: Step<{ readonly quorum: GateQuorum; readonly member: string }, GateSecrets> = {
+export const rekeyCheck: Action<{ readonly quorum: GateQuorum; readonly member: string }, GateSecrets> = {
   run: ({ member, ...spec }, secrets) =>
     withRuntime((runtime) => {
       const quorum = withClient(spec.quorum, secrets);

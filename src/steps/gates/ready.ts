@@ -1,12 +1,13 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import type { Runtime } from "../../runtime/runtime.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { downMembers, isBroken, isUp, whyDown } from "../../topology/quorum/health.js";
 import { changingMembers, mayRollOut, rolloutOrder, startingLast } from "../../topology/quorum/rollout.js";
 import type { Health, QuorumRules } from "../../topology/quorum/rules.js";
+import type { Action } from "../action.js";
 import { loadQuorumProbe } from "../probes.js";
 import type { StoredStateByServer } from "../records/record-store.js";
 import type { GateQuorum, ReadySpec, SpecifiedMember } from "../specs.js";
-import type { Step } from "../step.js";
 import { type GateSecrets, withClient } from "./client-port.js";
 import { runContainerAction } from "./container-action.js";
 import { createUpLease, withLease } from "./lease.js";
@@ -21,7 +22,11 @@ import { failureText } from "./wait-or-explain.js";
 const settleSeconds = 20;
 
 /** Checks that the outdated quorum members can be replaced safely, one at a time. See {@link ReadySpec}. */
-export const ready: Step<ReadySpec, GateSecrets> = {
+export const ready: Action<
+  ReadySpec,
+  GateSecrets,
+  { readonly quorum?: string; readonly order?: readonly string[]; readonly stopped?: readonly string[] }
+> = {
   run: (spec, secrets) =>
     withRuntime(async (runtime, connections) => {
       const quorum = withClient(spec.quorum, secrets);
@@ -98,7 +103,7 @@ async function waitUntilReplaceable(
   let warnings: readonly string[] = [];
   await waitUntil({
     deadlineSeconds: quorum.deadlineSeconds,
-    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    logProgress: (line) => logProgress(`waiting ${line}`),
     probe: async () => {
       health = await observe(quorum, runtime);
       const changing = changingMembers(quorum, health).filter((name) => !heldMembers().includes(name));
@@ -143,7 +148,7 @@ async function waitUntilReplaceable(
     );
     throw new Error(text);
   });
-  for (const warning of warnings) process.stderr.write(`${quorum.name}: ${warning}\n`);
+  for (const warning of warnings) logWarning(`${quorum.name}: ${warning}`);
   return order;
 }
 

@@ -1,7 +1,7 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { restartOrder } from "../../topology/quorum/restart-order.js";
+import type { Action } from "../action.js";
 import type { GateQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 import { runContainerAction } from "./container-action.js";
 import { waitUntilRecovered } from "./in-sync.js";
 import { createUpLease, withLease } from "./lease.js";
@@ -9,7 +9,7 @@ import { observe } from "./observe.js";
 import { waitUntilStoppable } from "./quorum-check.js";
 
 /** Restarts a quorum's members one at a time, so that they reconnect to each other. A single member keeps running. */
-export const restartMembers: Step<{ readonly quorum: GateQuorum }> = {
+export const restartMembers: Action<{ readonly quorum: GateQuorum }> = {
   run: ({ quorum }) =>
     withRuntime(async (runtime, connections) => {
       if (quorum.members.length < 2) return;

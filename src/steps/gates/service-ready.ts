@@ -1,12 +1,12 @@
 import { withRuntime } from "../../runtime/create-runtime.js";
 import { asHost } from "../../runtime/pod.js";
+import type { Action } from "../action.js";
 import type { ServiceReadySpec } from "../specs.js";
-import type { Step } from "../step.js";
 import { markVolumesScript } from "./data-loss.js";
 import { waitForService } from "./probe-service.js";
 
 /** Waits until a service is ready. A failure shows the unmet conditions and logs. See {@link ServiceReadySpec}. */
-export const serviceReady: Step<ServiceReadySpec> = {
+export const serviceReady: Action<ServiceReadySpec> = {
   run: (spec) =>
     withRuntime(async (runtime, connections) => {
       await waitForService(spec, runtime);

@@ -33,7 +33,7 @@ test.each([
     return { code: 0, stdout: "", stderr: "" };
   };
   const { name, container, server } = member;
-  const spec = { step: "stop-member", name, container, server, stopSeconds: 30 } as const;
+  const spec = { name, container, server, stopSeconds: 30 } as const;
   const connection = { connectUnix, exec } as unknown as Connection;
   expect(await stopIfPresent(spec, { to: async () => connection })).toEqual({ member: name, state });
   expect(requested).toEqual(told);

@@ -1,11 +1,11 @@
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
+import type { Action } from "../action.js";
 import type { StopMemberSpec } from "../specs.js";
-import type { Step } from "../step.js";
 import { runContainerAction } from "./container-action.js";
 
 /** Stops a member whose sidecar is about to be created. See {@link StopMemberSpec}. */
-export const stopMember: Step<StopMemberSpec> = {
+export const stopMember: Action<StopMemberSpec> = {
   run: (spec) => ConnectionPool.during((connections) => stopIfPresent(spec, connections)),
 };
 

@@ -1,6 +1,7 @@
 import { platformOf } from "../../runtime/create-runtime.js";
 import { shortReason } from "../../runtime/exchange.js";
 import type { Runtime, ServiceLocation } from "../../runtime/runtime.js";
+import { logProgress } from "../../runtime/scope.js";
 import type { UnmetCondition } from "../../topology/quorum/rules.js";
 import { type Wait, WaitError, waitUntil } from "./wait.js";
 
@@ -26,10 +27,10 @@ export async function waitOrExplain(
       ...wait,
       logProgress: (line) => {
         waited = true;
-        process.stderr.write(`waiting until ${goal}, ${line}\n`);
+        logProgress(`waiting until ${goal}, ${line}`);
       },
     });
-    if (waited) process.stderr.write(`${goal}, after ${Math.round((Date.now() - startedAt) / 1000)} s\n`);
+    if (waited) logProgress(`${goal}, after ${Math.round((Date.now() - startedAt) / 1000)} s`);
   } catch (error) {
     if (!(error instanceof WaitError)) throw error;
     const { message: reason, unmet } = error;

@@ -15,11 +15,11 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { lastLines, type ProcessResult } from "../../runtime/process.js";
+import { logProgress } from "../../runtime/scope.js";
 import type { BaseImage } from "../../topology/images/build.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { type DockerCli, localDocker, remoteDocker } from "./docker-cli.js";
 import { loadImages } from "./load.js";
-import { progress } from "./progress.js";
 import { loadStream, readPlannedImage } from "./source.js";
 import type { BuildImageSpec } from "./specs.js";
 
@@ -30,7 +30,7 @@ const concurrentServers = 8;
  * Builds an image from source, and delivers it. An existing tag is never replaced, because it identifies the source.
  * Images are not copied between servers, which may belong to different organisations.
  */
-export const buildImage: Step<BuildImageSpec> = {
+export const buildImage: Action<BuildImageSpec> = {
   run: (spec) =>
     ConnectionPool.during(async (pool) => {
       const { name, reference, build, servers } = spec;
@@ -113,7 +113,7 @@ async function ensureBuilt(
     "-",
   ];
   const started = Date.now();
-  progress(`${name}: building ${directory} on ${builder.place}`);
+  logProgress(`${name}: building ${directory} on ${builder.place}`);
   const log: string[] = [];
   const onLine = (line: string) => log.push(stripVTControlCharacters(line)) > logLines && log.shift();
   const { code } = await builder.run(words, { stdin: tarOf(files), onLine });
@@ -121,7 +121,7 @@ async function ensureBuilt(
     throw new Error(
       `the build of ${directory} failed on ${builder.place}:\n${lastLines(log.join("\n"), logLines)}`,
     );
-  progress(`${name}: built in ${Math.round((Date.now() - started) / 1000)} s`);
+  logProgress(`${name}: built in ${Math.round((Date.now() - started) / 1000)} s`);
 }
 
 /** Lines of a failed build's output to show. BuildKit ends with about 20 lines that follow the compiler's messages. */
@@ -164,7 +164,7 @@ async function deliver(
     const images = [{ name, id: image.id, reference, archive }];
     const others = servers.filter((server) => server.name !== build.builder?.name);
     await inParallel(concurrentServers, others, async (server) =>
-      loadImages(await pool.to(server), { step: "load-image", server, images }),
+      loadImages(await pool.to(server), { server, images }),
     );
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -3,6 +3,7 @@ import type { Readable } from "node:stream";
 import { limits } from "../../runtime/limits.js";
 import { Lines } from "../../runtime/lines.js";
 import { type ProcessResult, tryRun } from "../../runtime/process.js";
+import { currentScope } from "../../runtime/scope.js";
 import { type Connection, commandLine } from "../../runtime/ssh/index.js";
 
 /** The `docker` command on this machine or on a server. */
@@ -27,8 +28,13 @@ const timeoutSeconds = limits.transferSeconds;
 /** The local `docker`, with the operator's context, proxy settings and registry logins. */
 export const localDocker: DockerCli = {
   place: "this machine",
-  run: (words, options) => tryRun(["docker", ...words], { ...options, env, timeoutSeconds }),
-  save: (reference, file) => tryRun(["docker", "save", "--output", file, reference], { timeoutSeconds }),
+  run: (words, options) =>
+    tryRun(["docker", ...words], { ...options, env, timeoutSeconds, signal: currentScope()?.signal }),
+  save: (reference, file) =>
+    tryRun(["docker", "save", "--output", file, reference], {
+      timeoutSeconds,
+      signal: currentScope()?.signal,
+    }),
 };
 
 /** Returns a server's `docker`. */

@@ -84,7 +84,6 @@ async function load(engine: EngineDouble, write = writeLegacyArchive) {
   const archive = join(directory, "fabric-peer.tar");
   await write(archive, sample);
   return loadImages(engine, {
-    step: "load-image",
     server,
     images: [{ name: "fabric-peer", id, reference, archive }],
   });

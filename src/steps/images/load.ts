@@ -2,15 +2,16 @@ import type { Readable } from "node:stream";
 import { isDeepStrictEqual } from "node:util";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { limits } from "../../runtime/limits.js";
+import { logProgress } from "../../runtime/scope.js";
 import { type Connection, commandLine } from "../../runtime/ssh/index.js";
 import type { ArchiveImage } from "../../topology/images/archive-image.js";
-import type { Step } from "../step.js";
-import { formatTransfer, progress } from "./progress.js";
+import type { Action } from "../action.js";
+import { formatTransfer } from "./progress.js";
 import { loadStream, readPlannedImage } from "./source.js";
 import type { DeliveryResult, LoadImageSpec } from "./specs.js";
 
 /** Loads images from archives into one server's Docker Engine. An image whose ID is already present is not sent. */
-export const loadImage: Step<LoadImageSpec> = {
+export const loadImage: Action<LoadImageSpec> = {
   run: (spec) => ConnectionPool.during(async (pool) => loadImages(await pool.to(spec.server), spec)),
 };
 
@@ -31,7 +32,7 @@ export async function loadImages(
       skipped.push(planned.name);
     } else {
       const started = Date.now();
-      progress(`${what}: loading`);
+      logProgress(`${what}: loading`);
       await docker(
         connection,
         server.name,
@@ -42,7 +43,7 @@ export async function loadImages(
         throw new Error(
           `${what}: docker load succeeded, but ${planned.reference} does not resolve to ${image.id}`,
         );
-      progress(`${what}: loaded ${formatTransfer(image.bytes, started)}`);
+      logProgress(`${what}: loaded ${formatTransfer(image.bytes, started)}`);
       pushed.push(planned.name);
       bytes += image.bytes;
     }

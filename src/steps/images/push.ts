@@ -1,17 +1,18 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { inParallel } from "../../runtime/in-parallel.js";
+import { sleep } from "../../runtime/poll.js";
+import { logProgress } from "../../runtime/scope.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { ArchiveImage, Range } from "../../topology/images/archive-image.js";
 import { repository } from "../../topology/images/catalogue.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { uploads, withRegistry } from "./connect.js";
-import { formatTransfer, progress } from "./progress.js";
+import { formatTransfer } from "./progress.js";
 import { type RegistryClient, RegistryError } from "./registry-client.js";
 import { readPart, readPlannedImage } from "./source.js";
 import type { DeliveryResult, PushImagesSpec, RegistrySecrets } from "./specs.js";
 
 /** Sends the stack's images to its registry. */
-export const pushImages: Step<PushImagesSpec, RegistrySecrets> = {
+export const pushImages: Action<PushImagesSpec, RegistrySecrets> = {
   run: (spec, secrets) => withRegistry(spec.registry, secrets, (client) => push(client, spec.images)),
 };
 
@@ -77,10 +78,10 @@ export async function push(
   });
   for (const { name, repository, image } of sources) {
     await client.putManifest(repository, image.id.slice(7, 19), image.manifest, image.manifestDigest);
-    progress(`${name}: pushed`);
+    logProgress(`${name}: pushed`);
   }
-  for (const { name } of skipped) progress(`${name}: already in the registry`);
-  progress(`sent ${formatTransfer(bytes, started)}`);
+  for (const { name } of skipped) logProgress(`${name}: already in the registry`);
+  logProgress(`sent ${formatTransfer(bytes, started)}`);
   return {
     pushed: sources.map(({ name }) => name),
     skipped: skipped.map(({ name }) => name),
@@ -108,14 +109,14 @@ async function sendBlob(
     const started = Date.now();
     try {
       await client.putBlob(source.repository, blob.digest, blob.size, () => readPart(source.archive, blob));
-      progress(`${what} sent, ${formatTransfer(blob.size, started)}`);
+      logProgress(`${what} sent, ${formatTransfer(blob.size, started)}`);
       return;
     } catch (error) {
       const message = messageOf(error);
       if (!(error instanceof RegistryError && error.passing) || attempt === pausesMs.length)
         throw new Error(`image ${source.name} from ${source.archive}: ${message}`, { cause: error });
-      progress(`${what} retrying: ${message}`);
-      await sleep(pausesMs[attempt]);
+      logProgress(`${what} retrying: ${message}`);
+      await sleep(pausesMs[attempt] ?? 0);
     }
   }
 }

@@ -3,13 +3,13 @@ import { scaled } from "../../runtime/limits.js";
 import { poll, TimeoutError } from "../../runtime/poll.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import type { Connection } from "../../runtime/ssh/index.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { withRegistry } from "./connect.js";
 import type { RegistryClient } from "./registry-client.js";
 import type { RegistryReadySpec, RegistrySecrets } from "./specs.js";
 
 /** Waits until the registry responds over TLS with a certificate from the stack's CA, and accepts the login. */
-export const registryReady: Step<RegistryReadySpec, RegistrySecrets> = {
+export const registryReady: Action<RegistryReadySpec, RegistrySecrets> = {
   run: (spec, secrets) =>
     withRegistry(spec.registry, secrets, (client, connection) => awaitRegistry(client, connection, spec)),
 };

@@ -30,7 +30,6 @@ const images: readonly ResolvedImage[] = [
 
 test("a server loads only its own images that do not come from a registry", () => {
   expect(loadImageSpec(images, server("s1"))).toEqual({
-    step: "load-image",
     server: server("s1"),
     images: [
       {
@@ -47,7 +46,6 @@ test("a server loads only its own images that do not come from a registry", () =
 test("only the images that are pulled from the stack's registry are pushed to it", () => {
   const registry = { server: server("s1"), port: 5000, username: "consortium" };
   expect(pushImagesSpec(images, registry)).toEqual({
-    step: "push-images",
     registry,
     images: [{ name: "peer", id: "sha256:3", manifestDigest: "sha256:2", archive: "images/peer.tar" }],
   });

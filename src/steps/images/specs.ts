@@ -8,14 +8,13 @@ import type {
   ResolvedImage,
 } from "../../topology/images/catalogue.js";
 
-/** `load-image`: loads images directly into one server. Existing images are skipped. */
+/** `images:Load`: loads images directly into one server. Existing images are skipped. */
 export interface LoadImageSpec {
-  readonly step: "load-image";
   readonly server: Host;
   readonly images: readonly Pick<LoadedImage, "name" | "id" | "reference" | "archive">[];
 }
 
-/** `build-image`: builds an image unless it exists, and pushes it or loads it into the servers that lack it. */
+/** `images:Build`: builds an image unless it exists, and pushes it or loads it into the servers that lack it. */
 export interface BuildImageSpec extends Pick<BuiltImage, "name" | "reference" | "architecture" | "build"> {
   readonly servers: readonly Host[];
   /** Set if the stack may still have to install Docker Engine on the builder. The step then succeeds without it. */
@@ -36,16 +35,16 @@ export interface RegistrySecrets {
   readonly caCertificate: string;
 }
 
-/** `push-images`: pushes images to the stack's registry. Each blob is sent once; existing blobs are skipped. */
+/** `images:Push`: pushes images to the stack's registry. Each blob is sent once; existing blobs are skipped. */
 export interface PushImagesSpec {
-  readonly step: "push-images";
   readonly registry: RegistryEndpoint;
   readonly images: readonly Pick<RegistryImage, "name" | "id" | "manifestDigest" | "archive">[];
 }
 
-/** `registry-ready`: waits until the registry responds over TLS and accepts the login. */
+/** `gate:Registry`: waits until the registry responds over TLS and accepts the login. */
 export interface RegistryReadySpec {
-  readonly step: "registry-ready";
+  /** The container's ID, so that the gate runs again when it is replaced. */
+  readonly id?: string;
   readonly registry: RegistryEndpoint;
   /** The registry's container. Its last log lines are shown if the registry does not become ready. */
   readonly container: string;
@@ -65,7 +64,7 @@ export function loadImageSpec(images: readonly ResolvedImage[], server: Host): L
     .filter((image) => image.kind === "loaded")
     .filter((image) => image.servers.includes(server.name))
     .map(({ name, id, reference, archive }) => ({ name, id, reference, archive }));
-  return loaded.length === 0 ? undefined : { step: "load-image", server, images: loaded };
+  return loaded.length === 0 ? undefined : { server, images: loaded };
 }
 
 /** Returns the `push-images` spec, or undefined when no image comes from the stack's registry. */
@@ -76,5 +75,5 @@ export function pushImagesSpec(
   const pushed = images
     .filter((image) => image.kind === "registry")
     .map(({ name, id, manifestDigest, archive }) => ({ name, id, manifestDigest, archive }));
-  return pushed.length === 0 ? undefined : { step: "push-images", registry, images: pushed };
+  return pushed.length === 0 ? undefined : { registry, images: pushed };
 }

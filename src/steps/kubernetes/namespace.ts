@@ -7,7 +7,7 @@ import { deleteAndWait } from "../../runtime/kubernetes/pods.js";
 import { readRecords } from "../../runtime/kubernetes/records.js";
 import type { ClusterTarget } from "../../runtime/pod.js";
 import { labelKey } from "../../runtime/stored-names.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 
 /** The input of the steps that claim and release a network's namespace. */
 export interface NamespaceSpec {
@@ -23,7 +23,7 @@ export interface NamespaceSpec {
 }
 
 /** Records the network as the owner of a namespace. @throws Error if another network already owns it */
-export const claimNamespace: Step<NamespaceSpec> = {
+export const claimNamespace: Action<NamespaceSpec> = {
   async run({ cluster, stack, network, metadata }) {
     const records = {
       metadata: {
@@ -44,7 +44,7 @@ export const claimNamespace: Step<NamespaceSpec> = {
 };
 
 /** Adds the user's labels and annotations to the records, unless the records are lost. */
-export const labelRecords: Step<NamespaceSpec> = {
+export const labelRecords: Action<NamespaceSpec> = {
   async run({ cluster, metadata }) {
     await (await connectApi(cluster))
       .send("PATCH", pathOf(cluster.namespace, "ConfigMap", recordsName), { metadata })
@@ -69,7 +69,7 @@ const managedKinds: readonly ObjectKind[] = [
 ];
 
 /** Runs when the stack is destroyed. Deletes all objects labelled with the network's ID, unless data is retained. */
-export const leaveNamespace: Step<NamespaceSpec> = {
+export const leaveNamespace: Action<NamespaceSpec> = {
   async run({ cluster, network, data, createNamespace }) {
     if (data === "keep") return;
     const api = await connectApi(cluster);

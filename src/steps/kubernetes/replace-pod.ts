@@ -2,15 +2,14 @@ import { withRuntime } from "../../runtime/create-runtime.js";
 import { specAnnotation } from "../../runtime/kubernetes/names.js";
 import { deletePodAndWait, findPod, scale } from "../../runtime/kubernetes/pods.js";
 import type { Pod } from "../../runtime/pod.js";
+import { logProgress } from "../../runtime/scope.js";
+import type { Action } from "../action.js";
 import { type GateSecrets, withClient } from "../gates/client-port.js";
-import { isAlreadyVerified } from "../gates/in-sync.js";
 import { createUpLease, withLease } from "../gates/lease.js";
 import { waitUntilStoppable } from "../gates/quorum-check.js";
 import { isBootstrapping, readStoredState, refuseHibernated } from "../gates/stored-state.js";
 import { waitUntil } from "../gates/wait.js";
-import { lastResult } from "../input.js";
 import type { GateQuorum } from "../specs.js";
-import type { Step } from "../step.js";
 
 /** A member whose StatefulSet was created or changed. */
 export interface ReplacePodSpec {
@@ -27,10 +26,10 @@ export interface ReplacePodSpec {
  * Deletes a member's pod if its spec is outdated, so that the StatefulSet recreates it. The quorum is checked just
  * before the deletion, because an update may be resumed hours after its `ready` gate passed.
  */
-export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
-  run: ({ member, pod, spec, container, ...rest }, secrets) =>
+export const replacePod: Action<ReplacePodSpec, GateSecrets, { readonly container: string }> = {
+  run: ({ member, pod, spec, container, ...rest }, secrets, previous) =>
     withRuntime(async (runtime, connections) => {
-      if (isAlreadyVerified(container, lastResult())) return { container };
+      if (previous?.container === container) return { container };
       const quorum = withClient(rest.quorum, secrets);
       const kept = await readStoredState(quorum, connections);
       refuseHibernated(quorum, kept);
@@ -53,7 +52,7 @@ export const replacePod: Step<ReplacePodSpec, GateSecrets> = {
 function waitUntilObserved(pod: Pod, deadlineSeconds: number): Promise<void> {
   return waitUntil({
     deadlineSeconds,
-    logProgress: (line) => process.stderr.write(`waiting ${line}\n`),
+    logProgress: (line) => logProgress(`waiting ${line}`),
     async probe() {
       const { workload, pod: old } = await findPod(pod);
       if (!workload) throw new Error(`StatefulSet ${pod.name} is missing. Run pulumi up --refresh`);

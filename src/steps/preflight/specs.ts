@@ -30,7 +30,6 @@ export function preflightSpec(
     .map(({ name, subnet }) => ({ name, subnet }));
   const registry = plan.services.find(({ role }) => role === "registry")?.ports[0];
   return {
-    step: "preflight",
     stack: plan.stack,
     ...(networkId === undefined ? {} : { network: networkId }),
     server: stepServer(server),

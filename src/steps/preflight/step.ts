@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { lostServerVariable } from "../../topology/monitoring/roles.js";
-import { lastResult } from "../input.js";
+import type { Action } from "../action.js";
 import type { PreflightSpec } from "../specs.js";
-import type { Step } from "../step.js";
 import type { PullLogin } from "./check-images.js";
 import { countReports, openReports, renderReports, worst } from "./report.js";
 import { runPreflight } from "./run.js";
@@ -16,23 +16,26 @@ export interface PreflightResult {
  * Checks all servers that are about to change, concurrently and before any change. Reports all findings in one table.
  * A server whose plan has not changed since its last pass is not checked again.
  */
-export const preflight: Step<{ readonly servers: readonly PreflightSpec[] }, { readonly login?: PullLogin }> =
-  {
-    async run({ servers: all }, { login }) {
-      const servers = all.filter(({ server }) => server.name !== process.env[lostServerVariable]);
-      const last = lastResult();
-      const due = dueServers(servers, last ? (JSON.parse(last) as PreflightResult) : undefined);
-      const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));
-      const open = openReports(reports);
-      const table = open.length === 0 ? "" : `${renderReports(open)}\n`;
-      if (worst(reports) === "fail")
-        throw new Error(`${table}${countReports(reports)}. Nothing was changed on any server.`);
-      if (due.length > 0) process.stderr.write(`${table}${countReports(reports)}\n`);
-      return {
-        passed: Object.fromEntries(servers.map((spec) => [spec.server.name, digestOf(spec)])),
-      } satisfies PreflightResult;
-    },
-  };
+export const preflight: Action<
+  { readonly servers: readonly PreflightSpec[] },
+  { readonly login?: PullLogin },
+  PreflightResult
+> = {
+  async run({ servers: all }, { login }, previous) {
+    const servers = all.filter(({ server }) => server.name !== process.env[lostServerVariable]);
+    const due = dueServers(servers, previous);
+    const reports = await Promise.all(due.map((spec) => runPreflight(spec, login)));
+    const open = openReports(reports);
+    const table = open.length === 0 ? "" : `${renderReports(open)}\n`;
+    if (worst(reports) === "fail")
+      throw new Error(`${table}${countReports(reports)}. Nothing was changed on any server.`);
+    if (open.length > 0) logWarning(`${table}${countReports(reports)}`);
+    else if (due.length > 0) logProgress(countReports(reports));
+    return {
+      passed: Object.fromEntries(servers.map((spec) => [spec.server.name, digestOf(spec)])),
+    } satisfies PreflightResult;
+  },
+};
 
 /** Returns the servers whose specs differ from those that passed last time. */
 export function dueServers(

@@ -4,7 +4,6 @@ import type { ConnectionFacts, Facts } from "./facts.js";
 /** Test fixtures: the spec of a server for one broker, and facts that pass every check. */
 
 export const spec: PreflightSpec = {
-  step: "preflight",
   stack: "prod",
   network: "3f9a",
   server: {

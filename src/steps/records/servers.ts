@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type ConnectionPool, distinctServers, isUnreachable } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits } from "../../runtime/limits.js";
+import { logProgress } from "../../runtime/scope.js";
 import { asRoot } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { quote, type SshError } from "../../runtime/ssh/index.js";
@@ -161,8 +162,7 @@ function requireMajority({ quorums, holder }: Lease, replies: readonly Reply[]):
       ].join("\n"),
     );
   }
-  for (const { failure } of replies)
-    if (failure && !failure.unreachable) process.stderr.write(`${failure.reason}\n`);
+  for (const { failure } of replies) if (failure && !failure.unreachable) logProgress(failure.reason);
 }
 
 /** Runs a script on each server with members of the quorums, in parallel. @param what used in error messages */

@@ -2,12 +2,12 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { storedPaths } from "../../runtime/stored-names.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 
 type Hosts = Readonly<Record<string, string>>;
 
 /** Writes the file that a server's containers mount as /etc/hosts. They see the change without a restart. */
-export const writeHosts: Step<{ readonly server: Host; readonly stack: string; readonly hosts: Hosts }> = {
+export const writeHosts: Action<{ readonly server: Host; readonly stack: string; readonly hosts: Hosts }> = {
   run: ({ server, stack, hosts }) =>
     ConnectionPool.during(async (connections) => {
       await connections.runAsRoot(server, "writing the hosts file", hostsScript(stack, hosts));

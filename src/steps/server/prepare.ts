@@ -3,10 +3,10 @@ import { createReadStream } from "node:fs";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
 import { limits, scaled } from "../../runtime/limits.js";
+import { logProgress } from "../../runtime/scope.js";
 import { asRoot, outputOf } from "../../runtime/shell.js";
-import { endSharedLogin } from "../../runtime/ssh/dial.js";
 import { quote } from "../../runtime/ssh/quote.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { type RemoveArgs, removeScript } from "../teardown/remove-script.js";
 import { detectEngine, installationPaths } from "./engine.js";
 
@@ -19,11 +19,8 @@ export interface PrepareServerSpec extends RemoveArgs {
   readonly archive?: string | undefined;
 }
 
-/** The line that the script prints after it has changed the SSH user's groups. */
-export const groupAdded = "added the SSH user to the docker group";
-
 /** Runs the preparation script. First uploads the archive if the server has no Docker Engine. */
-export const prepareServer: Step<PrepareServerSpec> = {
+export const prepareServer: Action<PrepareServerSpec> = {
   run: ({ server, script, archive }) =>
     ConnectionPool.during(async (connections) => {
       const query = `${detectEngine()}\necho "$engine"\n`;
@@ -43,16 +40,15 @@ export const prepareServer: Step<PrepareServerSpec> = {
         timed,
         limits.installSeconds,
       );
-      process.stderr.write(printed);
-      if (printed.includes(groupAdded)) await endSharedLogin(server.ssh);
+      logProgress(printed.trimEnd());
     }),
 };
 
 /** Removes what the preparation created, unless the server still has containers or volumes of the stack. */
-export const releaseServer: Step<PrepareServerSpec> = {
+export const releaseServer: Action<PrepareServerSpec> = {
   run: (spec) =>
     ConnectionPool.during(async (connections) => {
       const what = "removing the stack's files";
-      process.stderr.write(await connections.runAsRoot(spec.server, what, removeScript(spec)));
+      logProgress((await connections.runAsRoot(spec.server, what, removeScript(spec))).trimEnd());
     }),
 };

@@ -1,12 +1,13 @@
 import { interactiveDialPolicy } from "../../runtime/connection-pool.js";
 import type { Host } from "../../runtime/host.js";
+import { logProgress, logWarning } from "../../runtime/scope.js";
 import { dockerOf, outputOf, rootShell, sudoOf } from "../../runtime/shell.js";
 import { messageOf } from "../../runtime/ssh/errors.js";
 import { type DialPolicy, dial } from "../../runtime/ssh/index.js";
 import { quote } from "../../runtime/ssh/quote.js";
 import { labelKey } from "../../runtime/stored-names.js";
 import { removeVolume } from "../../runtime/volume-directory.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 import { removeScript } from "./remove-script.js";
 
 /** The data policy for destroying a stack. */
@@ -55,9 +56,7 @@ async function removeVolumes(spec: TeardownSpec, server: Host, policy?: DialPoli
     if (code !== 0)
       throw new Error(`${server.name}: removing volumes failed (exit ${code}): ${stderr.trim()}`);
     const files = await connection.exec(rootShell(server.ssh.user), { stdin: removeScript(spec) });
-    process.stderr.write(
-      `${server.name}: ${outputOf(server.name, "removing the stack's files", files).trim()}\n`,
-    );
+    logProgress(`${server.name}: ${outputOf(server.name, "removing the stack's files", files).trim()}`);
     return stdout.split("\n").filter((name) => name !== "");
   } finally {
     await connection.close();
@@ -65,7 +64,7 @@ async function removeVolumes(spec: TeardownSpec, server: Host, policy?: DialPoli
 }
 
 /** Runs when the stack is destroyed, after its containers are deleted. Removes the data unless the stack keeps it. */
-export const teardown: Step<TeardownSpec> = {
+export const teardown: Action<TeardownSpec> = {
   async run(spec) {
     if (spec.data === "keep") return { kept: true };
     const results = await Promise.allSettled(spec.servers.map((server) => removeVolumes(spec, server)));
@@ -74,9 +73,9 @@ export const teardown: Step<TeardownSpec> = {
     // A former server may have been decommissioned, which must not prevent the teardown.
     const former = (spec.formerServers ?? []).map((server) =>
       removeVolumes(spec, server, interactiveDialPolicy).catch((error: unknown) => {
-        process.stderr.write(
-          `warning: former server ${server.name} was not cleaned up: ${messageOf(error)}\n` +
-            `If it still exists, list its volumes there: docker volume ls --filter label=${labelKey.network}=${spec.network}\n`,
+        logWarning(
+          `former server ${server.name} was not cleaned up: ${messageOf(error)}\n` +
+            `If it still exists, list its volumes there: docker volume ls --filter label=${labelKey.network}=${spec.network}`,
         );
         return [];
       }),

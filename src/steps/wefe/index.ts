@@ -1,12 +1,12 @@
-import type { NetworkSteps } from "../network-type.js";
+import type { NetworkActions } from "../network-type.js";
 import { checkVendor } from "./check-vendor.js";
 
-/** The steps of a WeFe network. */
-export const wefeSteps: NetworkSteps = {
+/** The actions of a WeFe network. */
+export const wefeActions = {
   preflight: checkVendor,
-  steps: {
-    "place-files": async () => (await import("./place/upload.js")).uploadFilesStep,
+  actions: {
+    "upload-files": async () => (await import("./place/upload.js")).uploadFilesStep,
     "remove-files": async () => (await import("./place/upload.js")).removeFiles,
-    "wefe-root-organization": async () => (await import("./root-organization.js")).rootOrganization,
+    "wefe:RootOrganization": async () => (await import("./root-organization.js")).rootOrganization,
   },
-};
+} satisfies NetworkActions;

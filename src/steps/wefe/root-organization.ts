@@ -2,11 +2,10 @@ import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { dockerRuntime } from "../../runtime/docker/runtime.js";
 import type { Host } from "../../runtime/host.js";
 import { rootOrganizationId as id } from "../../topology/wefe/root-organization.js";
-import type { Step } from "../step.js";
+import type { Action } from "../action.js";
 
-/** `wefe-root-organization`: renames the IAM root organisation in a member's MySQL (WeFe documentation, 7.5). */
+/** `wefe:RootOrganization`: renames the IAM root organisation in a member's MySQL (WeFe documentation, 7.5). */
 export interface RootOrganizationSpec {
-  readonly step: "wefe-root-organization";
   readonly server: Host;
   /** MySQL's container. */
   readonly container: string;
@@ -23,7 +22,7 @@ export const mysqlClient =
   'MYSQL_PWD="$MYSQL_ROOT_PASSWORD" exec mysql --batch --raw --skip-column-names -uroot welab_iam';
 
 /** Sets the name and verifies it by reading it back. Idempotent. */
-export const rootOrganization: Step<RootOrganizationSpec> = {
+export const rootOrganization: Action<RootOrganizationSpec> = {
   run: ({ server, container, name }) =>
     ConnectionPool.during(async (connections) => {
       const mysql = await dockerRuntime(connections).to({ server, container });

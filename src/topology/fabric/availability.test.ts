@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { storedAction } from "../../state/testing.js";
 import { channelsOf } from "../availability/channels.js";
 import { availabilityOf, outagesOfStopping, outageText, quorumBatches } from "../availability/evaluate.js";
 import type { Channel } from "../model/channel.js";
@@ -199,16 +200,13 @@ test.each([
   expect(batches.map((batch) => batch.join(" ").replaceAll("peers-", "")).join(" | ")).toBe(expected);
 });
 
-const stored = (step: string, spec: object) => ({
-  outputs: {
-    create: `node ${step}`,
-    environment: { CONSORTIUM_STEP: JSON.stringify({ channel: "ch", ...spec }) },
-  },
-});
+const stored = (type: string, spec: object) => storedAction(type, { channel: "ch", ...spec });
 const deployed = [
-  stored("configure-channel", { wanted: { organizations: letters.map((mspId) => ({ mspId })) } }),
-  stored("smoke", { organizations: letters.map((mspId) => ({ mspId, peers: [{ name: peer(mspId) }] })) }),
-  stored("commit-chaincode", {
+  stored("fabric:ChannelConfig", { wanted: { organizations: letters.map((mspId) => ({ mspId })) } }),
+  stored("gate:SmokeTest", {
+    organizations: letters.map((mspId) => ({ mspId, peers: [{ name: peer(mspId) }] })),
+  }),
+  stored("fabric:ChaincodeDefinition", {
     chaincode: { name: "cc", sequence: 1, policy: "OR('c.peer')", collections: [] },
   }),
 ];
@@ -251,7 +249,9 @@ test.each([
   [["01", "02"], false],
 ])("with the published serials %j, a revocation is pending: %s", (serials, expected) => {
   const revoked = [{ serials: ["01", "02"] }] as unknown as typeof fabric.revoked;
-  expect(hasPendingRevocation({ ...fabric, revoked }, [stored("publish-crls", { serials })])).toBe(expected);
+  expect(hasPendingRevocation({ ...fabric, revoked }, [stored("fabric:Revocations", { serials })])).toBe(
+    expected,
+  );
 });
 
 test("status counts a running chaincode that fails its call as down", () => {

@@ -1,8 +1,8 @@
 /** Derives from a channel's policies which peers its applications need. */
+import { appliedResources } from "../../state/applied.js";
 import { principalsOf, type SignatureTree, sufficientSigners } from "../availability/policy.js";
 import type { Channel, Requirement } from "../model/channel.js";
 import type { PlannedService } from "../model/service.js";
-import { storedSteps, waitingIn } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import type { AvailabilityRules } from "../network-type.js";
 import { sidecarsOf } from "../sidecars.js";
@@ -69,8 +69,8 @@ function asPlanned(fabric: FabricPlan, channel: PlannedChannel): Endorsement {
 /** Returns the committed definitions, oldest first. */
 function commitsIn(state: State) {
   type Commit = { readonly channel: string; readonly chaincode: Definition & { readonly sequence: number } };
-  return storedSteps<Commit>(state, "commit-chaincode")
-    .flatMap(({ spec, stdout }) => (waitingIn(stdout) ? [] : spec))
+  return appliedResources<Commit>(state, "fabric:ChaincodeDefinition")
+    .flatMap(({ spec, result }) => (result.waiting ? [] : spec))
     .sort((a, b) => a.chaincode.sequence - b.chaincode.sequence);
 }
 
@@ -79,14 +79,16 @@ function commitsIn(state: State) {
  * if the state lacks the channel's steps, as after `forget`, and undefined for a channel that is yet to be added.
  */
 function asDeployed(channel: string, planned: Endorsement, state: State): Endorsement | undefined {
-  const specOf = <Spec>(step: string) =>
-    storedSteps<Spec & { readonly channel: string }>(state, step).find(({ spec }) => spec.channel === channel)
-      ?.spec;
-  const wanted = specOf<{ readonly wanted: Genesis }>("configure-channel")?.wanted;
+  const specOf = <Spec>(type: string) =>
+    appliedResources<Spec & { readonly channel: string }>(state, type).find(
+      ({ spec }) => spec.channel === channel,
+    )?.spec;
+  const wanted = specOf<{ readonly wanted: Genesis }>("fabric:ChannelConfig")?.wanted;
   type Joined = { readonly mspId: string; readonly peers: readonly { readonly name: string }[] };
-  const joined = specOf<{ readonly organizations: readonly Joined[] }>("smoke")?.organizations;
+  const joined = specOf<{ readonly organizations: readonly Joined[] }>("gate:SmokeTest")?.organizations;
   const isStored = state.some(({ urn }) => urn?.endsWith(`:Channel::${channel}`));
-  if (!wanted || !joined) return isStored || storedSteps(state, "smoke").length === 0 ? planned : undefined;
+  if (!wanted || !joined)
+    return isStored || appliedResources(state, "gate:SmokeTest").length === 0 ? planned : undefined;
   const commits = commitsIn(state).filter((one) => one.channel === channel);
   return {
     mspIds: [...wanted.organizations, ...(wanted.partners ?? [])].map(({ mspId }) => mspId),
@@ -212,6 +214,6 @@ function policyOf(
 
 /** Checks whether a plan has revocations that have not reached the channels. */
 export function hasPendingRevocation({ revoked }: FabricPlan, state: State): boolean {
-  const [published] = storedSteps<{ readonly serials: readonly string[] }>(state, "publish-crls");
+  const [published] = appliedResources<{ readonly serials: readonly string[] }>(state, "fabric:Revocations");
   return revoked.some(({ serials }) => serials.some((serial) => !published?.spec.serials.includes(serial)));
 }

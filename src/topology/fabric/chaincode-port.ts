@@ -1,6 +1,6 @@
 import type { ChaincodeSettings } from "../../config/fabric/schema.js";
 import type { Finding } from "../../config/findings.js";
-import { storedSteps } from "../model/state.js";
+import { appliedResources, appliedSpecs } from "../../state/applied.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { sha256 } from "../sha256.js";
 import type { PlannedChaincode } from "./types.js";
@@ -30,7 +30,7 @@ type Approval = Pick<PlannedChaincode, "channel" | "port" | "build" | "packageId
 export function approvedBuilds(state: readonly Partial<StoredResource>[]): Record<string, string> {
   return Object.assign(
     {},
-    ...storedSteps<Approval>(state, "approve-chaincode").map(({ spec }) => spec.imageIds),
+    ...appliedResources<Approval>(state, "fabric:ChaincodeApproval").map(({ spec }) => spec.imageIds),
   );
 }
 
@@ -39,9 +39,9 @@ function otherBuilds(
   { channel, name, build }: PlannedChaincode,
   state: readonly StoredResource[],
 ): Approval[] {
-  return storedSteps<Approval>(state, "approve-chaincode")
-    .map(({ spec }) => spec)
-    .filter((spec) => spec.channel === channel && spec.chaincode.name === name && spec.build !== build);
+  return appliedSpecs<Approval>(state, "fabric:ChaincodeApproval").filter(
+    (spec) => spec.channel === channel && spec.chaincode.name === name && spec.build !== build,
+  );
 }
 
 /** Returns errors for new builds that would reuse an approved build's port and therefore replace its containers. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { storedAction } from "../../state/testing.js";
 import { needsOf } from "../needs.js";
 import { planNetwork } from "../plan.js";
 import { settingsWith } from "../rules/testing/stack.js";
@@ -114,10 +115,9 @@ test.each([
   "with an explicit port, the change $changes produces $errors port reuse error(s)",
   ({ changes, errors }) => {
     const { chaincode } = planned({ port: 9999 });
-    const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode }) };
-    const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
+    const approved = storedAction("fabric:ChaincodeApproval", { ...chaincode, chaincode });
     const next = planned({ port: 9999, ...changes }).chaincode;
-    expect(replacedInPlace([next], [{ urn: "", type: "", name: "", outputs }])).toHaveLength(errors);
+    expect(replacedInPlace([next], [approved])).toHaveLength(errors);
   },
 );
 
@@ -130,9 +130,8 @@ test.each([
   "the change $changes produces $warnings warning(s) about a missing check",
   ({ changes, approval, warnings }) => {
     const { chaincode } = planned();
-    const environment = { CONSORTIUM_STEP: JSON.stringify({ ...chaincode, chaincode, ...approval }) };
-    const outputs = { create: "node steps/run.mjs approve-chaincode", environment };
-    const state = [{ urn: "", type: "", name: "", outputs }];
+    const approved = storedAction("fabric:ChaincodeApproval", { ...chaincode, chaincode, ...approval });
+    const state = [approved];
     expect(uncheckedBuilds([planned(changes).chaincode], state)).toHaveLength(warnings);
   },
 );

@@ -2,8 +2,8 @@
 
 import { isIP } from "node:net";
 import type { Finding } from "../../config/findings.js";
+import { appliedResources } from "../../state/applied.js";
 import { identityRule } from "../identities.js";
-import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import type { Genesis } from "./blocks/index.js";
 import { endpointText, listedEndpoints } from "./endpoints.js";
@@ -25,7 +25,7 @@ export const endpointRecordName = "fabric-orderer-endpoints";
 export function endpointHistory(state: State): EndpointHistory {
   const stored = state.find(({ urn }) => urn?.endsWith(`:Stash::${endpointRecordName}`));
   const record = stored?.outputs?.input as EndpointRecord | undefined;
-  const genesis = storedSteps<{ readonly genesis: Genesis }>(state, "genesis").map(
+  const genesis = appliedResources<{ readonly genesis: Genesis }>(state, "fabric:GenesisBlock").map(
     ({
       spec: {
         genesis: { channel, ordering },
@@ -37,12 +37,12 @@ export function endpointHistory(state: State): EndpointHistory {
   );
   if (record) return { ...record, genesis };
   // The network is new, or was deployed by a release that knew only addresses.
-  const later = storedSteps(state, "managed")
-    .flatMap(({ stdout }) => Object.keys((JSON.parse(stdout || "{}") as Partial<Managed>).revisions ?? {}))
+  const later = appliedResources<unknown, Managed>(state, "fabric:ManagedSettings")
+    .flatMap(({ result }) => Object.keys(result.revisions))
     .flatMap((setting) => /\/Endpoints\/(.+)$/.exec(setting)?.[1] ?? []);
   const isDeployed =
     genesis.length > 0 ||
-    storedSteps<{ readonly quorum: { readonly name: string } }>(state, "formed").some(
+    appliedResources<{ readonly quorum: { readonly name: string } }>(state, "gate:Healthy").some(
       ({ spec }) => spec.quorum.name === ordererQuorum,
     );
   const listed = [...genesis.flatMap(({ endpoints }) => endpoints), ...later];
@@ -82,7 +82,7 @@ export function endpointChanges(plan: PlanWithFabric, state: readonly StoredReso
   const refuse = (path: string, message: string, found: string, allowed: string, remedy: string) =>
     findings.set(path, { path, rule: identityRule.id, severity: "error", message, found, allowed, remedy });
   const former = Object.keys(formerChannels(plan, state));
-  for (const { spec } of storedSteps<Update>(state, "configure-channel")) {
+  for (const { spec } of appliedResources<Update>(state, "fabric:ChannelConfig")) {
     const { consensus } = spec.wanted.ordering;
     if (usesBrokers(consensus)) continue;
     for (const { name, host: address } of spec.orderers) {
@@ -148,7 +148,7 @@ function isSwitchReverted(
 export function unappliedNames({ servers, networks }: PlanWithFabric, state: State): string[] {
   if (!servers.some(({ hosts }) => hosts)) return [];
   const { endpoints } = networks.fabric.ordering;
-  const isUnapplied = storedSteps<Update>(state, "configure-channel").some(
+  const isUnapplied = appliedResources<Update>(state, "fabric:ChannelConfig").some(
     ({ spec: { wanted, orderers } }) => {
       const { consensus } = wanted.ordering;
       const listed = usesBrokers(consensus) ? [] : consensus.consenters.map(({ host }) => host);

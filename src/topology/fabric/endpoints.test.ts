@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { loadStack } from "../../config/load.js";
+import { storedAction } from "../../state/testing.js";
 import { checkStack } from "../check.js";
 import { containerSpecV1 } from "../container-spec.js";
 import { deployedIdentities, networkHistory, plannedIdentities } from "../deployed.js";
@@ -28,17 +29,6 @@ function planned(changes: Changes, state: State = []) {
   };
 }
 
-const stored = (step: string, spec: object, result: object = {}): StoredResource => ({
-  urn: step,
-  name: step,
-  type: "command:local:Command",
-  outputs: {
-    create: `node steps/run.mjs ${step}`,
-    environment: { CONSORTIUM_STEP: JSON.stringify(spec) },
-    stdout: JSON.stringify(result),
-  },
-});
-
 /** Returns the state after these updates, as far as it concerns endpoints. */
 function deploy(...updates: readonly Changes[]): State {
   let state: State = [];
@@ -62,16 +52,16 @@ function deploy(...updates: readonly Changes[]): State {
       [...ever].map((one) => [`Orderer/OrdererMSP/Endpoints/${one}`, "1:"]),
     );
     state = [
-      stored("revision", { identities }),
-      stored("genesis", { genesis }),
-      stored("managed", { wanted }, { revisions }),
+      storedAction("index:Revision", { identities }),
+      storedAction("fabric:GenesisBlock", { genesis }),
+      storedAction("fabric:ManagedSettings", { wanted }, { revisions }),
       {
         urn: "x:Stash::fabric-orderer-endpoints",
         name: "",
         type: "",
         outputs: { input: nextEndpointRecord(plan, state) },
       },
-      stored("configure-channel", { channel: "mychannel", wanted, orderers }),
+      storedAction("fabric:ChannelConfig", { channel: "mychannel", wanted, orderers }),
       ...plan.servers.map(({ name }) => ({ urn: name, name, type: "consortium:server:Server", outputs: {} })),
     ];
   }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { stored, testCa } from "../../../test/support/test-ca.js";
+import { storedAction } from "../../state/testing.js";
 import { fabricPlanOf, referenceStack } from "../testing/stack.js";
 import { checkFormerChannels, formerChannels, recordedGenesisHash } from "./known-channels.js";
 
@@ -10,22 +11,22 @@ const keys = (await ca.issue("Admin@org9.example.com")).state;
 const plan = fabricPlanOf(referenceStack(), "prod");
 
 const updated = (channel: string, organizations: object[], managed: string[], genesisHash?: string) =>
-  stored(`${channel}-config`, {
-    create: "node steps/run.mjs configure-channel",
-    environment: {
-      CONSORTIUM_STEP: JSON.stringify({
-        channel,
-        genesisHash,
-        kind: "application",
-        orderers: [],
-        wanted: { organizations, ordering: { organizations: [] } },
-        managed: { organizations: managed },
-      }),
+  storedAction(
+    "fabric:ChannelConfig",
+    {
+      channel,
+      genesisHash,
+      kind: "application",
+      orderers: [],
+      wanted: { organizations, ordering: { organizations: [] } },
+      managed: { organizations: managed },
     },
-  });
+    {},
+    `${channel}-config`,
+  );
 const withOrg9 = { genesisHash: "aa", members: { Org9MSP: "org9.example.com" } };
 const record = (channel: string) => stored("fabric-former-channels", { input: { [channel]: withOrg9 } });
-const created = { ...stored("old-genesis", { stdout: '{"hash":"bb"}' }), type: "command:local:Command" };
+const created = storedAction("fabric:GenesisBlock", {}, { hash: "bb" }, "old-genesis");
 
 test("a channel is recorded in the update that removes it, and the next update leaves the record unchanged", () => {
   expect(formerChannels(plan, [updated("old", [org9], ["Org9MSP"], "aa")])).toEqual({ old: withOrg9 });

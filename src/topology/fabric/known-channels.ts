@@ -1,8 +1,8 @@
 import type { Finding } from "../../config/findings.js";
+import { appliedResource, appliedResources, appliedSpecs } from "../../state/applied.js";
 import { readRecords } from "../../state/records.js";
 import { summarize } from "../certificate-summary.js";
 import { identityRule } from "../identities.js";
-import { storedSteps } from "../model/state.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { type Rule, runRules } from "../rules/rule.js";
 import type { Genesis } from "./blocks/index.js";
@@ -36,8 +36,7 @@ interface ChannelUpdate {
   readonly managed?: Partial<Managed>;
 }
 
-const updatesIn = (state: State) =>
-  storedSteps<ChannelUpdate>(state, "configure-channel").map(({ spec }) => spec);
+const updatesIn = (state: State) => appliedSpecs<ChannelUpdate>(state, "fabric:ChannelConfig");
 
 const statusIn = (state: State) => deployedIn(readRecords(state, channelRecord));
 
@@ -97,32 +96,34 @@ export function creatorChanges({ networks: { fabric } }: PlanWithFabric, state: 
 
 /** Returns errors for partners that the stack file drops while they are members. Its nodes still need their addresses. */
 export function droppedPartners({ networks: { fabric } }: PlanWithFabric, state: State): Finding[] {
-  return storedSteps<ChannelUpdate>(state, "configure-channel").flatMap(({ spec, stdout }) => {
-    const { revisions = {} } = JSON.parse(stdout || "{}") as Applied;
-    const waiting = Object.keys(revisions).filter((name) => revisions[name] === "");
-    const leaving = waiting.flatMap((name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? []);
-    const listed = (spec.wanted.partners ?? []).map(({ mspId }) => mspId);
-    const known = [
-      "ACLs",
-      "Capabilities",
-      ...(spec.managed?.organizations ?? []),
-      ...(fabric.partners ?? []).map(({ mspId }) => mspId),
-    ];
-    // One that is both listed and waiting was never admitted.
-    return [
-      ...listed.filter((one) => !leaving.includes(one)),
-      ...leaving.filter((one) => !listed.includes(one)),
-    ]
-      .filter((mspId) => !known.includes(mspId))
-      .map((mspId) => ({
-        ...{ path: "fabric.partners", rule: organizationInChannel.id, severity: "error" },
-        message: `${mspId} was removed, but is still a member of channel ${spec.channel}`,
-        found: `no partner with MSP ID ${mspId}`,
-        allowed: "every partner that is a member of a channel",
-        remedy:
-          "restore it under partners, remove it from the channel only, and run pulumi up until that no longer waits",
-      }));
-  });
+  return appliedResources<ChannelUpdate, Applied>(state, "fabric:ChannelConfig").flatMap(
+    ({ spec, result }) => {
+      const { revisions = {} } = result;
+      const waiting = Object.keys(revisions).filter((name) => revisions[name] === "");
+      const leaving = waiting.flatMap((name) => /^Application\/([^/]+)$/.exec(name)?.[1] ?? []);
+      const listed = (spec.wanted.partners ?? []).map(({ mspId }) => mspId);
+      const known = [
+        "ACLs",
+        "Capabilities",
+        ...(spec.managed?.organizations ?? []),
+        ...(fabric.partners ?? []).map(({ mspId }) => mspId),
+      ];
+      // One that is both listed and waiting was never admitted.
+      return [
+        ...listed.filter((one) => !leaving.includes(one)),
+        ...leaving.filter((one) => !listed.includes(one)),
+      ]
+        .filter((mspId) => !known.includes(mspId))
+        .map((mspId) => ({
+          ...{ path: "fabric.partners", rule: organizationInChannel.id, severity: "error" },
+          message: `${mspId} was removed, but is still a member of channel ${spec.channel}`,
+          found: `no partner with MSP ID ${mspId}`,
+          allowed: "every partner that is a member of a channel",
+          remedy:
+            "restore it under partners, remove it from the channel only, and run pulumi up until that no longer waits",
+        }));
+    },
+  );
 }
 
 /** Returns the stored hash of a channel's block 0. A re-added channel keeps its original block, not the new one. */
@@ -132,15 +133,21 @@ export function recordedGenesisHash(state: State, channel: string): string | und
     update?.genesisHash ??
     statusIn(state).get(channel)?.genesisHash ??
     recordIn(state)[channel]?.genesisHash ??
-    hashPrintedBy(state, `${channel}-genesis`) ??
-    hashPrintedBy(state, `${channel}-channel`)
+    genesisHashIn(state, `${channel}-genesis`) ??
+    genesisHashIn(state, `${channel}-channel`)
   );
 }
 
-/** Returns the block hash in a step's last result. */
-export function hashPrintedBy(state: State, step: string): string | undefined {
-  const stored = state.find(({ type, name }) => type === "command:local:Command" && name === step);
-  return (JSON.parse(String(stored?.outputs.stdout || "{}")) as { readonly hash?: string }).hash;
+/** Returns the hash of block 0 in the result of the resource with this name. */
+export function genesisHashIn(state: State, name: string): string | undefined {
+  return [
+    "fabric:GenesisBlock",
+    "fabric:FetchedGenesisBlock",
+    "fabric:GenesisHash",
+    "fabric:ChannelCreation",
+  ].flatMap(
+    (type) => appliedResource<unknown, { readonly hash: string }>(state, type, name)?.result.hash ?? [],
+  )[0];
 }
 
 const isPlanned = (plan: PlanWithFabric, channel: string) =>
@@ -225,7 +232,7 @@ export function sharedOrdering(
   { networks: { fabric } }: PlanWithFabric,
   state: readonly Partial<StoredResource>[],
 ): string[] {
-  const applied = storedSteps<ChannelUpdate>(state, "configure-channel").filter(
+  const applied = appliedResources<ChannelUpdate>(state, "fabric:ChannelConfig").filter(
     ({ spec: { wanted, managed } }) => {
       const members = Object.keys(managed?.revisions ?? {}).flatMap(
         (name) => /^MSP\/([^/]+)\//.exec(name)?.[1] ?? [],

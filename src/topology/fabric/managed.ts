@@ -1,4 +1,4 @@
-import type { Waiting } from "../model/state.js";
+import type { Waiting } from "../../state/applied.js";
 import { sha256 } from "../sha256.js";
 import {
   channelRoot,

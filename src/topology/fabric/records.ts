@@ -1,7 +1,8 @@
 /** The status records of a Fabric network. */
+
 import { z } from "zod";
+import { appliedResources } from "../../state/applied.js";
 import { readRecords, type State } from "../../state/records.js";
-import { storedSteps } from "../model/state.js";
 
 const names = z.array(z.string()).readonly();
 const version = z.string().regex(/^\d+\.\d+/);
@@ -67,9 +68,13 @@ export const versionRecord = {
 /** Reads the status of a Fabric network. @throws StatusError if a record is invalid or missing */
 export function readFabricStatus(state: State) {
   // These steps depend on the records of their subjects.
-  const tested = storedSteps<{ channel: string; chaincodes: { name: string }[] }>(state, "smoke");
+  const tested = appliedResources<{ channel: string; chaincodes: { name: string }[] }>(
+    state,
+    "gate:SmokeTest",
+  );
   const quorums = state.flatMap(
-    ({ urn = "" }) => /:fabric:(?:Orderers|Peers)\$command:local:Command::(.+)-formed$/.exec(urn)?.[1] ?? [],
+    ({ urn = "" }) =>
+      /:fabric:(?:Orderers|Peers)\$consortium:gate:Healthy::(.+)-formed$/.exec(urn)?.[1] ?? [],
   );
   const channels = tested.map(({ spec }) => spec.channel);
   const chaincodes = tested.flatMap(({ spec }) =>

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { storedAction, storedCommand } from "../../state/testing.js";
 import { restoreMarkerType } from "../model/restore-marker.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { planNetwork } from "../plan.js";
@@ -19,11 +20,6 @@ type Nodes = FiscoInput["agencies"][string]["nodes"];
 const servers = serversOf(Object.fromEntries([..."abcdefghijklmnop"].map((name) => [name, undefined])));
 const initial: Nodes = { n1: "a", n2: "b", n3: "c", n4: "d" };
 
-const stored = (name: string, step: string, spec: object): StoredResource => ({
-  ...{ urn: name, name, type: "command:local:Command" },
-  outputs: { create: `node run.mjs ${step}`, environment: { CONSORTIUM_STEP: JSON.stringify(spec) } },
-});
-
 /** Plans an update. `failed` is the state if it fails before any node changes, and `done` if it succeeds. */
 function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<FiscoInput> = {}) {
   const input = { version: "3.2.0", agencies: { bank: { nodes } }, ...more };
@@ -32,9 +28,9 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
   if (!fisco) throw new Error("no chain");
   const plan = withHistory(planned, fisco, state);
   const record = nextRecord(plan.networks.fisco ?? fisco, state);
-  const recorded = stored("fisco-record", "fisco-record", record);
+  const recorded = storedAction("fisco:ChainRecord", record);
   const checks = plan.services.map(({ name, server, volumes }) =>
-    stored(`${name}-quorum-check`, "quorum-check", {
+    storedCommand("request-deletion", {
       quorum: "fisco",
       member: { name, server: { name: server }, volumes: [volumes[0]?.name] },
     }),
@@ -47,7 +43,7 @@ function update(state: readonly StoredResource[], nodes: Nodes, more: Partial<Fi
     done: [
       recorded,
       ...checks,
-      stored("fisco-membership", "fisco-membership", {
+      storedAction("fisco:ConsensusMembership", {
         chain: input,
         rotatedKeys: plan.networks.fisco?.rotatedKeys,
       }),
@@ -113,7 +109,7 @@ test("a new disk changes no file of any node", () => {
 
 test("a chain from a release without records keeps its files", () => {
   const { fisco, plan } = update([], initial, { version: "2.9.1" });
-  const old = [stored("fisco-founding", "fisco-founding", { founding: genesisRecordOf(fisco) })];
+  const old = [storedAction("fisco:GenesisRecord", { founding: genesisRecordOf(fisco) })];
   expect(update(old, initial, { version: "2.9.1" })).toMatchObject({ record: { revision: 0 }, plan });
   const added = update(old, { ...initial, n0: "e" }, { version: "2.9.1" });
   expect(added.plan.services.slice(1)).toEqual(plan.services);

@@ -1,13 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { CaRotation } from "../../config/ca-rotation.js";
 import type { Finding, RuleDescription } from "../../config/findings.js";
+import { appliedResources, commandSpecs } from "../../state/applied.js";
 import { phaseOutOfOrder, phaseValues } from "../ca-rotation.js";
 import { type CertificateSummary, fingerprintOf } from "../certificate-summary.js";
 import type { Plan } from "../model/plan.js";
 import { isBeforeStart, restoreMarkerIn } from "../model/restore-marker.js";
 import type { PlannedService } from "../model/service.js";
-import { storedSteps } from "../model/state.js";
-import { specIn } from "../model/step-input.js";
 import type { StoredResource } from "../model/stored-resource.js";
 import { byName, volumeName } from "../names.js";
 import { requestedKey } from "./certificates/certificate.js";
@@ -59,6 +58,7 @@ export interface RecordedNode extends Standing {
 
 /** The location of a node's container and ledger. */
 interface NodeLocation {
+  readonly name: string;
   readonly server: { readonly name: string };
   readonly volumes: readonly string[];
 }
@@ -76,9 +76,12 @@ type State = readonly StoredResource[];
 
 /** Returns the record in a state. A chain from a release without records has the nodes of its genesis block. */
 function storedRecord(state: State): ChainRecord | undefined {
-  const [record] = storedSteps<ChainRecord>(state, "fisco-record");
+  const [record] = appliedResources<ChainRecord>(state, "fisco:ChainRecord");
   if (record) return record.spec;
-  const [genesis] = storedSteps<{ readonly founding: FiscoGenesisSettings }>(state, "fisco-founding");
+  const [genesis] = appliedResources<{ readonly founding: FiscoGenesisSettings }>(
+    state,
+    "fisco:GenesisRecord",
+  );
   if (!genesis) return undefined;
   const { version, nodes } = genesis.spec.founding;
   const recorded = Object.entries(nodes).map(([name, { agency, server, weight = 1 }]) => [
@@ -156,7 +159,7 @@ export function recordedFiles(fisco: FiscoPlan): Record<string, RecordedFile> {
 
 /** Returns the names of the partners' nodes that the last completed update could not give their roles. */
 export function waitingNodes(state: readonly Partial<Pick<StoredResource, "outputs">>[]): readonly string[] {
-  return JSON.parse(storedSteps(state, "fisco-membership")[0]?.stdout || "{}").waiting ?? [];
+  return appliedResources(state, "fisco:ConsensusMembership")[0]?.result.waiting ?? [];
 }
 
 /** Returns the revision and version of the last update that completed all membership changes. */
@@ -164,7 +167,7 @@ export function completedUpdate(
   state: readonly Partial<Pick<StoredResource, "outputs">>[],
 ): Pick<ChainRecord, "revision" | "version"> | undefined {
   type Spec = { readonly revision: number; readonly chain: { readonly version: string } };
-  const [step] = storedSteps<Spec>(state, "fisco-membership");
+  const [step] = appliedResources<Spec>(state, "fisco:ConsensusMembership");
   return step && { revision: step.spec.revision, version: step.spec.chain.version };
 }
 
@@ -172,14 +175,18 @@ export function completedUpdate(
 export function appliedRotation(
   state: readonly Partial<Pick<StoredResource, "outputs">>[],
 ): CaRotation | undefined {
-  return storedSteps<Pick<FiscoPlan, "caRotation">>(state, "fisco-membership")[0]?.spec.caRotation;
+  return appliedResources<Pick<FiscoPlan, "caRotation">>(state, "fisco:ConsensusMembership")[0]?.spec
+    .caRotation;
 }
 
 /** Returns the key generations of the last completed update. */
 export function appliedKeys(
   state: readonly Partial<Pick<StoredResource, "outputs">>[],
 ): Readonly<Record<string, number>> {
-  return storedSteps<Pick<FiscoPlan, "rotatedKeys">>(state, "fisco-membership")[0]?.spec.rotatedKeys ?? {};
+  return (
+    appliedResources<Pick<FiscoPlan, "rotatedKeys">>(state, "fisco:ConsensusMembership")[0]?.spec
+      .rotatedKeys ?? {}
+  );
 }
 
 /** Returns the names of the deployed nodes that get a new ID in this update. */
@@ -234,9 +241,7 @@ export function withRetired(
 
 /** Returns the nodes as they were last applied, by name. A node is listed until its container is deleted. */
 export function appliedNodes<Member extends NodeLocation>(state: State): ReadonlyMap<string, Member> {
-  const specs = state
-    .filter(({ type, name }) => type === "command:local:Command" && name.endsWith("-quorum-check"))
-    .map(({ outputs }) => JSON.parse(specIn(outputs) ?? "{}"));
+  const specs = commandSpecs<{ readonly quorum: string; readonly member: Member }>(state, "request-deletion");
   return new Map(
     specs.filter(({ quorum }) => quorum === sealerQuorum).map(({ member }) => [member.name, member]),
   );

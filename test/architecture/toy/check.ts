@@ -1,8 +1,8 @@
 /** Runs in a copy of the checkout with the toy network type added. Prints each layer's output for a toy stack. */
 
 import { loadStack } from "../../../src/config/load.js";
-import { networkSteps } from "../../../src/steps/networks.js";
 import { loadQuorumProbe } from "../../../src/steps/probes.js";
+import { loadAction } from "../../../src/steps/registry.js";
 import { checkStack } from "../../../src/topology/check.js";
 import { flowsOutput } from "../../../src/topology/flows.js";
 import { quorumRulesOf } from "../../../src/topology/networks.js";
@@ -36,13 +36,13 @@ process.stdout.write(
     page: networkPage({ plan, files: ["Pulumi.toys.yaml"] } as never).includes("## Toys\n\none, two"),
     quorum: quorumRulesOf("toy").members,
     asked: await (await loadQuorumProbe("toy")).query({} as never, {} as never),
-    step: await (await networkSteps["toy-greet"]?.())?.run({ name: "toys" } as never, {} as never),
+    step: await (await loadAction("toy:Greeting")).run({ name: "toys" }, {}),
     made: registered
       .filter(({ type }) => type.startsWith("consortium:toy") || /Container$/.test(type))
       .map(({ type, name }) => `${type} ${name}`)
       .sort(),
     steps: registered
-      .filter(({ type, name }) => type === "command:local:Command" && /^toys?-/.test(name))
+      .filter(({ inputs, name }) => inputs.spec && /^toys?-/.test(name))
       .map(({ name }) => name)
       .sort(),
   }),

@@ -20,10 +20,11 @@ export const edits: Readonly<Record<string, readonly Edit[]>> = {
   ],
   "src/steps/networks.ts": [
     [
-      'import { wefeSteps } from "./wefe/index.js";\n',
-      'import { wefeSteps } from "./wefe/index.js";\nimport { toySteps } from "./toy/index.js";\n',
+      'import { wefeActions } from "./wefe/index.js";\n',
+      'import { wefeActions } from "./wefe/index.js";\nimport { toyActions } from "./toy/index.js";\n',
     ],
-    ["fiscoSteps, wefeSteps]", "fiscoSteps, wefeSteps, toySteps]"],
+    ["fiscoActions, wefeActions]", "fiscoActions, wefeActions, toyActions]"],
+    ["...wefeActions.actions }", "...wefeActions.actions, ...toyActions.actions }"],
   ],
   "src/steps/probes.ts": [
     [

@@ -27,7 +27,7 @@ export async function operateComponent({ user }: Environment): Promise<void> {
   await copyFile(join(home, "network/package.json"), join(home, "platform/package.json"));
   await writeFile(
     join(home, "platform/Pulumi.yaml"),
-    "name: platform\nruntime: { name: nodejs, options: { typescript: false } }\n",
+    "name: platform\nruntime: { name: nodejs, options: { typescript: false } }\nplugins: { providers: [{ name: consortium, path: node_modules/consortium/bin }] }\n",
   );
   await writeFile(join(home, "platform/index.js"), program("one"));
   await user.shell("platform", "pulumi stack init prod");

@@ -15,7 +15,8 @@ export async function createWorkspace(stack: string, stackFile: string): Promise
   await mkdir(folder, { recursive: true });
   const project = parse(await readFile(checkoutPath("Pulumi.yaml"), "utf8")) as Record<string, unknown>;
   const main = relative(folder, join(root, String(project.main)));
-  await writeFile(join(folder, "Pulumi.yaml"), stringify({ ...project, main }));
+  const plugins = { providers: [{ name: "consortium", path: checkoutPath("bin") }] };
+  await writeFile(join(folder, "Pulumi.yaml"), stringify({ ...project, main, plugins }));
   const own = join(folder, `Pulumi.${stack}.yaml`);
   const salt = await readSalt(own);
   // A running demo has added its own salt to the example.

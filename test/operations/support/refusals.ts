@@ -6,7 +6,7 @@ import type { FakeStack, Situation } from "./stack.js";
 export const oldServer = { name: "o1", host: "old", machine: "old", planned: false, reason: "timeout" };
 
 export const shareTrade = (stack: FakeStack) =>
-  stack.storeStep("configure-channel", {
+  stack.storeStep("fabric:ChannelConfig", {
     channel: "trade",
     orderers: [],
     wanted: { ordering: { organizations: [], consensus: { type: "etcdraft" } }, organizations: [] },

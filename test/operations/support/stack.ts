@@ -10,6 +10,7 @@ import type { StackInput } from "../../../src/config/schema.js";
 import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
+import { storedAction } from "../../../src/state/testing.js";
 import { awaitRestore } from "../../../src/steps/backup.js";
 import type { StoredQuorumState } from "../../../src/steps/gates/bootstrap-marker.js";
 import type { RecordStore } from "../../../src/steps/records/record-store.js";
@@ -108,8 +109,8 @@ export class FakeStack {
 
   /** Stores a step that an update has completed. */
   storeStep(step: string, spec: object): void {
-    const environment = { CONSORTIUM_STEP: JSON.stringify(spec) };
-    this.store(step, "command:local:Command", { create: `node run.mjs ${step}`, environment });
+    const { type, outputs } = storedAction(step, spec);
+    this.store(step, type, outputs);
   }
 
   /** Runs a command with `--yes`. Afterwards, {@link effects} has only the changes of this command. */

@@ -1,9 +1,9 @@
 /**
- * The steps of a network on simulated hosts. They are real processes that read their input like the real steps. Those
- * that need no server are the real ones, and the others are stubs that return a result of the real size.
+ * The actions of a network on simulated hosts. The provider, the hooks and the Commands are the real ones, and so are the
+ * actions that need no server. The others are stubs that return a result of the real size.
  */
 import { appendFileSync } from "node:fs";
-import { lastResult, readInput } from "../../../src/steps/input.js";
+import type { Action } from "../../../src/steps/action.js";
 import { sha256 } from "../../../src/topology/sha256.js";
 
 interface Spec {
@@ -11,30 +11,35 @@ interface Spec {
   readonly managed: { readonly revisions: unknown };
 }
 
-const name = process.argv.at(-1) ?? "";
-const input = await readInput();
-const spec = input.spec as Spec;
+const offline = ["fabric:GenesisBlock", "fabric:ManagedSettings"];
 
-const steps: Record<string, () => unknown> = {
-  genesis: async () =>
-    (await import("../../../src/steps/fabric/first-block.js")).genesis.run(spec as never, {}),
-  managed: async () => (await import("../../../src/steps/fabric/managed.js")).managed.run(spec as never, {}),
-  preflight: () => ({
+const results: Record<string, (spec: Spec) => unknown> = {
+  "gate:Preflight": ({ servers }) => ({
     passed: Object.fromEntries(
-      spec.servers.map((one) => [one.server.name, sha256(JSON.stringify(one)).slice(0, 16)]),
+      servers.map((one) => [one.server.name, sha256(JSON.stringify(one)).slice(0, 16)]),
     ),
   }),
-  "genesis-hash": () => ({ hash: sha256("block 0") }),
-  "configure-channel": () => ({ revisions: spec.managed.revisions }),
+  "fabric:GenesisHash": () => ({ hash: sha256("block 0") }),
+  "fabric:ChannelConfig": ({ managed }) => ({ revisions: managed.revisions }),
 };
 
-const variableBytes = Math.max(...Object.values(process.env).map((value = "") => Buffer.byteLength(value)));
-const run = {
-  name,
-  variableBytes,
-  specBytes: JSON.stringify(spec).length,
-  hasLastResult: Boolean(lastResult()),
-};
-appendFileSync("steps.jsonl", `${JSON.stringify(run)}\n`);
-if (name === process.env.FAILING_STEP) throw new Error("simulated failure");
-console.log(JSON.stringify((await steps[name]?.()) ?? {}));
+/** Replaces the entries of the registry of actions. */
+export function stubActions(actions: Record<string, () => Promise<Action<Spec>>>): void {
+  for (const [name, load] of Object.entries(actions))
+    actions[name] = async () => ({
+      async run(spec, secrets, previous) {
+        const run = {
+          name,
+          pid: process.pid,
+          specBytes: JSON.stringify(spec).length,
+          hasLastResult: previous !== undefined,
+        };
+        appendFileSync("steps.jsonl", `${JSON.stringify(run)}\n`);
+        if (name === process.env.FAILING_STEP) throw new Error("simulated failure");
+        if (name === process.env.HANGING_STEP) await new Promise(() => {});
+        return offline.includes(name)
+          ? (await load()).run(spec, secrets, previous)
+          : (results[name]?.(spec) ?? {});
+      },
+    });
+}

@@ -12,8 +12,8 @@ import { lastLines, type ProcessResult, tryRun } from "../../../src/runtime/proc
 /** One run of a step. */
 export interface StepRun {
   readonly name: string;
-  /** The size of its largest environment variable. */
-  readonly variableBytes: number;
+  /** The process that ran it. */
+  readonly pid: number;
   readonly specBytes: number;
   readonly hasLastResult: boolean;
 }
@@ -39,23 +39,33 @@ export class SimulatedStack {
     const folder = cachePath("simulated", name);
     await rm(folder, { recursive: true, force: true });
     await mkdir(folder, { recursive: true });
-    const entryPoints = { step: checkoutPath("test/support/simulated/main.ts") };
-    await build({ ...nodeBundle, entryPoints, outdir: folder, splitting: true });
+    const entryPoints = { stubs: checkoutPath("test/support/simulated/main.ts") };
+    await build({ ...nodeBundle, entryPoints, outdir: folder });
     const { providers } = await buildPlugins(join(folder, "plugins"));
+    const stubbed = `import { load } from "../../../bin/bundle.mjs";
+stubActions((await load("steps/registry")).actions);`;
     const files = {
-      // Steps import `consortium/step`, which this package then provides.
+      // Commands import `consortium/action`, which this package then provides.
       "package.json": JSON.stringify({
         name: "consortium",
         type: "module",
-        exports: { "./step": "./step.js" },
+        exports: { "./action": "./action.mjs", "./package.json": "./package.json" },
       }),
-      "run.mjs": 'export { default } from "../../../run.mjs";\n',
+      "action.mjs": `${stubbed}\nawait import("../../../bin/action.mjs");\n`,
+      "run.mjs": `${stubbed}\nexport default (await import("../../../run.mjs")).default;\n`,
+      "pulumi-resource-consortium": `#!/usr/bin/env node\n${stubbed}\nawait import("../../../bin/pulumi-resource-consortium");\n`,
       "Pulumi.yaml": stringify({
         ...parse(await readFile(checkoutPath("Pulumi.yaml"), "utf8")),
-        plugins: { providers: providers.map(({ name, directory }) => ({ name, path: directory })) },
+        plugins: {
+          providers: [...providers, { name: "consortium", directory: "." }].map(({ name, directory }) => ({
+            name,
+            path: directory,
+          })),
+        },
       }),
     };
-    for (const [file, text] of Object.entries(files)) await writeFile(join(folder, file), text);
+    for (const [file, text] of Object.entries(files))
+      await writeFile(join(folder, file), text, { mode: 0o755 });
     const stack = new SimulatedStack(folder, env);
     await stack.pulumi("stack", "init");
     return stack;

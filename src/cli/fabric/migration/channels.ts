@@ -1,6 +1,7 @@
 import type { common } from "@hyperledger/fabric-protos";
 import { shortReason } from "../../../runtime/exchange.js";
 import { Deadline, pollUntil } from "../../../runtime/poll.js";
+import { logProgress } from "../../../runtime/scope.js";
 import { ChannelOrderers } from "../../../steps/fabric/channel-orderers.js";
 import { OrdererClient } from "../../../steps/fabric/orderer-client.js";
 import type { ChannelOrderer } from "../../../steps/fabric/specs.js";
@@ -20,7 +21,6 @@ import {
   stateChange,
 } from "../../../topology/fabric/migration/changes.js";
 import { notSettled, type ObservedOrdererChannel } from "../../../topology/fabric/migration/settled.js";
-import { logProgress } from "../../output/output.js";
 import { type Migration, orderersOf } from "./migration.js";
 
 /** Timeout for a channel update to be committed, and for every orderer to receive the block. */

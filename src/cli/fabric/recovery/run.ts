@@ -1,4 +1,5 @@
 import { limits } from "../../../runtime/limits.js";
+import { logProgress } from "../../../runtime/scope.js";
 import { messageOf } from "../../../runtime/ssh/errors.js";
 import { type VolumeShell, volumeExists, withVolumes } from "../../../runtime/volume.js";
 import { stagingDirectory } from "../../../steps/fabric/stored-nodes.js";
@@ -19,7 +20,6 @@ import { stopWaves } from "../../operations/power.js";
 import { runPulumi, streamPulumi } from "../../operations/pulumi.js";
 import type { StackRef } from "../../operations/stack-ref.js";
 import { networkOf } from "../../operations/state.js";
-import { logProgress } from "../../output/output.js";
 import { type Assessment, assess, type Recovery, recoveryMarker } from "./assess.js";
 
 /** A recovery on a deployed stack. */

@@ -13,7 +13,7 @@ import {
 } from "../../../topology/fabric/blocks/index.js";
 import type { Edit } from "../../../topology/fabric/blocks/testing/edits.js";
 import { origin } from "../../../topology/fabric/blocks/testing/network.js";
-import type { Applied } from "../../../topology/fabric/managed.js";
+import type { Applied, Managed } from "../../../topology/fabric/managed.js";
 import { updateChannel } from "../configure-channel.js";
 import { mergeManaged } from "../managed.js";
 import { OrdererClient } from "../orderer-client.js";
@@ -26,7 +26,7 @@ export class TestChannel {
   applied: Applied | undefined;
   readonly #network: LoopbackOrderers;
   readonly #firstBlock: Buffer;
-  #managed = "";
+  #managed: Managed | undefined;
 
   /** The MSP IDs whose keys the stack holds. Default: all. */
   own: readonly string[] | undefined;
@@ -48,7 +48,7 @@ export class TestChannel {
   async up(edits: Partial<Genesis> = {}, siblings: readonly string[] = []): Promise<this> {
     const file = { kind: "application", wanted: { ...this.genesis, ...edits } } as const;
     const managed = mergeManaged(this.#managed, file);
-    this.#managed = JSON.stringify(managed);
+    this.#managed = managed;
     const orderers = this.#network.orderers.slice(0, file.wanted.ordering.organizations[0]?.endpoints.length);
     const { admins, nodes = [], ...secrets } = this.#network.secrets;
     const isOwn = ({ mspId }: { readonly mspId: string }) => this.own?.includes(mspId) ?? true;

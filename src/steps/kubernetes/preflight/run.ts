@@ -1,9 +1,10 @@
 import type { V1PodSpec, V1Taint, V1Toleration } from "@kubernetes/client-node";
 import { ClusterError } from "../../../runtime/kubernetes/errors.js";
+import { logWarning } from "../../../runtime/scope.js";
 import { readQuantity } from "../../../topology/kubernetes/quantity.js";
 import { usageOf } from "../../../topology/kubernetes/usage.js";
 import { groupedBy } from "../../../topology/services-on.js";
-import { lastResult } from "../../input.js";
+import type { Action } from "../../action.js";
 import {
   fail,
   openReports,
@@ -14,7 +15,6 @@ import {
   warn,
   worst,
 } from "../../preflight/report.js";
-import type { Step } from "../../step.js";
 import {
   checkGateway,
   checkMonitors,
@@ -70,15 +70,17 @@ export async function checkCluster(
 }
 
 /** Checks a cluster before anything on it is changed. Reports all findings in one table. */
-export const clusterPreflight: Step<Omit<ClusterCheckSpec, "objects">, Pick<ClusterCheckSpec, "objects">> = {
-  async run(spec, { objects }) {
-    const { context } = JSON.parse(lastResult() || "{}") as {
-      readonly context?: string;
-    };
+export const clusterPreflight: Action<
+  Omit<ClusterCheckSpec, "objects">,
+  Pick<ClusterCheckSpec, "objects">,
+  { readonly context: string }
+> = {
+  async run(spec, { objects }, previous) {
+    const context = previous?.context;
     const open = openReports([await checkCluster({ ...spec, objects }, context)]);
     if (worst(open) === "fail")
       throw new Error(`${renderReports(open)}\nNothing was changed on the cluster.`);
-    if (open.length > 0) process.stderr.write(`${renderReports(open)}\n`);
+    if (open.length > 0) logWarning(renderReports(open));
     return { context: spec.target.context };
   },
 };

@@ -19,12 +19,11 @@ export interface UploadRoot {
 }
 
 /**
- * `place-files`: uploads the vendor package files that a server's services mount, together with the generated files.
+ * `upload-files`: uploads the vendor package files that a server's services mount, together with the generated files.
  * Up-to-date files are skipped, and obsolete files of earlier runs are removed. If the upload would overwrite a file
  * that the stack does not manage, the step fails before it sends anything.
  */
 export interface UploadFilesSpec extends UploadRoot {
-  readonly step: "place-files";
   readonly server: Host;
   /** The package, relative to the project, and its checksum. */
   readonly package: { readonly path: string; readonly sha256: string };
@@ -42,6 +41,5 @@ export interface UploadFilesSecrets {
 
 /** `remove-files`: removes the files that `place-files` uploaded. */
 export interface RemoveFilesSpec extends UploadRoot {
-  readonly step: "remove-files";
   readonly server: Host;
 }

@@ -42,7 +42,6 @@ const localConnection: Pick<Connection, "exec"> = {
 };
 
 const spec = (): UploadFilesSpec => ({
-  step: "place-files",
   stack: "t",
   name: "wefe",
   root: join(base, "opt/wefe"),

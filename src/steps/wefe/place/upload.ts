@@ -6,14 +6,14 @@ import { digestCacheFile, withDigestCache } from "../../../artifacts/wefe/digest
 import { type ReadPackage, readPackage } from "../../../artifacts/wefe/read-package.js";
 import type { Host } from "../../../runtime/host.js";
 import { limits } from "../../../runtime/limits.js";
+import { logProgress } from "../../../runtime/scope.js";
 import { asRoot, outputOf } from "../../../runtime/shell.js";
 import { type Connection, dial } from "../../../runtime/ssh/index.js";
 import { sha256 } from "../../../topology/sha256.js";
 import { entriesBelow, entryAt } from "../../../topology/wefe/package/entries.js";
 import type { PackageFiles } from "../../../topology/wefe/package/types.js";
-import { formatTransfer, progress } from "../../images/progress.js";
-import { lastResult } from "../../input.js";
-import type { Step } from "../../step.js";
+import type { Action } from "../../action.js";
+import { formatTransfer } from "../../images/progress.js";
 import {
   compareCommand,
   parseCompared,
@@ -25,7 +25,7 @@ import {
 import type { RemoveFilesSpec, UploadFilesSecrets, UploadFilesSpec } from "./specs.js";
 
 /** Uploads a vendor's files and the generated files to one server. See {@link UploadFilesSpec}. */
-export const uploadFilesStep: Step<UploadFilesSpec, UploadFilesSecrets> = {
+export const uploadFilesStep: Action<UploadFilesSpec, UploadFilesSecrets> = {
   async run(spec, secrets) {
     // The step runs in the project directory, like the Pulumi program.
     const reading = await withDigestCache(digestCacheFile, (known) => readPackage(spec.package.path, known));
@@ -79,7 +79,7 @@ export async function uploadPackageFiles(
   await runAsRoot(connection, spec, unpackCommand(spec, base), Readable.from(archive), "uploading files");
   await writing;
   if (sent.length > 0)
-    progress(
+    logProgress(
       `${spec.server.name}: ${sent.length} files under ${spec.root}, ${formatTransfer(bytes, started)}`,
     );
   return { run, placed: sent.length, kept: files.length - sent.length, bytes };
@@ -100,11 +100,15 @@ function foreignText({ stack, root, server }: UploadFilesSpec, foreign: readonly
 }
 
 /** Removes the files that {@link uploadFilesStep} uploaded for the same resource. Other files are left unchanged. */
-export const removeFiles: Step<RemoveFilesSpec> = {
-  async run(spec) {
+export const removeFiles: Action<
+  RemoveFilesSpec,
+  Record<string, never>,
+  Readonly<Record<string, string | undefined>>
+> = {
+  async run(spec, _secrets, uploaded) {
     const connection = await dial(spec.server.ssh);
     try {
-      const command = removeCommand(spec, runOf(lastResult()));
+      const command = removeCommand(spec, uploaded?.run);
       const removed = await runAsRoot(connection, spec, command, "", "removing the uploaded files");
       return removed.trim() === "kept" ? { kept: spec.root } : { removed: spec.root };
     } finally {
@@ -112,11 +116,6 @@ export const removeFiles: Step<RemoveFilesSpec> = {
     }
   },
 };
-
-/** Parses the run ID from the step's output; undefined for a run of an older release that printed none. */
-function runOf(printed: string | undefined): string | undefined {
-  return printed ? (JSON.parse(printed) as Partial<UploadRun>).run : undefined;
-}
 
 async function write(
   archive: Pack,

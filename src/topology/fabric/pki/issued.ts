@@ -1,7 +1,7 @@
 import type { CaRotation } from "../../../config/ca-rotation.js";
 import type { Revocation } from "../../../config/fabric/certificates.js";
+import { appliedResources } from "../../../state/applied.js";
 import { type CertificateSummary, fingerprintOf } from "../../certificate-summary.js";
-import { storedSteps } from "../../model/state.js";
 import type { StoredResource } from "../../model/stored-resource.js";
 
 /** Name of the resource that holds the {@link CaDatabase}. */
@@ -86,9 +86,9 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
         fingerprint: fingerprintOf(String(outputs.publicKeyPem)),
       });
   }
-  const published = storedSteps<{ serials: string[] } & Pick<CaDatabase, "caRotations">>(
+  const published = appliedResources<{ serials: string[] } & Pick<CaDatabase, "caRotations">>(
     state,
-    "publish-crls",
+    "fabric:Revocations",
   );
   return {
     ...recorded,
@@ -99,8 +99,8 @@ export function issuedIn(state: readonly StoredResource[]): Issued {
     otherCertificates,
     appliedRotations: published[0]?.spec.caRotations ?? {},
     enforced: published.flatMap(({ spec }) => spec.serials),
-    orderers: storedSteps<{ orderers: { name: string }[] }>(state, "configure-channel").flatMap(({ spec }) =>
-      spec.orderers.map(({ name }) => name),
+    orderers: appliedResources<{ orderers: { name: string }[] }>(state, "fabric:ChannelConfig").flatMap(
+      ({ spec }) => spec.orderers.map(({ name }) => name),
     ),
   };
 }

@@ -1,10 +1,11 @@
 /** Compares the files of other owners with the Pulumi state. */
+
 import { createPublicKey, X509Certificate } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { Finding } from "../../../config/findings.js";
+import { appliedResources } from "../../../state/applied.js";
 import { isSameKey } from "../../certificate-summary.js";
 import { InvalidFileError, requireUnexpired, type Sealed } from "../../exchange.js";
-import { storedSteps } from "../../model/state.js";
 import type { StoredResource } from "../../model/stored-resource.js";
 import { type ChainRecord, completedUpdate, type RecordedFile, recordedFiles } from "../history.js";
 import type { DesiredMember } from "../membership.js";
@@ -14,7 +15,7 @@ import { fileFinding, invitationOf, partnerNodes } from "./plan.js";
 
 type State = readonly Partial<Pick<StoredResource, "urn" | "outputs">>[];
 
-const recordIn = (state: State) => storedSteps<ChainRecord>(state, "fisco-record")[0]?.spec;
+const recordIn = (state: State) => appliedResources<ChainRecord>(state, "fisco:ChainRecord")[0]?.spec;
 
 /** Returns at most one error for each file that the stack must not start to use now. */
 export function refusedFiles(chain: FiscoPlan, state: State, now: Date): Finding[] {
@@ -73,7 +74,10 @@ function certificateProblem({ agency, ca, certificate }: Invitation, state: Stat
 
 function idProblem({ name: agency, nodes }: FiscoPartner, state: State): string | undefined {
   const recorded = recordIn(state)?.partnerNodes ?? {};
-  const [applied] = storedSteps<{ readonly nodes: readonly DesiredMember[] }>(state, "fisco-membership");
+  const [applied] = appliedResources<{ readonly nodes: readonly DesiredMember[] }>(
+    state,
+    "fisco:ConsensusMembership",
+  );
   for (const { name, id } of nodes) {
     const was = recorded[id];
     const holder = was?.name ?? applied?.spec.nodes.find((node) => node.id === id)?.name;

@@ -1,5 +1,6 @@
 import { createPublicKey, generateKeyPairSync, X509Certificate } from "node:crypto";
 import { describe, expect, test } from "vitest";
+import { storedAction, storedCommand } from "../../../state/testing.js";
 import type { Packages } from "../../context.js";
 import { type Sealed, seal } from "../../exchange.js";
 import { firewallsOf } from "../../firewall/openings.js";
@@ -64,11 +65,6 @@ const content: JoinRequest = {
 const requestWith = (changes: Partial<JoinRequest> = {}, created = 0) =>
   seal(requestKind, { ...content, ...changes }, day(created));
 
-const stored = (step: string, spec: object, stdout = "", name = step): StoredResource => ({
-  ...{ urn: name, name, type: "command:local:Command" },
-  outputs: { create: `node run.mjs ${step}`, environment: { CONSORTIUM_STEP: JSON.stringify(spec) }, stdout },
-});
-
 /** Plans an update on a day. `done(waiting)` is the state after it, and `failed` if it stops early. */
 function update(
   input: FiscoInput,
@@ -86,10 +82,9 @@ function update(
   const record = nextRecord(fisco, state);
   const applied = { revision: record.revision, chain: input, nodes: [{ name: "n4", id: "4".repeat(128) }] };
   const checks = plan.services.map(({ name, server, volumes }) =>
-    stored(
-      "quorum-check",
+    storedCommand(
+      "request-deletion",
       { quorum: "fisco", member: { name, server: { name: server }, volumes: [volumes[0]?.name] } },
-      "",
       `${name}-quorum-check`,
     ),
   );
@@ -105,10 +100,10 @@ function update(
         plan.services.find((one) => one.name === name)?.files.find(({ path }) => path === "/data/nodes.json")
           ?.source,
       ).text,
-    failed: [stored("fisco-record", record), ...state.slice(1)],
+    failed: [storedAction("fisco:ChainRecord", record), ...state.slice(1)],
     done: (...waiting: string[]) => [
-      stored("fisco-record", record),
-      stored("fisco-membership", applied, JSON.stringify({ waiting })),
+      storedAction("fisco:ChainRecord", record),
+      storedAction("fisco:ConsensusMembership", applied, { waiting }),
       ...checks,
     ],
   };

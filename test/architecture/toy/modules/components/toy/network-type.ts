@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Plan } from "../../src/topology/model/plan.js";
+import { ActionResource } from "../action.js";
 import type { DeploymentTarget } from "../deployment-target.js";
 import type { DeployedNetwork, NetworkComponent, NetworkComponents } from "../network-type.js";
-import { step } from "../step.js";
 
 class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
   readonly #plan: Plan;
@@ -19,9 +19,9 @@ class ToyNetwork extends pulumi.ComponentResource implements NetworkComponent {
         parent: this,
         after: [],
       });
-      step(
+      new ActionResource(
         "toy-greeting",
-        { step: "toy-greet", spec: { name: quorum.name } },
+        { action: "toy:Greeting", spec: { name: quorum.name } },
         { parent: this, dependsOn: [formed] },
       );
     }

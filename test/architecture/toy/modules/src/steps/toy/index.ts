@@ -1,7 +1,7 @@
 import { type ToyResponse, toyRules } from "../../topology/toy/quorum.js";
+import type { Action } from "../action.js";
 import type { QuorumProbe } from "../gates/observe-members.js";
-import type { NetworkSteps } from "../network-type.js";
-import type { Step } from "../step.js";
+import type { NetworkActions } from "../network-type.js";
 
 export const toyProbe: QuorumProbe<ToyResponse> = {
   rules: toyRules,
@@ -9,9 +9,7 @@ export const toyProbe: QuorumProbe<ToyResponse> = {
   query: async () => ({ count: 1 }),
 };
 
-const greet: Step<{ readonly name: string }> = { run: async ({ name }) => ({ greeted: name }) };
+const greet: Action<{ readonly name: string }> = { run: async ({ name }) => ({ greeted: name }) };
 
 /** The toy network's steps. */
-export const toySteps: NetworkSteps = {
-  steps: { "toy-greet": async () => greet },
-};
+export const toyActions = { actions: { "toy:Greeting": async () => greet } } satisfies NetworkActions;

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { expect, it } from "vitest";
-import { resolvedValue } from "./run-step.js";
+import { resolvedValue } from "./outputs.js";
 
 it.each(["value", undefined])("resolves the known value %s", async (value) => {
   expect(await resolvedValue(pulumi.output(value))).toBe(value);

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /** Entry point of the CLI. */
-import { load } from "../../bundle.mjs";
+import { load } from "./bundle.mjs";
 
 try {
   // Dependencies read the working directory while they load.

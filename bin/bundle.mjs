@@ -2,11 +2,11 @@
  * Loads the entry points. An installed package has them in dist/. A checkout uses the bundle that `npm run setup`
  * builds, which loads much faster, and falls back to the TypeScript sources if any of them has changed since.
  *
- * This file and src/cli/run.mjs use only the syntax of Node.js 12, so that it too reaches the version check.
+ * This file and bin/consortium.mjs use only the syntax of Node.js 12, so that it too reaches the version check.
  */
 import { existsSync, readFileSync, statSync } from "node:fs";
 
-const at = (path) => new URL(path, import.meta.url);
+const at = (path) => new URL(`../${path}`, import.meta.url);
 
 /** Checks that every input of the bundle still has the size and modification time that the set-up recorded. */
 function isFresh() {
@@ -28,7 +28,7 @@ function fail(message) {
 
 /**
  * Loads an entry point.
- * @param {"index" | "cli/main" | "steps/main"} program The source path, without `src/` and `.ts`.
+ * @param {"index" | "cli/main" | "steps/main" | "provider/main"} program The source path, without `src/` and `.ts`.
  */
 export async function load(program) {
   const [major, minor] = process.versions.node.split(".").map(Number);
@@ -47,5 +47,5 @@ export async function load(program) {
   if (isFresh()) return import(at(`.cache/bundle/${file}`).href);
   const { register } = await import("tsx/esm/api");
   register();
-  return import(program === "index" ? "./index.ts" : `./src/${program}.ts`);
+  return import(program === "index" ? "../index.ts" : `../src/${program}.ts`);
 }

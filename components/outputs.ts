@@ -1,0 +1,33 @@
+import * as pulumi from "@pulumi/pulumi";
+import { earlierStepError } from "./run-error.js";
+
+/** Returns the value of an output, or undefined if it is unknown. */
+export async function withoutDependency<T>(output: pulumi.OutputInstance<T>): Promise<T | undefined> {
+  let value: T | undefined;
+  // Unlike `apply`, `isSecret` also settles for an unknown output.
+  await pulumi.isSecret(
+    output.apply((known) => {
+      value = known;
+    }),
+  );
+  return value;
+}
+
+/**
+ * Awaits the value of an output. This is safe in a hook, because a hook runs after its resource's dependencies.
+ * @throws pulumi.RunError if an update leaves it unknown, as after a failure under `--continue-on-error`. Waiting on would
+ * end the program without an error, and the engine would delete every resource that is not registered yet.
+ */
+export function resolvedValue<T>(output: pulumi.OutputInstance<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    withoutDependency(output.apply((value) => resolve(value as T))).then(() => {
+      if (!pulumi.runtime.isDryRun()) reject(earlierStepError());
+    }, reject);
+  });
+}
+
+/** Returns a value that the plan guarantees. @throws Error if it is missing */
+export function defined<T>(value: T | undefined, what: string): T {
+  if (value === undefined) throw new Error(`the plan lacks ${what}`);
+  return value;
+}

@@ -1,0 +1,14 @@
+import { actionCommand } from "./applied.js";
+
+const stored = (type: string, name: string, outputs: Readonly<Record<string, unknown>>) => ({
+  ...{ urn: `urn:pulumi:prod::consortium::${type}::${name}`, name, type },
+  outputs,
+});
+
+/** Returns a resource of the provider, such as a `gate:Ready`, as a state has it. */
+export const storedAction = (type: string, spec: object, result: object = {}, name = type) =>
+  stored(`consortium:${type}`, name, { applied: JSON.stringify(spec), result });
+
+/** Returns a Command whose deletion runs an action, as a state has it. */
+export const storedCommand = (action: string, spec: object, name = action) =>
+  stored("command:local:Command", name, { delete: actionCommand(action), stdin: JSON.stringify({ spec }) });
