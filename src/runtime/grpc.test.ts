@@ -1,19 +1,28 @@
-import { createServer, type ServerHttp2Stream } from "node:http2";
+import { execFileSync } from "node:child_process";
+import { createSecureServer, type ServerHttp2Stream } from "node:http2";
 import { type AddressInfo, connect } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { GrpcError, grpcCall } from "./grpc.js";
 import { useLimits } from "./testing.js";
 
+const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=peer0";
+const pem = execFileSync("openssl", request.split(" "), { encoding: "utf8", stdio: "pipe" });
 const MiB = 1024 * 1024;
 useLimits({ grpcBytes: 20 * MiB });
 
 /** Calls a server that handles the request with `serve`, and stops after the first response. */
-async function call(serve: (stream: ServerHttp2Stream) => void, seconds = 5): Promise<Uint8Array[]> {
-  const server = createServer().on("stream", (stream) => serve(stream.on("error", () => {})));
+async function call(
+  serve: (stream: ServerHttp2Stream) => void,
+  seconds = 5,
+  name = "peer0",
+): Promise<Uint8Array> {
+  const server = createSecureServer({ key: pem, cert: pem }).on("stream", (stream) =>
+    serve(stream.on("error", () => {})),
+  );
   onTestFinished(() => void server.close());
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const socket = connect((server.address() as AddressInfo).port, "127.0.0.1");
-  return grpcCall(socket, "/test.Service/Method", Buffer.from("request"), () => true, seconds);
+  return grpcCall(socket, { name, ca: pem }, "/test.Service/Method", Buffer.from("request"), seconds);
 }
 
 /** Sends one message of this size. */
@@ -38,13 +47,27 @@ test.each([
 );
 
 test("a gRPC message may be larger than the size limit for other responses", async () => {
-  expect((await call(sending(17 * MiB))).map(({ length }) => length)).toEqual([17 * MiB]);
+  expect((await call(sending(17 * MiB))).length).toBe(17 * MiB);
 });
 
 test("a message above the gRPC limit is an error", async () => {
-  await expect(call(sending(21 * MiB))).rejects.toThrow("the response is larger than 20 MiB");
+  await expect(call(sending(21 * MiB))).rejects.toThrow("larger than max");
 });
 
 test("a call fails if the server does not respond", async () => {
   await expect(call(() => {}, 0.1)).rejects.toThrow("no response within 0.1 s");
+});
+
+test("a proxy's 503 without a gRPC status is UNAVAILABLE, and does not wait for the timeout", async () => {
+  await expect(
+    call((stream) => stream.respond({ ":status": 503 }, { endStream: true }), 600),
+  ).rejects.toMatchObject({ status: 14 });
+});
+
+test("a certificate for another name, and a lost connection, are not answers of the server", async () => {
+  await expect(call(sending(1), 5, "peer1")).rejects.toMatchObject({
+    name: "Error",
+    message: expect.stringContaining("peer1"),
+  });
+  await expect(call((stream) => stream.session?.destroy())).rejects.toMatchObject({ name: "Error" });
 });

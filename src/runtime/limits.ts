@@ -28,6 +28,8 @@ export const slowRemedy = `if the server is only slow, allow more time: export $
 export const limits = {
   /** Timeout of one connection attempt (TCP, handshake and login). Pulumi's command provider uses the same value. */
   dialSeconds: scaled(15),
+  /** Timeout of a TLS handshake. A machine whose JVMs are all starting needs several seconds. */
+  handshakeSeconds: scaled(20),
   /** Timeout for opening a channel. sshd needs milliseconds, but four lost packets in a TCP handshake take 15 s. */
   openSeconds: scaled(15),
   /** How long a refused session is retried. Another client may be using all of the server's sessions. */

@@ -1,6 +1,6 @@
 import type { Duplex } from "node:stream";
 import { connect, type TLSSocket } from "node:tls";
-import { limits, scaled } from "../runtime/limits.js";
+import { limits } from "../runtime/limits.js";
 
 /** A client certificate and the trusted CA, in PEM. */
 export interface TlsClient {
@@ -10,9 +10,6 @@ export interface TlsClient {
   readonly certificate?: string;
   readonly key?: string;
 }
-
-/** Handshake timeout. A machine whose JVMs are all starting needs several seconds. */
-const handshakeSeconds = scaled(20);
 
 /**
  * Runs TLS inside a stream that the caller opened, e.g. a TCP connection forwarded by a server.
@@ -35,7 +32,7 @@ export function tlsOver(
     ...(certificate === undefined ? {} : { cert: certificate }),
     ...(key === undefined ? {} : { key }),
   });
-  return waitForHandshake(socket, secure, handshakeSeconds);
+  return waitForHandshake(socket, secure, limits.handshakeSeconds);
 }
 
 /**

@@ -30,7 +30,7 @@ const besideSources = (outdir: string): Plugin => ({
   },
 });
 
-/** Omits the gRPC clients in Fabric's protos, which would load @grpc/grpc-js. The code uses src/runtime/grpc.ts. */
+/** Omits the gRPC clients in Fabric's protos, which would load @grpc/grpc-js before the first call. */
 const messagesOnly: Plugin = {
   name: "messages only",
   setup({ onLoad }) {

@@ -20,7 +20,6 @@ import type { Action } from "../action.js";
 import { gateMember, serverOf } from "../gates/member.js";
 import { waitOrExplain } from "../gates/wait-or-explain.js";
 import type { GateMember } from "../specs.js";
-import { tlsOver } from "../tls-over.js";
 
 /** A peer that is restarted, and all peers that share a channel with it. */
 export interface DiscoverySpec {
@@ -68,12 +67,11 @@ export async function readListings(
     });
     const request = encode(discovery.SignedRequest, { payload, signature: signContent(payload, admin) });
     const stream = await (await runtime.to(peer)).dial(peer.server.address, peer.port);
-    const socket = await tlsOver(stream, peer.name, { ca: admin.tlsCa }, "h2");
-    const [response = new Uint8Array()] = await grpcCall(
-      socket,
+    const response = await grpcCall(
+      stream,
+      { name: peer.name, ca: admin.tlsCa },
       "/discovery.Discovery/Discover",
       request,
-      () => true,
     );
     const results = discovery.Response.deserializeBinary(response).getResultsList();
     return peer.channels.flatMap((channel, index) =>

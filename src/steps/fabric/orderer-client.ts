@@ -5,7 +5,6 @@ import { limits } from "../../runtime/limits.js";
 import type { Runtime } from "../../runtime/runtime.js";
 import { lastConfigIn, type SigningIdentity, signedEnvelope } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
-import { tlsOver } from "../tls-over.js";
 import type { ConfigureChannelSecrets, DialledOrderer, Relays } from "./specs.js";
 
 /** The reason why an orderer delivered no block or rejected a message. */
@@ -65,7 +64,7 @@ export class OrdererClient {
   /** Submits a signed envelope for ordering. @returns the rejection, or undefined if accepted (but not yet ordered) */
   async broadcast(envelope: Uint8Array): Promise<OrdererRefusal | undefined> {
     if (this.orderer.isRelay) return this.#relay(common.Envelope.deserializeBinary(envelope));
-    const [reply] = await this.#call("/orderer.AtomicBroadcast/Broadcast", envelope, limits.answerSeconds);
+    const reply = await this.#call("/orderer.AtomicBroadcast/Broadcast", envelope, limits.answerSeconds);
     if (!reply) return refusal(undefined, "no response");
     const response = orderer.BroadcastResponse.deserializeBinary(reply);
     return response.getStatus() === common.Status.SUCCESS
@@ -94,11 +93,10 @@ export class OrdererClient {
     }
   }
 
-  async #call(path: string, message: Uint8Array, seconds: number): Promise<Uint8Array[]> {
+  async #call(path: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
     const { name, host, port, tlsCaCertificate } = this.orderer;
     const service = await this.#runtime.to(this.orderer);
-    const socket = await tlsOver(await service.dial(host, port), name, { ca: tlsCaCertificate }, "h2");
-    return grpcCall(socket, path, message, () => true, seconds);
+    return grpcCall(await service.dial(host, port), { name, ca: tlsCaCertificate }, path, message, seconds);
   }
 }
 

@@ -24,7 +24,6 @@ import {
 } from "../../topology/fabric/blocks/index.js";
 import { encode } from "../../topology/fabric/blocks/message.js";
 import type { Action } from "../action.js";
-import { tlsOver } from "../tls-over.js";
 import { ChannelReader, type ChannelTrust } from "./channel-reader.js";
 import { classify, type Failure } from "./failures.js";
 import { gatewayCauses, OrdererClient, type OrdererRefusal } from "./orderer-client.js";
@@ -301,10 +300,7 @@ export class OrganizationClient {
   async #callPeer(target: Target, method: string, message: Uint8Array, seconds: number): Promise<Uint8Array> {
     const { node, tlsCaCertificate } = target;
     const stream = await (await this.#runtime.to(this.#located(node))).dial(node.address, node.port);
-    const socket = await tlsOver(stream, node.name, { ca: tlsCaCertificate }, "h2");
-    const [response] = await grpcCall(socket, method, message, () => true, seconds);
-    if (!response) throw new Error("empty response");
-    return response;
+    return grpcCall(stream, { name: node.name, ca: tlsCaCertificate }, method, message, seconds);
   }
 
   #orderers(channel: string): OrdererClient[] {
