@@ -83,10 +83,10 @@ export async function readSource(place: StackRef, context: CommandContext): Prom
     const gate = { ...quorumWithClient(quorum, context), stack: context.plan.stack, network };
     const stored = await readStoredState(gate, context.connections);
     try {
-      refuseHibernated(gate, stored);
-      refuseMigrating(gate, stored);
+      for (const refuse of [refuseHibernated, refuseMigrating])
+        refuse(gate, stored, "npx consortium backup create");
     } catch (error) {
-      throw new UsageError(messageOf(error).replace("pulumi up again", "npx consortium backup create again"));
+      throw new UsageError(messageOf(error));
     }
   }
   return { place, context, state, network };

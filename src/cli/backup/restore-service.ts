@@ -181,7 +181,7 @@ export async function restoreServices(run: Restore, services: readonly PlannedSe
             connections,
           );
       }
-      await createVolumes(place, manifest, refreshing);
+      await createVolumes(place, refreshing);
       for (const service of services) {
         const handle = await createRuntime(connections).to({ ...service, server: serverOf(plan, service) });
         await handle.remove(service.name);

@@ -1,3 +1,4 @@
+import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import { ConnectionPool } from "../../runtime/connection-pool.js";
 import { inParallel } from "../../runtime/in-parallel.js";
 import { logProgress } from "../../runtime/scope.js";
@@ -181,7 +182,7 @@ export async function restoreNetwork(
     const deployed = await loadPlan(place);
     // A reused server may have the revision of an update that followed the backup.
     await acceptStaleState(deployed, start);
-    await createVolumes(place, manifest, up);
+    await createVolumes(place, up);
     await fillVolumes({ place, store, manifest, plan: deployed }, savedServices(deployed), marker);
   }
   // The marker stays until rotated keys are replaced, so that a repeated command does that too.
@@ -204,18 +205,18 @@ export async function restoreNetwork(
 }
 
 /** Runs an update that the marker stops as soon as the volumes exist. @throws Error if it stops earlier */
-export async function createVolumes(
-  place: StackRef,
-  { id }: Manifest,
-  command: readonly string[],
-): Promise<void> {
+export async function createVolumes(place: StackRef, command: readonly string[]): Promise<void> {
   logProgress("creating the volumes");
   const { stdout, stderr } = await attemptPulumi(
-    [...command, "--non-interactive", "--suppress-outputs"],
+    [...command, "--non-interactive", "--json", "--color=never"],
     place,
   );
-  if (!`${stdout}${stderr}`.includes(`Next: npx consortium restore ${id} `))
-    throw new Error(`pulumi up did not create the volumes\n${diagnosticsIn(stdout)}${stderr}`);
+  const events: EngineEvent[] = stdout
+    .split("\n")
+    .flatMap((line) => (line.startsWith("{") && line.endsWith("}") ? JSON.parse(line) : []));
+  if (events.some((one) => one.resOpFailedEvent?.metadata.type === "consortium:gate:Restore")) return;
+  const errors = events.flatMap(({ diagnosticEvent: one }) => (one?.severity === "error" ? one.message : []));
+  throw new Error(`pulumi up did not create the volumes\n${errors.join("")}${stderr}`);
 }
 
 /** Restores the volumes of these services, after checking that they all fit, and allows them to start. @throws Error */

@@ -43,6 +43,9 @@ const resendMs = 5000;
 /** The orderers rejected an update because its block would exceed `absoluteMaxBytes` (Fabric, sizefilter.go). */
 export class ConfigTooLargeError extends Error {}
 
+/** The orderers rejected an update because its sender may not write to the channel. */
+export class ForbiddenError extends Error {}
+
 /** A client for a channel's orderers. It builds each update on a verified configuration, and authorises it first. */
 export class ChannelOrderers {
   readonly #channel: string;
@@ -286,6 +289,7 @@ export class ChannelOrderers {
         if (!isTransientRejection(refusal)) refusing.add(client);
         if (refusing.size === clients.length && acceptedAt === undefined) {
           const message = `${this.#channel}: ${what}. The orderers rejected the update: ${summary()}`;
+          if (/FORBIDDEN|permission denied/.test(summary())) throw new ForbiddenError(message);
           if (!root || !summary().includes("exceeds maximum allowed")) throw new Error(message);
           throw new ConfigTooLargeError([message, ...oversizedGroups(this.#channel, root)].join("\n"));
         }

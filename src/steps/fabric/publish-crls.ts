@@ -12,7 +12,7 @@ import type { Action } from "../action.js";
 import { observeMembers } from "../gates/observe-members.js";
 import { waitForHealth } from "../gates/wait-for-health.js";
 import type { WatchedQuorum } from "../specs.js";
-import { ChannelOrderers } from "./channel-orderers.js";
+import { ChannelOrderers, ForbiddenError } from "./channel-orderers.js";
 import { ChannelReader } from "./channel-reader.js";
 import { ordererProbe } from "./ledger.js";
 import { channelClients, OrdererClient } from "./orderer-client.js";
@@ -78,11 +78,7 @@ export async function publishTo(
       logProgress(`${channel}: the CAs and CRLs are up to date`);
     } catch (error) {
       // The peers of a removed organisation do not receive the block that removes it.
-      if (
-        isFormer &&
-        relays &&
-        /The orderers rejected the update: .*(FORBIDDEN|permission denied)/.test(messageOf(error))
-      )
+      if (isFormer && relays && error instanceof ForbiddenError)
         logWarning(`${channel} is not updated, because its orderers reject ${relays.mspId}`);
       else failures.push(`${channel} may still accept revoked certificates: ${messageOf(error)}`);
     }

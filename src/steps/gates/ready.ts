@@ -174,12 +174,16 @@ function startingMembers(quorum: GateQuorum, health: Health) {
  * Fails if a migration is in progress, even if the migration command is not running at the moment.
  * @throws Error with the remedy.
  */
-export function refuseMigrating(quorum: GateQuorum, { kept }: StoredStateByServer): void {
+export function refuseMigrating(
+  quorum: GateQuorum,
+  { kept }: StoredStateByServer,
+  command = "pulumi up",
+): void {
   const servers = [...kept].filter(([, { migrating }]) => migrating).map(([server]) => server);
   if (servers.length === 0) return;
   throw new Error(
     `${quorum.name}: a migration of the network is not finished (${migrationFile(quorum.stack)} on ${servers.join(", ")}); nothing was changed.\n` +
-      "Next: npx consortium status shows the command that resumes the migration or rolls it back (--back). Then run pulumi up again.",
+      `Next: npx consortium status shows the command that resumes the migration or rolls it back (--back). Then run ${command} again.`,
   );
 }
 

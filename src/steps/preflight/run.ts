@@ -105,7 +105,8 @@ async function readConnectionFacts(connection: Connection, sshPort: number): Pro
       return undefined;
     },
     // Only a denied forwarding matters, not whether the port is open.
-    (error: Error) => (/AllowTcpForwarding|prohibited/i.test(error.message) ? shortReason(error) : undefined),
+    (error: unknown) =>
+      error instanceof SshError && error.failure === "prohibited" ? shortReason(error) : undefined,
   );
   const docker = await connection
     .connectUnix(dockerSocket)

@@ -11,7 +11,6 @@ import { ConnectionPool } from "../../../src/runtime/connection-pool.js";
 import * as processes from "../../../src/runtime/process.js";
 import { messageOf } from "../../../src/runtime/ssh/errors.js";
 import { storedAction } from "../../../src/state/testing.js";
-import { awaitRestore } from "../../../src/steps/backup.js";
 import type { StoredQuorumState } from "../../../src/steps/gates/bootstrap-marker.js";
 import type { RecordStore } from "../../../src/steps/records/record-store.js";
 import * as records from "../../../src/steps/records/servers.js";
@@ -165,9 +164,12 @@ export class FakeStack {
     if (marker && blocksUpdates(marker)) {
       const create = async () => {
         this.effects.record("create volumes");
-        await awaitRestore.run({ ...marker, stack: "dev" }, {});
+        return { resOpFailedEvent: { metadata: { type: "consortium:gate:Restore" } } };
       };
-      return { code: 1, stdout: "", stderr: String(await create().catch(messageOf)) };
+      const event = await create().catch((error) => ({
+        diagnosticEvent: { severity: "error", message: messageOf(error) },
+      }));
+      return { code: 1, stdout: JSON.stringify(event), stderr: "" };
     }
     this.effects.record(args.includes("--refresh") ? "up --refresh" : "up");
     this.pendingUpdates--;
