@@ -2,7 +2,7 @@ import * as docker from "@pulumi/docker";
 import * as pulumi from "@pulumi/pulumi";
 import { loadImageSpec, pushImagesSpec, type RegistryEndpoint } from "../../src/steps/images/specs.js";
 import type { BuiltImage, ResolvedImage } from "../../src/topology/images/catalogue.js";
-import { deliveryName, imageResourceName } from "../../src/topology/images/delivery-name.js";
+import { imageResourceName } from "../../src/topology/images/delivery-name.js";
 import type { PlannedService } from "../../src/topology/model/service.js";
 import { ActionResource } from "../action.js";
 import type { NetworkIdentity } from "../network-identity.js";
@@ -98,12 +98,10 @@ export class Images extends pulumi.ComponentResource {
   #deliver(image: ResolvedImage, upload: (server: string) => pulumi.Resource | undefined): void {
     for (const server of image.servers) {
       const onServer = this.#args.images.filter(({ servers }) => servers.includes(server));
-      const names = onServer.map(({ name }) => name);
-      const byName = `${deliveryName(image.name, names)}-on-${server}`;
       // Several image names may resolve to the same reference. Only the first name's resource owns the image.
       const owns = onServer.find(({ reference }) => reference === image.reference) === image;
       const delivered = new docker.RemoteImage(
-        owns ? `${imageResourceName(image.reference)}-on-${server}` : byName,
+        `${owns ? imageResourceName(image.reference) : image.name}-on-${server}`,
         // Docker refuses to remove a reference while a container uses its image: through another tag or index digest of
         // the same repository, or in another stack.
         { name: image.reference, keepLocally: image.kind === "reference" },
@@ -111,7 +109,7 @@ export class Images extends pulumi.ComponentResource {
           parent: this,
           provider: this.#args.server(server).provider,
           dependsOn: upload(server) ?? [],
-          ...(owns ? { aliases: [{ name: byName }] } : { retainOnDelete: true }),
+          retainOnDelete: !owns,
         },
       );
       const present = this.#present.get(server) ?? new Map<string, docker.RemoteImage>();

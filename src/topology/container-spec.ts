@@ -1,17 +1,11 @@
 import { containerDefaults } from "./container.js";
 import type { PlannedService } from "./model/service.js";
-import { specV1 } from "./stored-names.js";
-
-/** A planned service with the role-specific fields that version 1 of the spec includes. */
-export type SpecifiedService = PlannedService & {
-  readonly [Field in (typeof specV1.roleFields)[number]]?: string | number;
-};
 
 /**
  * Returns the planned service in the form that preflight hashes (version 1). Unlike {@link containerSpecV1}, it
  * includes file sources and readiness checks. Its format must not change either.
  */
-export function plannedV1(service: SpecifiedService): object {
+export function plannedV1(service: PlannedService): object {
   const files = service.files.map(({ path, mode, source }) => ({ path, mode, source }));
   return listV1(service, files, service.ready);
 }
@@ -23,20 +17,16 @@ export function plannedV1(service: SpecifiedService): object {
  * hash, and a different hash replaces every running container. Add new container settings in a version 2, used only for
  * the services that have them.
  */
-export function containerSpecV1(service: SpecifiedService): string {
+export function containerSpecV1(service: PlannedService): string {
   // Changing readiness checks must not replace the container. File contents are hashed separately.
   const files = service.files.map(({ path, mode }) => ({ path, mode }));
   return JSON.stringify(listV1(service, files, undefined));
 }
 
-/** The log options that version 1 assumes. Others are hashed, because the Docker provider ignores changes to them. */
-const logOptsV1 = '{"max-file":"5","max-size":"50m"}';
-
 /** Returns the fields of version 1 in their fixed order. Undefined values are omitted when they are serialised. */
-function listV1(service: SpecifiedService, files: readonly object[], ready: PlannedService["ready"]): object {
+function listV1(service: PlannedService, files: readonly object[], ready: PlannedService["ready"]): object {
   const { name, container, role, phase, server, image, command, env, hosts, stopSeconds } = service;
   const { volumes, ports, limits, bridge, healthcheck, options, binds, secrets } = service;
-  const id = role === specV1.roleWithoutId ? undefined : service.memberId;
   const { placed, placedMaterial } = service;
   return {
     ...{ name, container, role, phase, server, image, command, env, hosts },
@@ -54,12 +44,9 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       cpuWeight: limits.cpuWeight,
       openFiles: limits.openFiles,
       heapMiB: limits.heapMiB,
-      // Without a weight, `cpus` has always stood for the limit.
-      cpuLimit:
-        limits.cpuWeight === undefined && limits.cpuLimit === limits.cpus ? undefined : limits.cpuLimit,
+      cpuLimit: limits.cpuLimit,
     },
-    ...{ stopSeconds, id },
-    ...Object.fromEntries(specV1.roleFields.map((field) => [field, service[field]])),
+    ...{ stopSeconds, id: service.memberId },
     bridge: bridge && { network: bridge.network, aliases: bridge.aliases },
     healthcheck: healthcheck && {
       test: healthcheck.test,
@@ -68,7 +55,6 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       retries: healthcheck.retries,
       startSeconds: healthcheck.startSeconds,
     },
-    ...(role === specV1.roleWithReadyFirst ? { ready } : {}),
     options: options && {
       entrypoint: options.entrypoint,
       workingDir: options.workingDir,
@@ -102,6 +88,7 @@ function listV1(service: SpecifiedService, files: readonly object[], ready: Plan
       entrypoint: secrets.entrypoint,
       healthcheck: secrets.healthcheck,
     },
-    logOpts: JSON.stringify(containerDefaults.logOpts) === logOptsV1 ? undefined : containerDefaults.logOpts,
+    // The Docker provider ignores changes to them.
+    logOpts: containerDefaults.logOpts,
   };
 }

@@ -179,13 +179,7 @@ export async function underMocks(
           beforeCreate: request?.getHooks()?.getBeforeCreateList() ?? [],
           dependsOn: (request?.getDependenciesList() ?? []).map(nameOf).sort(),
         });
-        // Derive the mock image ID from the alias, because a real image ID does not depend on the resource name.
-        const alias = type.endsWith(":RemoteImage") && request?.getAliasesList()[0];
-        const state = mockOutputs(
-          type,
-          alias ? nameOf(aliasText(alias)) : name,
-          inputs as Record<string, unknown>,
-        );
+        const state = mockOutputs(type, name, inputs as Record<string, unknown>);
         const secrets = request?.getAdditionalsecretoutputsList() ?? [];
         return { id: `${name}-id`, state: withSecrets({ ...state, ...old[name] }, secrets) };
       },

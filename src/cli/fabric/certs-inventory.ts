@@ -28,8 +28,8 @@ export interface CertificateInventory {
 }
 
 /**
- * Reads a stack's certificates. Also searches the update history of a local backend, because older releases had no CA
- * database and kept no record of renewed or removed certificates.
+ * Reads a stack's certificates. Also searches the update history of a local backend, because a restored or stale
+ * state lacks the certificates that were issued later.
  * @param from additional files or directories to search
  * @throws UsageError when the state or a path cannot be read, or the stack has no Fabric network
  */

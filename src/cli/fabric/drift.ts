@@ -88,7 +88,6 @@ function configurationDrift({ administrators }: Operations, state: StateExport):
       configSpecs(state).map(async (spec): Promise<ChainDrift> => {
         const { channel, kind, orderers, relays } = spec;
         try {
-          if (!administrators) throw new Error("the stack outputs contain no orderer admin; run pulumi up");
           const found = await readConfigDrift(spec, administrators, runtime, new Deadline(60));
           // A missing application channel is not reported here, because the peer queries report it.
           if (!found && kind === "system") throw new Error("not found on the orderers");

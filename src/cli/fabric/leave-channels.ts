@@ -15,8 +15,6 @@ export async function leaveChannels({
   place,
 }: LeavingMember): Promise<void> {
   const operations = await readOperations(place);
-  // Outputs of earlier releases have no admin identities. The orderer is then removed after it has started.
-  if (!operations.administrators) return;
   const leaving = plan.networks.fabric?.ordering.endpoints[service.name];
   if (!leaving) throw new Error(`${service.name} is not an orderer`);
   const own = operations.administrators.admins.map(({ mspId }) => mspId);

@@ -106,7 +106,6 @@ interface Forward {
 
 function selectSession(plan: Plan, operations: Operations, name: string, options: ShellOptions) {
   const { organizations, ordering } = operations;
-  if (!ordering) throw new UsageError("the stack outputs are from an earlier release; run pulumi up first");
   const owners = [...new Map([...organizations, ...ordering].map((one) => [one.name, one])).values()];
   const { mspId, caCertificate, identities } = selectNamed(owners, "organisation", name);
   const users = Object.entries(identities).map(([user, identity]) => ({ name: user, ...identity }));

@@ -29,7 +29,7 @@ export function asUser<T>(
     orderers,
     relays,
     deadlineSeconds,
-    trustedBlocks: operations.administrators?.trustedBlocks,
+    trustedBlocks: operations.administrators.trustedBlocks,
   };
   const [first = "Admin"] = Object.keys(identities)
     .filter((one) => one !== "Admin")

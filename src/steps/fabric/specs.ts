@@ -316,11 +316,11 @@ export interface Operations {
   /** Client certificates for ZooKeeper and Kafka, if these use TLS. */
   readonly messaging?: Readonly<Record<MessagingCluster, TlsClient>>;
   readonly orderers: AdminContext["orderers"];
-  /** The identities that read, sign and submit channel updates. Absent in outputs of earlier releases. */
-  readonly administrators?: Pick<ConfigureChannelSecrets, "sender" | "admins" | "trustedBlocks">;
+  /** The identities that read, sign and submit channel updates. */
+  readonly administrators: Pick<ConfigureChannelSecrets, "sender" | "admins" | "trustedBlocks">;
   readonly organizations: readonly OperatedOrganization[];
-  /** The organisations that run orderers, with the TLS client of their admin ports. Absent in outputs of earlier releases. */
-  readonly ordering?: readonly (Omit<OperatedOrganization, "server" | "peers"> & {
+  /** The organisations that run orderers, with the TLS client of their admin ports. */
+  readonly ordering: readonly (Omit<OperatedOrganization, "server" | "peers"> & {
     readonly client?: TlsClient;
   })[];
   readonly channels: readonly OperatedChannel[];
@@ -329,13 +329,13 @@ export interface Operations {
 /** A channel, with the data that day-2 commands need. */
 export interface OperatedChannel {
   readonly name: string;
-  /** Hash of its block 0. Absent in outputs of earlier releases. */
+  /** Hash of its block 0. */
   readonly genesisHash?: string;
   /** Names of the stack's organisations in it. */
   readonly organizations: readonly string[];
   /** Set if another owner created it. */
   readonly relays?: Relays;
-  /** Names of the channel's peers. Absent in outputs of earlier releases, in which all peers joined every channel. */
+  /** Names of the channel's peers. */
   readonly peers?: readonly string[];
   readonly chaincodes: readonly { readonly name: string; readonly check?: Call }[];
 }
@@ -351,7 +351,7 @@ export interface OperatedOrganization {
   readonly peers: readonly FabricNode[];
   /** Identities by name: `Admin`, `User1`. */
   readonly identities: Readonly<Record<string, { readonly certificate: string; readonly key: string }>>;
-  /** The certificates of the users that hold their own key. Absent in outputs of earlier releases. */
+  /** The certificates of the users that hold their own key. */
   readonly requested?: Readonly<Record<string, string>>;
 }
 

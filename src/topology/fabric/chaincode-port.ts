@@ -68,7 +68,6 @@ export function uncheckedBuilds(
   chaincodes: readonly PlannedChaincode[],
   state: readonly StoredResource[],
 ): Finding[] {
-  // Approvals stored by earlier releases have no `build` field, so the package ID is compared too.
   return chaincodes
     .filter(
       (one) => !one.check && otherBuilds(one, state).some(({ packageId }) => packageId !== one.packageId),

@@ -1,14 +1,6 @@
 import type { Waiting } from "../../state/applied.js";
 import { sha256 } from "../sha256.js";
-import {
-  channelRoot,
-  consenterSetting,
-  type Genesis,
-  organizationGroups,
-  type Scope,
-  type Settings,
-  settingsOf,
-} from "./blocks/index.js";
+import { channelRoot, type Genesis, type Scope, type Settings, settingsOf } from "./blocks/index.js";
 
 /**
  * Maps each current or former stack file setting to `COUNT:CHECKSUM` (change count, checksum of the latest value). The
@@ -72,17 +64,8 @@ export function pendingSettings(revisions: Revisions, applied: Applied): string[
  * Returns the settings that an update may change.
  * @param applied undefined if the step is created or replaced; the scope is then everything that the stack manages
  */
-export function updateScope(
-  { organizations, consenters, revisions }: Managed,
-  applied: Applied | undefined,
-): Scope {
+export function updateScope({ revisions }: Managed, applied: Applied | undefined): Scope {
   const pending = new Set(pendingSettings(revisions, applied ?? { revisions: {} }));
-  // Members that a failed run of an earlier release added have no revision.
-  const members = [
-    ...consenters.map(consenterSetting),
-    ...organizationGroups.flatMap((path) => organizations.map((mspId) => [...path, mspId].join("/"))),
-  ];
-  if (!applied) for (const name of members) pending.add(name);
   return (name) => pending.has(name);
 }
 

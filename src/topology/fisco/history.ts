@@ -74,7 +74,7 @@ export const fiscoChangeRule = {
 
 type State = readonly StoredResource[];
 
-/** Returns the record in a state. A chain from a release without records has the nodes of its genesis block. */
+/** Returns the record in a state. If the first update failed before the record, the chain has the nodes of its genesis block. */
 function storedRecord(state: State): ChainRecord | undefined {
   const [record] = appliedResources<ChainRecord>(state, "fisco:ChainRecord");
   if (record) return record.spec;
