@@ -28,7 +28,7 @@ export function secretEnvName(path: Path): string {
  */
 export function overridesOf(
   { overrides }: Pick<StackSettings, "overrides">,
-  { name, role }: Pick<PlannedService, "name" | "role">,
+  { name: current, stableName: name = current, role }: Pick<PlannedService, "name" | "stableName" | "role">,
   own?: Override,
 ): Override[] {
   const keyed = (key: string): Override[] => {

@@ -17,7 +17,11 @@ export interface ReadBuilds {
 }
 
 /** Reads and identifies the source of each image that the stack builds. @param project the project directory */
-export async function readBuilds(settings: LoadedSettings, project: string): Promise<ReadBuilds> {
+export async function readBuilds(
+  settings: LoadedSettings,
+  project: string,
+): Promise<ReadBuilds & { readonly checksums: Readonly<Record<string, string>> }> {
+  const checksums: Record<string, string> = {};
   const builds: Record<string, ResolvedBuild> = {};
   const findings = new Map<string, Finding>();
   for (const { name, path, build } of requiredImages(settings)) {
@@ -39,8 +43,10 @@ export async function readBuilds(settings: LoadedSettings, project: string): Pro
         remedy: "list the files that the build does not need in .dockerignore in that directory",
       });
     });
-    if (!files || Object.keys(bases).length < Object.keys(build.bases).length) continue;
+    if (!files) continue;
     const checksum = contextChecksum(files);
+    checksums[name] = checksum;
+    if (Object.keys(bases).length < Object.keys(build.bases).length) continue;
     const inputs = [
       checksum,
       Object.values(bases).map(({ reference }) => reference),
@@ -49,7 +55,7 @@ export async function readBuilds(settings: LoadedSettings, project: string): Pro
     const builder = server !== undefined && server in settings.servers ? hostOf(settings, server) : undefined;
     builds[name] = { ...rest, checksum, id: shortId(sha256(JSON.stringify(inputs))), bases, builder };
   }
-  return { builds, findings: [...findings.values()] };
+  return { builds, checksums, findings: [...findings.values()] };
 }
 
 async function findBaseImage(

@@ -1,9 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve } from "node:path";
 import { checkWithPackages } from "../../artifacts/check.js";
+import { readBuilds } from "../../artifacts/images/builds.js";
 import { readers } from "../../artifacts/networks.js";
 import { loadStack, throwOnErrors } from "../../config/load.js";
 import type { CheckedStack } from "../../topology/check.js";
+import type { ResolvedBuild } from "../../topology/images/build.js";
 import { byName } from "../../topology/names.js";
 import { isPlanFile, type PlanSource, planFiles } from "../../topology/plan-text/plan-text.js";
 import { UsageError } from "../cli-command.js";
@@ -21,8 +23,8 @@ import { currentProject, readSettings } from "../project.js";
 const details = `
 Writes each server's configuration to plans/<stack>/<server>.yaml and network-wide settings to plans/<stack>/network.md.
 Commit these files so that pull requests show how a change affects each server. The command works offline and reads
-only the stack file and any vendor package that it references. The output contains the names of secrets, but not their
-values.
+only the stack file and the sources and vendor package that it references. The output contains the names of secrets,
+but not their values.
 
 Without arguments, the command renders every Pulumi.<stack>.yaml in the project. If a stack's vendor package is missing,
 the stack is skipped and listed on stderr. If plans/<stack>.inventory.yaml exists, it is used instead of the stack's
@@ -226,10 +228,20 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
     throwOnErrors(stack, findings);
   const chosen = inventoryOf(stackFile, file, inventory);
   const loaded = loadStack({ ...raw, ...chosen }, { stack, directory });
+  // Archives are not committed, so a build on an archived base image is planned by its source alone.
+  const { builds = {}, checksums = {} } =
+    loaded.settings && loaded.assumed.length === 0 ? await readBuilds(loaded.settings, directory) : {};
+  const idOf = (build: ResolvedBuild | undefined) =>
+    build && Object.values(build.bases).every(({ archived }) => !archived) ? build.id : undefined;
+  const sources = Object.entries(checksums);
+  const imageIds = Object.fromEntries(
+    sources.map(([name, checksum]) => [name, idOf(builds[name]) ?? checksum]),
+  );
   const checked = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
     directory,
     "package",
+    { imageIds },
   );
   const unreadable = checked.findings.find(({ rule }) => rule === "file");
   if (unreadable)
@@ -241,7 +253,11 @@ async function loadPlanSource(file: string, inventory?: string): Promise<Reviewe
   const { plan, settings } = checked.good;
   const inventories = settings.inventory === undefined ? [] : [settings.inventory];
   const files = [relative(directory, resolve(file)), ...inventories];
-  return { stack, directory, plan, images: settings.images, files, good: checked.good };
+  const built = Object.fromEntries(
+    sources.map(([name, checksum]) => [name, `built from source ${checksum}`]),
+  );
+  const images = { ...settings.images, references: { ...settings.images.references, ...built } };
+  return { stack, directory, plan, images, files, good: checked.good };
 }
 
 /**

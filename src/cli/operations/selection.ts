@@ -14,6 +14,7 @@ Select services by name or with a selector:
   server:k1   services on this server
   org:Org5    services that belong to this organisation
 
+The name of a smart contract selects all its services, and CONTRACT-CHANNEL-NODE selects one, whatever its build.
 To select the whole ordering service, use org: with the name of the ordering organisation.
 In a federated-learning network, org:union selects the union's services.
 Patterns can contain the wildcards * and ?, which you must quote in the shell. If you pass several patterns, a service
@@ -66,7 +67,15 @@ function matcherOf(plan: Plan, pattern: string): (service: PlannedService) => bo
 
 /** For each kind of pattern: its plural, and the names that it is matched against. Messages show the first name. */
 const selectors: Readonly<Record<Kind, { plural: string; namesOf(service: PlannedService): string[] }>> = {
-  service: { plural: "services", namesOf: ({ name, container }) => [name, container] },
+  service: {
+    plural: "services",
+    namesOf: ({ name, container, stableName = name, groupName = name }) => [
+      stableName,
+      name,
+      container,
+      groupName,
+    ],
+  },
   role: { plural: "roles", namesOf: ({ role }) => [role] },
   server: { plural: "servers", namesOf: ({ server }) => [server] },
   org: { plural: "organisations", namesOf: ({ owner }) => (owner === undefined ? [] : [owner]) },

@@ -66,8 +66,7 @@ function planChaincode(
 
 /**
  * Returns the name of a peer's chaincode service. It includes the channel, because two channels may run the same
- * chaincode, and the port, so that a new build is a new service. A port that is set in the stack file is left out, to
- * keep the names that earlier releases used.
+ * chaincode, and the port, so that a new build is a new service. A port that is set in the stack file is left out.
  */
 function serviceName(
   { channel, name, port }: Pick<PlannedChaincode, "channel" | "name" | "port">,
@@ -182,6 +181,8 @@ export function planChaincodeServices(
             context.fabric.organizations[peer.organization]?.mspId ?? defaultMspId(peer.organization);
           return {
             name,
+            stableName: [chaincode.name, channel.name, peer.name].join("-"),
+            groupName: chaincode.name,
             container: containerOf(context, name),
             owner: peer.organization,
             belongsTo: peer.name,

@@ -213,6 +213,10 @@ export interface PlannedService {
   readonly limits: Limits;
   /** Time between SIGTERM and SIGKILL. */
   readonly stopSeconds: number;
+  /** The name for `overrides` and commands, if `name` changes with each build. Builds that run side by side share it. */
+  readonly stableName?: string;
+  /** A name that selects it together with related services in commands. */
+  readonly groupName?: string;
   /** Its bridge network and aliases. Absent with host networking. */
   readonly bridge?: { readonly network: string; readonly aliases: readonly string[] };
   readonly binds?: readonly PlannedBind[];

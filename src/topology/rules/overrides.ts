@@ -23,7 +23,7 @@ export const overrideTarget: Rule<Overridden> = {
   source: "project rule: a misspelt key would have no effect",
   check({ settings, services }, at) {
     const roles = [...new Set(services.map(({ service }) => service.role))];
-    const names = services.map(({ service }) => service.name);
+    const names = services.map(({ service }) => service.stableName ?? service.name);
     return Object.keys(settings.overrides)
       .filter((key) => !knownRoles.has(key) && !names.includes(key))
       .map((key) =>
