@@ -1,7 +1,9 @@
 /** Collects what an update changes, and logs one summary when the engine has processed all resources. */
+
 import * as pulumi from "@pulumi/pulumi";
 import { sanitizeLines } from "../src/runtime/sanitize.js";
 import { hasOwnParent } from "../src/state/component.js";
+import { appliedSettings, settingsOutput, settingsType } from "../src/state/settings.js";
 import type { Plan } from "../src/topology/model/plan.js";
 import type { StoredResource } from "../src/topology/model/stored-resource.js";
 import { changedSettingLines } from "../src/topology/summary/settings.js";
@@ -46,13 +48,11 @@ export function trackedKey(name: string, opts: pulumi.CustomResourceOptions): pu
 /** Name of a random value that is not a key. */
 export const secretEnvSalt = "secret-env-salt";
 
-const settingsType = "consortium:index:Settings";
-
-/** Stores the settings for the next summary. They are outputs of a component, which Pulumi does not count as a change. */
+/** Stores the settings and the plan, for the next summary and for commands. */
 class SettingsRecord extends pulumi.ComponentResource {
-  constructor(json: pulumi.Output<string>, opts: pulumi.ComponentResourceOptions) {
+  constructor(gzip: pulumi.Output<string>, opts: pulumi.ComponentResourceOptions) {
     super(settingsType, "settings", {}, opts);
-    this.registerOutputs({ json: pulumi.secret(json) });
+    this.registerOutputs({ gzip });
   }
 }
 
@@ -70,13 +70,14 @@ export function summarize(
   { plan, settings, previous, isRecorded }: SummaryArgs,
   opts: pulumi.ComponentResourceOptions,
 ): void {
-  const stored = previous.find(({ type }) => type === settingsType)?.outputs.json as string | undefined;
+  const stored = appliedSettings(previous);
   let isPartial = false;
-  const json = isRecorded.apply((recorded) => {
+  const gzip = isRecorded.apply((recorded) => {
     isPartial = !recorded;
-    return recorded ? JSON.stringify(settings) : (stored ?? "");
+    const applied = recorded ? { settings, plan } : stored;
+    return applied ? settingsOutput(applied) : "";
   });
-  new SettingsRecord(json, opts);
+  new SettingsRecord(gzip, opts);
   if (!pulumi.runtime.hasEngine()) return;
   // The event loop is empty only after every resource was registered and its hooks have run.
   process.once("beforeExit", () => {
@@ -84,7 +85,7 @@ export function summarize(
       .filter(({ type, urn }) => /:(PrivateKey|RandomBytes)$/.test(type) && hasOwnParent({ urn }))
       .map(({ name }) => name)
       .filter((name) => keys.get(name) !== false && name !== secretEnvSalt);
-    const edited = stored ? changedSettingLines(JSON.parse(stored), settings) : [];
+    const edited = stored ? changedSettingLines(stored.settings, settings) : [];
     const text = summaryText(plan, {
       ...changes,
       isPartial,

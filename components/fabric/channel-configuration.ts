@@ -123,7 +123,8 @@ export function channelConfiguration(
         clients: ordererAdmins(ordering.organizations),
       },
     },
-    { parent, dependsOn, hooks },
+    // It is unknown in a preview, which would list all its entries as deleted.
+    { parent, dependsOn, hooks, hideDiffs: ["spec.managed"] },
   );
   reportWaiting(`channel ${channel}`, configured.result);
   return { configured, genesisHash };

@@ -171,7 +171,7 @@ export class Quorum extends pulumi.ComponentResource {
           },
           ...secrets,
         },
-        { parent: this, dependsOn: [container.resource] },
+        { parent: this, dependsOn: [container.resource], hideDiffs: ["spec.quorum"] },
       );
       rollout.inSync.set(service.name, inSync);
       if (newKey) rollout.awaited.set(service.name, resolvedValue(newKey.announce(inSync).urn));

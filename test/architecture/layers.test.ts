@@ -56,7 +56,7 @@ describe("the layers", () => {
 
   test.each([
     { module: "node:net", pure: ["BlockList", "isIP", "isIPv4", "isIPv6"] },
-    { module: "node:zlib", pure: ["crc32"] },
+    { module: "node:zlib", pure: ["crc32", "gzipSync", "gunzipSync"] },
   ])("planning code imports only the pure functions $pure from $module", ({ module, pure }) => {
     const takers = arrows.filter(({ from, to }) => planned(from) && to === module).map(({ from }) => from);
     const names = takers.flatMap((file) => namesFrom(root, file, module).map((name) => `${file}: ${name}`));

@@ -285,10 +285,6 @@ export function lackingSpace(needs: readonly SpaceNeed[]): string[] {
   });
 }
 
-function diagnosticsIn(printed: string): string {
-  return printed.slice(Math.max(0, printed.lastIndexOf("Diagnostics:")));
-}
-
 /** Compares the ledgers with the backup's block hashes. Returns the differences, and the ledgers that cannot be read. */
 export async function compareBlocks(place: StackRef, { blocks }: Manifest) {
   const [differing, unreadable]: [string[], string[]] = [[], []];

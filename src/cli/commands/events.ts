@@ -6,7 +6,7 @@ import { recordLocationOf } from "../../steps/records/record-store.js";
 import { byName } from "../../topology/names.js";
 import type { CliCommand } from "../command.js";
 import { eventFile, type OperationEvent, readEvents } from "../operations/event-file.js";
-import { loadPlan } from "../operations/stack-ref.js";
+import { loadDeployedPlan } from "../operations/stack-ref.js";
 import { sinceOption } from "../output/since.js";
 import { type Paint, plain, table } from "../output/table.js";
 
@@ -53,7 +53,7 @@ export const events: CliCommand<EventsOptions> = {
     const isRecent = ({ time }: { readonly time: string }) =>
       options.since === undefined || new Date(time) >= options.since;
     if (options.servers) {
-      const location = recordLocationOf(await loadPlan(place));
+      const location = recordLocationOf(await loadDeployedPlan(place));
       const { lines, errors } = await ConnectionPool.during(
         (connections) => openRecordStore(location, connections).readEvents(),
         failFast,

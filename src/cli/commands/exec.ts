@@ -8,7 +8,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import { UsageError } from "../cli-command.js";
 import type { CliCommand } from "../command.js";
 import { selectionHelp, selectService } from "../operations/selection.js";
-import { loadPlan } from "../operations/stack-ref.js";
+import { loadDeployedPlan } from "../operations/stack-ref.js";
 import { operationsOf } from "../target.js";
 
 const details = `
@@ -51,7 +51,7 @@ export const exec: CliCommand = {
   dryRun: "show the selected service without running the program",
   json: "print {stack, service, program, status} as JSON; the program's output goes to stderr",
   async run({ place, options }, pattern: string, words: readonly string[]) {
-    const plan = await loadPlan(place);
+    const plan = await loadDeployedPlan(place);
     const service = selectService(plan, pattern);
     await operationsOf(plan).requireOwnership();
     const audit = { service: service.name, program: words[0] ?? "" };

@@ -5,7 +5,7 @@ import { exportImages } from "../images/export.js";
 import { pin } from "../images/pin.js";
 import type { ServerImage, ServerImages } from "../operations/images-read.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan } from "../operations/stack-ref.js";
+import { loadDeployedPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { sizeText } from "../output/size.js";
 import { type Cell, type Paint, plain, table } from "../output/table.js";
@@ -46,7 +46,7 @@ const list: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   json: "print the images as a JSON array, with sizes in bytes",
   async run({ place, paint }, patterns: readonly string[]) {
-    const plan = await loadPlan(place);
+    const plan = await loadDeployedPlan(place);
     const services = selectServices(plan, patterns);
     const { held, away } = await operationsOf(plan).listImages(services);
     const rows = imageRows(plan, services, held, patterns.length === 0 ? "all" : "selected");

@@ -12,7 +12,7 @@ import { traitsOf } from "../../topology/networks.js";
 import { groupedBy } from "../../topology/services-on.js";
 import type { CliCommand } from "../command.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, type StackRef } from "../operations/stack-ref.js";
+import { loadDeployedPlan, type StackRef } from "../operations/stack-ref.js";
 import { byTime, logPrefix, logRenderer, matches, type SourcedLine } from "../output/log-text.js";
 import { joinLines } from "../output/output.js";
 import { sinceOption } from "../output/since.js";
@@ -69,7 +69,7 @@ export const logs: CliCommand<LogsOptions> = {
       .option("--timestamps", "show timestamps"),
   json: "print one JSON object {time, server, service, stream, text} per line",
   async run({ place, options }, patterns: readonly string[]) {
-    const plan = await loadPlan(place);
+    const plan = await loadDeployedPlan(place);
     const services = selectServices(plan, patterns);
     return ConnectionPool.during(async (connections) => {
       const sources = services.map((service) => sourceOf(plan, service, createRuntime(connections)));

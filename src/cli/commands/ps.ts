@@ -5,7 +5,7 @@ import type { PlannedService } from "../../topology/model/service.js";
 import type { Observation } from "../../topology/status/observed.js";
 import type { CliCommand } from "../command.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan } from "../operations/stack-ref.js";
+import { loadDeployedPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { formatDuration } from "../output/duration.js";
 import { type Cell, type Paint, plain, table } from "../output/table.js";
@@ -49,7 +49,7 @@ export const ps: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   json: "print the containers as a JSON array",
   async run({ place, paint }, patterns: readonly string[]) {
-    const plan = await loadPlan(place);
+    const plan = await loadDeployedPlan(place);
     const services = selectServices(plan, patterns);
     const observed = await ConnectionPool.during(
       (connections) => operationsOf(plan).inspect(connections, services, []),

@@ -1,6 +1,6 @@
 import type { CliCommand } from "../command.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan } from "../operations/stack-ref.js";
+import { loadDeployedPlan } from "../operations/stack-ref.js";
 import { reportUnanswered } from "../operations/unreachable.js";
 import { joinLines } from "../output/output.js";
 import { sizeText } from "../output/size.js";
@@ -32,7 +32,7 @@ export const stats: CliCommand = {
   configure: (command) => command.argument(...servicesArgument),
   json: "print the statistics as JSON, with sizes in bytes",
   async run({ place, paint }, patterns: readonly string[]) {
-    const plan = await loadPlan(place);
+    const plan = await loadDeployedPlan(place);
     const report = await operationsOf(plan).measure(selectServices(plan, patterns));
     return { report, text: statsText(report, paint), ...reportUnanswered(report.away) };
   },

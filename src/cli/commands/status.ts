@@ -2,7 +2,7 @@ import type { StatusReport } from "../../topology/status/report.js";
 import type { CliCommand } from "../command.js";
 import { collectStatus } from "../operations/collect-status.js";
 import { selectionHelp, selectServices, servicesArgument } from "../operations/selection.js";
-import { loadPlan, withSharedState } from "../operations/stack-ref.js";
+import { loadDeployedPlan, withSharedState } from "../operations/stack-ref.js";
 import { statusText } from "../output/status-text.js";
 
 const details = `
@@ -51,7 +51,7 @@ export const status: CliCommand = {
   json: "print the report as JSON",
   async run({ place: stack, paint }, patterns: readonly string[]) {
     const place = withSharedState(stack);
-    const plan = await loadPlan(place);
+    const plan = await loadDeployedPlan(place);
     const report = await collectStatus(place, plan, selectServices(plan, patterns));
     return { report, text: statusText(report, paint), status: exitStatusOf(report) };
   },

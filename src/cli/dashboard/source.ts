@@ -1,7 +1,7 @@
 import { UsageError } from "../cli-command.js";
 import { ledgerReaders } from "../networks.js";
 import { collectStatus } from "../operations/collect-status.js";
-import { loadPlan, type StackRef, withSharedState } from "../operations/stack-ref.js";
+import { loadDeployedPlan, type StackRef, withSharedState } from "../operations/stack-ref.js";
 import { pageSize } from "./api.js";
 import type { DashboardSource } from "./server.js";
 
@@ -29,7 +29,7 @@ export function stackSource(stack: StackRef): DashboardSource {
   // Reading the state starts Pulumi, and it changes only in an update.
   const load = reused(60_000, async () => {
     const place = withSharedState(stack);
-    const plan = await loadPlan(place);
+    const plan = await loadDeployedPlan(place);
     const ledgers = ledgerReaders.flatMap((reader) =>
       reader
         .ledgersOf(plan)

@@ -4,7 +4,6 @@ import { proposalsDirectory } from "../../steps/fabric/proposals.js";
 import type { Operations } from "../../steps/fabric/specs.js";
 import { ordererQuorum } from "../../topology/fabric/ordering/orderer.js";
 import type { Plan } from "../../topology/model/plan.js";
-import { UsageError } from "../cli-command.js";
 import { projectPath } from "../operations/exchange.js";
 import type { StackRef } from "../operations/stack-ref.js";
 import { ordererConnections } from "./orderer-connections.js";
@@ -27,7 +26,6 @@ export function channelClient(
   without?: string,
 ) {
   const { administrators, channels, orderers: known } = operations;
-  if (!administrators) throw new UsageError("the stack outputs have no admin identity; run pulumi up");
   const { genesisHash, relays } = channels.find(({ name }) => name === channel) ?? {};
   const orderers = plan.quorums
     .filter(({ name }) => name === ordererQuorum)

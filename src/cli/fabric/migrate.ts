@@ -194,10 +194,6 @@ async function loadMigration(
   const { plan: target } = await loadPlanAndSettings(place, (written) => migratedStack(way, written));
   if (!hasFabric(target)) throw new Error("the target plan has no Fabric network");
   const { administrators, channels, orderers } = await readOperations(place);
-  if (!administrators)
-    throw new UsageError(
-      `the outputs of stack ${place.stack} contain no orderer admin; run pulumi up with this release first`,
-    );
   const systemChannel = systemChannelOf(consensus);
   const { tlsCaCertificate } = orderers;
   const next = linesToChange(way, place.component ? "" : readFileSync(place.file, "utf8"));

@@ -6,6 +6,8 @@ const operations: Operations = {
   stack: "dev",
   orderers: { tlsCaCertificate: "", nodes: [] },
   organizations: [],
+  ordering: [],
+  administrators: {} as Operations["administrators"],
   channels: [],
 };
 

@@ -1,12 +1,15 @@
 import type { Operations } from "../../steps/fabric/specs.js";
 import { UsageError } from "../cli-command.js";
-import { readOutput, type StackRef } from "../operations/stack-ref.js";
+import { loadWithLogins, readOutput, type StackRef } from "../operations/stack-ref.js";
+import { readSettings } from "../project.js";
 
 /**
  * Reads the secret stack output `operations`, which day-2 commands need to operate a Fabric network.
  * @throws UsageError when the stack cannot be read, was never deployed, or has no Fabric network.
  */
 export async function readOperations(place: StackRef, timeoutSeconds = 120): Promise<Operations> {
+  // The output has the servers with the logins of the last update.
+  loadWithLogins(place, readSettings(place.file).raw);
   return requireFabricOperations(await readOutput(place, "operations", timeoutSeconds));
 }
 

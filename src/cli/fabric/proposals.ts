@@ -54,7 +54,7 @@ const connect = async (stack: Stack): Promise<ConnectedStack> => ({
   operations: await readOperations(stack.place),
 });
 
-const adminsOf = ({ operations }: ConnectedStack) => operations.administrators.admins ?? [];
+const adminsOf = ({ operations }: ConnectedStack) => operations.administrators.admins;
 
 /** @throws InvalidFileError */
 function readFile({ operations: { channels } }: ConnectedStack, file: string): UpdateProposal {

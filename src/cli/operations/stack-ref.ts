@@ -2,21 +2,26 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { checkWithPackages } from "../../artifacts/check.js";
 import { readImageIds } from "../../artifacts/images/ids.js";
+import { hasErrors } from "../../config/findings.js";
 import { type LoadedStack, loadStack, throwOnErrors } from "../../config/load.js";
 import { stackOfFile } from "../../config/stack-name.js";
 import { scaled } from "../../runtime/limits.js";
 import { lastLines } from "../../runtime/process.js";
-import { resolveSshPathsFrom } from "../../runtime/ssh/local.js";
+import { logWarning } from "../../runtime/scope.js";
+import { resolveSshPathsFrom, useLocalLogins } from "../../runtime/ssh/local.js";
 import { requireFormat, StatusError } from "../../state/records.js";
+import { appliedSettings } from "../../state/settings.js";
 import { withDeployedPartners } from "../../steps/partners.js";
 import { channelsOf } from "../../topology/availability/channels.js";
 import { networkHistory, servingBuilds } from "../../topology/deployed.js";
 import type { Plan } from "../../topology/model/plan.js";
 import { networkTypes } from "../../topology/networks.js";
+import { sshTarget } from "../../topology/plan.js";
+import { changedSettingLines, comparableSettings } from "../../topology/summary/settings.js";
 import { UsageError } from "../cli-command.js";
 import { currentProject, findProject, readSettings } from "../project.js";
 import { attemptPulumi, callBackend, runPulumi } from "./pulumi.js";
-import { outputsOf, type StateExport } from "./state.js";
+import { outputsOf, resourcesOf, type StateExport } from "./state.js";
 
 /** A stack, its stack file and the project directory in which Pulumi runs. */
 export interface StackRef {
@@ -88,12 +93,10 @@ export function requireServerTarget(plan: Plan, instead: string): Plan {
  * @throws ConfigurationError with all errors
  */
 export async function loadPlanAndSettings(place: StackRef, edit = (written: RawStackConfig) => written) {
-  const { label, file, folder } = place;
+  const { label, file } = place;
   const { raw, findings } = readSettings(file);
   if (Object.keys(raw).length === 0) throwOnErrors(label, findings);
-  const directory = findProject(folder)?.programFolder ?? folder;
-  resolveSshPathsFrom(directory);
-  const loaded = loadStack(edit(raw), { stack: label, directory });
+  const { loaded, directory } = loadWithLogins(place, edit(raw));
   const { resources, ...deployed } = await readDeployed(place, loaded, directory);
   const { good, findings: all } = await checkWithPackages(
     { ...loaded, findings: [...findings, ...loaded.findings] },
@@ -108,6 +111,68 @@ export async function loadPlanAndSettings(place: StackRef, edit = (written: RawS
     deployedChannels: channelsOf(good.plan, resources),
   };
   return { ...good, plan };
+}
+
+/** Loads the settings, and makes all connections use their SSH logins. */
+export function loadWithLogins({ label, folder }: StackRef, raw: RawStackConfig) {
+  const directory = findProject(folder)?.programFolder ?? folder;
+  const loaded = loadStack(raw, { stack: label, directory });
+  const { settings } = loaded;
+  resolveSshPathsFrom(directory);
+  useLocalLogins(
+    settings && !hasErrors(loaded.findings)
+      ? Object.keys(settings.servers).map((name) => sshTarget(settings, name))
+      : [],
+  );
+  return { loaded, directory };
+}
+
+/**
+ * Returns the deployed plan, for a command that inspects the network, and warns if the stack file differs from it. If the
+ * state has none or cannot be read, returns the stack file's plan.
+ * @throws ConfigurationError if the stack file is invalid, because the SSH logins come from it
+ */
+export async function loadDeployedPlan(place: StackRef): Promise<Plan> {
+  const state = exportState(place, scaled(20));
+  const resources = await state.then(resourcesOf, (error: unknown) => {
+    if (error instanceof StatusError) throw error;
+    return [];
+  });
+  const applied = appliedSettings<Plan>(resources);
+  const { raw, findings } = readSettings(place.file);
+  const { loaded } = applied ? loadWithLogins(place, raw) : {};
+  const settings = loaded?.settings;
+  if (!applied || !settings || hasErrors([...findings, ...loaded.findings]))
+    return loadPlan({ ...place, state });
+  const edited = changedSettingLines(
+    applied.settings,
+    JSON.parse(JSON.stringify(comparableSettings(settings, raw))),
+  );
+  if (edited.length > 0)
+    logWarning(
+      `the local settings differ from the deployed ones (${edited[0]}${edited.length > 1 ? `, and ${edited.length - 1} more` : ""}). This command shows what is deployed`,
+    );
+  const { servers, services, quorums, cluster } = applied.plan;
+  const target = cluster && {
+    ...cluster.target,
+    context: settings.cluster?.context ?? cluster.target.context,
+  };
+  const plan: Plan = {
+    ...applied.plan,
+    ...(cluster &&
+      target && {
+        cluster: { ...cluster, target, pods: cluster.pods.map((pod) => ({ ...pod, cluster: target })) },
+      }),
+    servers: servers.map((one) =>
+      one.name in settings.servers ? { ...one, ssh: sshTarget(settings, one.name) } : one,
+    ),
+    // Commands compare services by identity, which JSON does not keep.
+    quorums: quorums.map((one) => ({
+      ...one,
+      members: one.members.flatMap(({ name }) => services.filter((service) => service.name === name)),
+    })),
+  };
+  return { ...withDeployedPartners(plan, resources), deployedChannels: channelsOf(plan, resources) };
 }
 
 /** The stack files that this command planned like new stacks, because their state could not be read. */

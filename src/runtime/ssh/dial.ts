@@ -4,6 +4,7 @@ import type { Duplex } from "node:stream";
 import { limits } from "../limits.js";
 import { currentScope } from "../scope.js";
 import type { SshConnection } from "./connection.js";
+import { localLogin } from "./local.js";
 import { onAbort } from "./on-abort.js";
 import { type DialPolicy, SshPool } from "./pool.js";
 import type { SshTarget } from "./target.js";
@@ -16,11 +17,11 @@ import type { Connection } from "./types.js";
  * @throws SshError that names the server and the remedy.
  */
 export async function dial(
-  target: SshTarget,
+  stored: SshTarget,
   policy: DialPolicy = {},
   signal?: AbortSignal,
 ): Promise<Connection> {
-  const scope = currentScope();
+  const [scope, target] = [currentScope(), localLogin(stored)];
   if (scope) return dialShared(scope.ssh, target, policy, [scope.signal, signal]);
   const pool = new SshPool();
   onAbort(signal, () => void pool.close());

@@ -17,6 +17,22 @@ export function resolveSshPathsFrom(directory: string): void {
   projectDirectory = directory;
 }
 
+let localTargets: readonly SshTarget[] = [];
+
+/** Makes connections use the logins of this machine's stack file, instead of those that the last update has stored. */
+export function useLocalLogins(targets: readonly SshTarget[]): void {
+  localTargets = targets;
+}
+
+/** Returns the target of {@link useLocalLogins} that has the same endpoint and host key, or else the given one. */
+export function localLogin(target: SshTarget): SshTarget {
+  const same = localTargets.filter(
+    ({ host, port, hostKey }) => host === target.host && port === target.port && hostKey === target.hostKey,
+  );
+  // Cloned servers behind different jump hosts may have all three in common.
+  return same.length === 1 ? (same[0] ?? target) : target;
+}
+
 /** Resolves a path from the stack file. */
 export function inProject(path: string): string {
   return resolve(projectDirectory, path);

@@ -46,12 +46,12 @@ export class OrdererClient {
     seek.setStop(at);
     seek.setBehavior(orderer.SeekInfo.SeekBehavior.FAIL_IF_NOT_READY);
     // A peer's response has the same encoding as an orderer's.
-    const responses = await this.#call(
+    const reply = await this.#call(
       this.orderer.isRelay ? "/protos.Deliver/Deliver" : "/orderer.AtomicBroadcast/Deliver",
       signedEnvelope("DELIVER_SEEK_INFO", channel, origin(), this.#identity, seek),
       limits.blockSeconds,
     );
-    const [first] = responses.map((response) => orderer.DeliverResponse.deserializeBinary(response));
+    const first = orderer.DeliverResponse.deserializeBinary(reply);
     const block = first?.getBlock();
     return block ? block.serializeBinary() : refusal(first?.getStatus(), "");
   }
@@ -65,7 +65,6 @@ export class OrdererClient {
   async broadcast(envelope: Uint8Array): Promise<OrdererRefusal | undefined> {
     if (this.orderer.isRelay) return this.#relay(common.Envelope.deserializeBinary(envelope));
     const reply = await this.#call("/orderer.AtomicBroadcast/Broadcast", envelope, limits.answerSeconds);
-    if (!reply) return refusal(undefined, "no response");
     const response = orderer.BroadcastResponse.deserializeBinary(reply);
     return response.getStatus() === common.Status.SUCCESS
       ? undefined

@@ -8,8 +8,6 @@ import type { StoredResource } from "../model/stored-resource.js";
 import type { Genesis } from "./blocks/index.js";
 import { endpointText, listedEndpoints } from "./endpoints.js";
 import { formerChannels } from "./known-channels.js";
-import type { Managed } from "./managed.js";
-import { ordererQuorum } from "./ordering/orderer.js";
 import { hasSystemChannel, usesBrokers } from "./ordering/traits.js";
 import type { Endpoint, EndpointHistory, EndpointRecord, PlanWithFabric } from "./types.js";
 
@@ -35,18 +33,7 @@ export function endpointHistory(state: State): EndpointHistory {
       endpoints: ordering.organizations.flatMap(({ endpoints }) => endpoints),
     }),
   );
-  if (record) return { ...record, genesis };
-  // The network is new, or was deployed by a release that knew only addresses.
-  const later = appliedResources<unknown, Managed>(state, "fabric:ManagedSettings")
-    .flatMap(({ result }) => Object.keys(result.revisions))
-    .flatMap((setting) => /\/Endpoints\/(.+)$/.exec(setting)?.[1] ?? []);
-  const isDeployed =
-    genesis.length > 0 ||
-    appliedResources<{ readonly quorum: { readonly name: string } }>(state, "gate:Healthy").some(
-      ({ spec }) => spec.quorum.name === ordererQuorum,
-    );
-  const listed = [...genesis.flatMap(({ endpoints }) => endpoints), ...later];
-  return { ...(isDeployed ? { form: "addresses" } : {}), listed, genesis };
+  return { listed: genesis.flatMap(({ endpoints }) => endpoints), ...record, genesis };
 }
 
 /** Returns the record that an update stores. */
