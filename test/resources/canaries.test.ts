@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { loadStack } from "../../src/config/load.js";
 import { stackSchema } from "../../src/config/schema.js";
+import * as settings from "../../src/state/settings.js";
 import { checkStack } from "../../src/topology/check.js";
 import { planFiles } from "../../src/topology/plan-text/plan-text.js";
 import type { ReferenceStack } from "../../src/topology/testing/stack.js";
@@ -51,6 +52,7 @@ const stack: Readonly<Record<string, unknown>> = {
 };
 const outputs: Record<string, unknown> = {};
 let all: Registration[] = [];
+const recorded = vi.spyOn(settings, "settingsOutput");
 beforeAll(async () => {
   all = await runProgram("test", { ...stack }, {}, [], outputs);
 }, 120_000);
@@ -142,9 +144,16 @@ describe("no secret appears", () => {
 
   test("in a step's spec, environment or command line, even if marked as secret, because process lists show them", () => {
     for (const { name, inputs } of all.filter(({ type }) => /^(command|consortium):/.test(type))) {
-      const { stdin: _secrets, ...rest } = inputs;
+      const { stdin: _stdin, secrets: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }
+  });
+
+  test("in the applied settings and plan, which the state stores unencrypted", () => {
+    const [applied] = recorded.mock.lastCall ?? [];
+    expect(applied?.plan).toHaveProperty("services");
+    expect(found(applied)).toEqual([]);
+    expect(JSON.parse(JSON.stringify(applied?.plan))).toEqual(applied?.plan);
   });
 
   test("in a drift report in which every setting differs", () => {

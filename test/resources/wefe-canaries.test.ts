@@ -1,5 +1,6 @@
-import { beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test, vi } from "vitest";
 import { createNetworks } from "../../components/networks.js";
+import * as settings from "../../src/state/settings.js";
 import type { Plan } from "../../src/topology/model/plan.js";
 import { planFiles } from "../../src/topology/plan-text/plan-text.js";
 import { planOf, settingsOf, wefeStack } from "../../src/topology/wefe/testing/stack.js";
@@ -52,6 +53,7 @@ const stack = wefeStack({ members: { alpha: { server: "m1", rootOrganization: "A
 let plan: Plan;
 let all: Registration[] = [];
 let outputs: unknown;
+const recorded = vi.spyOn(settings, "settingsOutput");
 beforeAll(async () => {
   const planned = await planOf(stack, planted);
   plan = planned.plan;
@@ -137,9 +139,16 @@ describe("no package password appears", () => {
 
   test("in a step's spec or command line, even if marked as secret, because process lists show them", () => {
     for (const { name, inputs } of all.filter(({ type }) => /^(command|consortium):/.test(type))) {
-      const { stdin: _secrets, ...rest } = inputs;
+      const { stdin: _stdin, secrets: _secrets, ...rest } = inputs;
       expect([name, found(rest)]).toEqual([name, []]);
     }
+  });
+
+  test("in the applied settings and plan, which the state stores unencrypted", () => {
+    const [applied] = recorded.mock.lastCall ?? [];
+    expect(applied?.plan).toHaveProperty("services");
+    expect(found(applied)).toEqual([]);
+    expect(JSON.parse(JSON.stringify(applied?.plan))).toEqual(applied?.plan);
   });
 
   test("in a drift report in which every setting differs", () => {

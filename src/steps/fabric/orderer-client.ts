@@ -52,8 +52,8 @@ export class OrdererClient {
       limits.blockSeconds,
     );
     const first = orderer.DeliverResponse.deserializeBinary(reply);
-    const block = first?.getBlock();
-    return block ? block.serializeBinary() : refusal(first?.getStatus(), "");
+    const block = first.getBlock();
+    return block ? block.serializeBinary() : refusal(first.getStatus(), "");
   }
 
   /** Sends a channel configuration update. @returns the rejection, or undefined if accepted (but not yet applied) */

@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { identityFile, inventoryFile } from "../../../dev/lab/lab.js";
 import { referenceHostNames } from "../../../dev/lab/names.js";
 import { passphraseFile, pulumiHome, stateFolder } from "../../../dev/tools/environment.js";
-import { revealSecrets, type StateExport } from "../../../src/cli/operations/state.js";
+import { resourcesOf, revealSecrets, type StateExport } from "../../../src/cli/operations/state.js";
 import { inParallel } from "../../../src/runtime/in-parallel.js";
 import { run } from "../../../src/runtime/process.js";
+import { appliedSettings } from "../../../src/state/settings.js";
 import { type Canary, canaryOf, newCanaryValue, secretLine } from "../../canary/canary.js";
 import { hostSteps } from "../../canary/host.js";
 import { parseSearch, type SearchResult, searchScript, searchStep } from "../../canary/search.js";
@@ -121,6 +122,13 @@ async function writeEvidence(
         stack.consortiumRaw("plan", stack.file, "--inventory", inventoryFile, "--out", join(folder, "plans")),
     ],
     ["pulumi stack output", () => stack.pulumi("stack", "output", "--json", "--stack", stack.name)],
+    [
+      "applied settings, decompressed",
+      async () => {
+        const { stdout } = await stack.pulumi("stack", "export", "--stack", stack.name);
+        return { stdout: JSON.stringify(appliedSettings(resourcesOf(JSON.parse(stdout)))), stderr: "" };
+      },
+    ],
     ["pulumi config", () => stack.pulumi("config", "--stack", stack.name)],
   ];
   // Limit concurrency: sshd accepts ten simultaneous logins.
